@@ -118,7 +118,7 @@ final class RegionFinder: SyntaxVisitor {
 
     override func visit(_ node: FunctionDeclSyntax) -> SyntaxVisitorContinueKind {
         let type = node.signature.returnClause?.type.trimmedDescription
-        add(node.body?.statements, node.title, returns: type ?? "Void", isAsync: node.isAsync)
+        add(node.body?.statements, node.fullTitle, returns: type ?? "Void", isAsync: node.isAsync)
         return addDefaults(of: node.signature.parameterClause, node.title)
     }
 
@@ -182,5 +182,13 @@ extension FunctionDeclSyntax {
     var title: String {
         let labels = signature.parameterClause.parameters.map { $0.firstName.text + ":" }
         return "\(name.text)(\(labels.joined()))"
+    }
+
+    /// The same with the names of parameters that have no label, which tell overloads apart: `append(command:)`.
+    fileprivate var fullTitle: String {
+        let names = signature.parameterClause.parameters.map {
+            ($0.firstName.text == "_" ? $0.secondName ?? $0.firstName : $0.firstName).text + ":"
+        }
+        return "\(name.text)(\(names.joined()))"
     }
 }

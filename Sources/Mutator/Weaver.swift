@@ -70,9 +70,18 @@ struct Weaver {
             let calls = self.calls(in: region)
             let reached = reached(from: calls.map(\.callee), region.type)
             if !reached.isEmpty { cases.append((reached.sorted(), calls.flatMap(\.edits))) }
-            let body = choice(of: statements, region, cases, otherwise: [])
-            let edits = cases.isEmpty ? [] : [Edit(range: statements.place, text: body)]
+            let body = choice(of: statements, region, cases, probes: probes(in: region))
+            let edits = cases.isEmpty && numbered.isEmpty ? [] : [Edit(range: statements.place, text: body)]
             return edits + twin(of: region, suspensions)
+        }
+    }
+
+    /// Statements for the original, which tell whose places a run has reached.
+    private func probes(in region: Region) -> [Edit] {
+        let places = Dictionary(grouping: live(region)) { region.probe(for: $0.mutation) }
+        return places.compactMap { place, numbered in
+            let calls = numbered.map { "reach(\($0.id))" }.joined(separator: "; ")
+            return place.map { .insert("if isSurveyed { \(calls) }; ", at: $0) }
         }
     }
 
@@ -91,18 +100,25 @@ struct Weaver {
 
     private func choice(
         of statements: CodeBlockItemListSyntax, _ region: Region, _ cases: [(ids: [Int], edits: [Edit])],
-        otherwise: [Edit]
+        probes: [Edit] = [], otherwise: [Edit] = []
     ) -> String {
-        guard !cases.isEmpty else { return source.text(statements.place, with: otherwise) + "\n" }
         let implied = region.impliedReturn.map { [Edit.insert("return ", at: $0.start)] } ?? []
+        let original = source.text(statements.place, with: probes + implied + otherwise)
+        guard !cases.isEmpty else { return original + "\n" }
         let texts = cases.map { ids, edits in
             let list = ids.map { "\($0)" }
-            return "// @mutant \(list.joined(separator: ","))\ncase \(list.joined(separator: ", ")):\n_ = reached\n"
-                + source.text(statements.place, with: implied + edits) + "\n"
+            return "// @mutant \(list.joined(separator: ","))\ncase \(list.joined(separator: ", ")):\n"
+                + Self.closed(source.text(statements.place, with: implied + edits), region)
         }
-        return "switch activeMutant {\n\(texts.joined())// @original\ndefault:\n"
-            + source.text(statements.place, with: implied + otherwise) + "\n}\n"
+        return "switch activeMutant {\n\(texts.joined())// @original\ndefault:\n\(original)\n}\n"
             + "// @mutant \(cases.flatMap(\.ids).map { "\($0)" }.joined(separator: ","))\n"
+    }
+
+    /// A mutant's body with an end of its own. If it doesn't return or initialise what it must, the compiler says so
+    /// there, and not at the function's end, where all mutants of the function would be blamed.
+    private static func closed(_ body: String, _ region: Region) -> String {
+        if case .body(_, "Void") = region.shape { return "\(body)\nreturn\n" }
+        return "guard activeMutant == 0 else {\n\(body)\n}\nfatalError()\n"
     }
 
     // MARK: - Twins

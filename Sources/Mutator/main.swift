@@ -24,13 +24,21 @@ let activeMutant = """
     /// The number of the mutant that is active in this process; 0 for none.
     let activeMutant = getenv("LAB_MUTANT").flatMap { Int(String(cString: $0)) } ?? 0
 
-    /// Makes the file that is named to say that the active mutant's code was run, once.
-    let reached: Void = { if let path = getenv("LAB_REACHED") { fclose(fopen(path, "w")) } }()
+    /// Where the file LAB_REACHED is in memory, which has a byte for each mutant; 0 if there is none. A number, since a
+    /// constant of another type would be made anew for each server.
+    private let marks: Int = {
+        guard let file = getenv("LAB_REACHED").map({ open($0, O_RDWR) }) else { return 0 }
+        return Int(bitPattern: mmap(nil, Int(lseek(file, 0, SEEK_END)), PROT_WRITE, MAP_SHARED, file, 0))
+    }()
+
+    /// Whether somebody wants to know whose places are reached.
+    let isSurveyed = marks != 0
+
+    func reach(_ mutant: Int) { UnsafeMutablePointer<UInt8>(bitPattern: marks)?[mutant] = 1 }
 
     func isActive(_ mutant: Int) -> Bool {
-        guard activeMutant == mutant else { return false }
-        _ = reached
-        return true
+        if isSurveyed { reach(mutant) }
+        return activeMutant == mutant
     }
 
     """

@@ -5,12 +5,16 @@ struct CourseLab {
     private struct File: Decodable {
         let uses: [String]
         let mutantsAreHuntedBy: [String]?
+        let addsTo: [String: [String]]?
     }
 
     /// The name of its folders and of its module, such as `Lab2Raft`.
     let name: String
     /// The labs that it builds on, without those that these build on.
     let uses: [String]
+    /// Earlier labs to whose reference it adds rules, each with words by which these are known: a file's name, a
+    /// function's or a line has one of them.
+    let additions: [String: [String]]
     /// How the tests' names begin that hunt mutants of its reference, if they aren't those of all its parts.
     private let hunters: [String]?
 
@@ -37,7 +41,8 @@ struct CourseLab {
             guard let file = try? JSONDecoder().decode(File.self, from: data) else {
                 throw CommandError("\(path) is not of the form { \"uses\": [\"Lab2Raft\"] }.", status: 2)
             }
-            return CourseLab(name: name, uses: file.uses, hunters: file.mutantsAreHuntedBy)
+            return CourseLab(
+                name: name, uses: file.uses, additions: file.addsTo ?? [:], hunters: file.mutantsAreHuntedBy)
         }
         guard !labs.isEmpty else {
             throw CommandError("there is no lab here: go to the repository's first folder.", status: 2)

@@ -85,13 +85,16 @@ struct Grader {
     struct Run {
         fileprivate let process: Process
         fileprivate let file: URL
-        fileprivate let tests: [String]
+        let tests: [String]
 
         /// The status it ended with.
         var status: Int32 { process.terminationStatus }
 
         /// Whether it has ended.
         var isOver: Bool { !process.isRunning }
+
+        /// Whether somebody has asked it to end, and it did.
+        var wasInterrupted: Bool { process.terminationReason == .uncaughtSignal && [SIGTERM, SIGINT].contains(status) }
 
         /// Waits for its end.
         /// - Returns: what came of each (test, seed).
@@ -104,9 +107,25 @@ struct Grader {
 
         /// What came of each (test, seed) that has run.
         var resultsSoFar: [ResultLine] {
-            let lines = (try? String(contentsOf: file, encoding: .utf8))?.split(separator: "\n") ?? []
+            var offset = 0
+            return results(from: &offset)
+        }
+
+        /// Those of them that it has written after so many bytes; `offset` moves behind them.
+        func results(from offset: inout Int) -> [ResultLine] {
+            let (newline, bytes) = (UInt8(ascii: "\n"), (try? Data(contentsOf: file))?.dropFirst(offset) ?? Data())
             // A process that died, or still writes, may have left half a line.
-            return lines.compactMap { try? JSONDecoder().decode(ResultLine.self, from: Data($0.utf8)) }
+            guard let end = bytes.lastIndex(of: newline) else { return [] }
+            offset += bytes[...end].count
+            return bytes[..<end].split(separator: newline).compactMap {
+                try? JSONDecoder().decode(ResultLine.self, from: $0)
+            }
+        }
+
+        /// Ends it whatever it does, and doesn't wait for that. Nothing is known of it then.
+        func kill() {
+            if !isOver { Foundation.kill(process.processIdentifier, SIGKILL) }
+            try? FileManager.default.removeItem(at: file)
         }
 
         /// Ends it. Nothing is known of it then.

@@ -25,7 +25,7 @@ struct MutantMaker {
     /// All mutants, whether they compile or not.
     func list() throws -> [Mutant] {
         try buildMutator()
-        return try Self.numbered(mutate([]))
+        return try Self.numbered(mutate([])).filter(lab.owns)
     }
 
     /// Builds the graders with the mutated copy.
@@ -34,9 +34,10 @@ struct MutantMaker {
         try buildMutator()
         let files = FileManager.default
         try files.createDirectory(atPath: Self.solution, withIntermediateDirectories: true)
-        try CourseLab.copyReference(to: Self.solution, without: lab.labs)
-        let all = try Self.numbered(mutate([]))
-        let reasons = try refusals(all)
+        try CourseLab.copyReference(to: Self.solution, without: lab.mutated)
+        let found = try Self.numbered(mutate([]))
+        let all = found.filter(lab.owns)
+        let reasons = try refusals(all, without: Set(found.map(\.id)).subtracting(all.map(\.id)))
         dropped = all.compactMap { mutant in reasons[mutant.id].map { (mutant, $0) } }
         alive = all.filter { reasons[$0.id] == nil }
         let bundle = "\(Self.home)/\(lab.name).xctest"
@@ -114,8 +115,9 @@ struct MutantMaker {
     }
 
     /// Builds all that compiles.
+    /// - Parameter others: the mutants in the same folders that are other labs'.
     /// - Returns: the mutants that don't, with the compiler's words.
-    private func refusals(_ all: [Mutant]) throws -> [Int: String] {
+    private func refusals(_ all: [Mutant], without others: Set<Int>) throws -> [Int: String] {
         var sources = Fingerprint()
         for folder in [MutantLab.reference, Self.mutatorSources] { try sources.add(folder: folder) }
         let file = URL(fileURLWithPath: "\(Self.home)/\(lab.name).refused.json")
@@ -126,7 +128,7 @@ struct MutantMaker {
             lab.folders.map { ["--target", URL(fileURLWithPath: $0).lastPathComponent] } + [["--build-tests"]]
         for target in targets {
             while true {
-                _ = try mutate(["--into", Self.solution, "--without", Self.list(reasons.keys)])
+                _ = try mutate(["--into", Self.solution, "--without", Self.list(others.union(reasons.keys))])
                 progress("building \(all.count - reasons.count) mutants of \(lab.name)")
                 let refused = try compile(target)
                 guard !refused.isEmpty else { break }
@@ -140,7 +142,8 @@ struct MutantMaker {
     /// - Returns: the mutants that the compiler refused, with its words; empty if all is built.
     private func compile(_ target: [String]) throws -> [Int: String] {
         let built = try Shell.run(
-            ["swift", "build", "--scratch-path", Self.scratch] + target, environment: ["LAB_SOLUTION": Self.solution])
+            ["swift", "build", "--scratch-path", Self.scratch, "-debug-info-format", "none"] + target,
+            environment: ["LAB_SOLUTION": Self.solution, "LAB_ONLY": lab.commonGraders])
         if built.status == 0 { return [:] }
         var refused: [Int: String] = [:]
         for line in built.output.split(separator: "\n") {

@@ -6,7 +6,7 @@ enum MutantTable {
         let mutant = verdict.mutant
         let end =
             verdict.killer.map { "killed by \(short($0.test)) at seed \($0.seed) (\($0.property))" }
-            ?? (!verdict.reachedBy.isEmpty ? "SURVIVED" : "SURVIVED, and no test runs it")
+            ?? (verdict.isReached ? "SURVIVED" : "SURVIVED, and no test runs it")
         return "\(padded(mutant.place, 34)) \(padded(mutant.kind, 18)) \(padded(end, 70)) \(mutant.change)"
     }
 

@@ -11,6 +11,11 @@ func mutants(_ arguments: inout Arguments) throws {
 private func hunt(_ arguments: inout Arguments) throws {
     let isList = arguments.flag("--list")
     let only = try arguments.option("--only")
+    let isUnexplainedOnly = arguments.flag("--unexplained")
+    let seeds = try arguments.option("--seeds") ?? "10"
+    guard let seedCount = Int(seeds), (1...1000).contains(seedCount) else {
+        throw CommandError("--seeds \(seeds) is not a number of seeds: write one from 1 to 1000.", status: 2)
+    }
     let graders = try arguments.option("--graders")
     let json = try arguments.option("--json")
     guard let name = arguments.next() else { throw CommandError("a lab is missing; labs --help says how.", status: 2) }
@@ -24,14 +29,17 @@ private func hunt(_ arguments: inout Arguments) throws {
     }
     Interruption.watch()
     let bundle = try maker.build()
-    let wanted = maker.alive.filter { mutant in
+    var wanted = maker.alive.filter { mutant in
         only.map { mutant.file.hasSuffix($0) || mutant.identity.contains($0) } ?? true
     }
     guard !wanted.isEmpty else { throw CommandError("there is no such mutant: \(only ?? "").", status: 2) }
     let survivors = try ExplainedSurvivors(files: lab.labs.map { "\($0.folder)/MUTANTS.md" })
-    let hunt = try MutantHunt(lab: lab, bundle: bundle, fingerprint: maker.fingerprint())
-    for (mutants, isKnown) in [(wanted.filter { !survivors.explain($0) }, false), (wanted, true)] {
-        try hunt.run(mutants, isKnown: isKnown) {
+    let unexplained = wanted.filter { !survivors.explain($0) }
+    if isUnexplainedOnly { wanted = unexplained }
+    let hunt = try MutantHunt(lab: lab, bundle: bundle, mutants: maker.alive, fingerprint: maker.fingerprint())
+    // Nearly all die with the first seed, and more are spent only on those that survive without a known reason.
+    for (mutants, seeds) in [(wanted, 1), (unexplained, seedCount)] {
+        try hunt.run(mutants, seeds: seeds) {
             print(MutantTable.row($0))
             fflush(nil)
         }
@@ -39,33 +47,9 @@ private func hunt(_ arguments: inout Arguments) throws {
     let verdicts = hunt.verdicts(wanted)
     for verdict in verdicts where verdict.killer == nil { print(MutantTable.row(verdict)) }
     print(MutantTable.summary(verdicts, dropped: maker.dropped, survivors, hunt))
+    fflush(nil)
     try writeJSON(verdicts.map { Row($0, isExplained: survivors.explain($0.mutant)) }, to: json)
-    try survivors.check(verdicts, isWhole: only == nil && graders == nil)
-}
-
-/// What is mutated, and who hunts it.
-struct MutantLab {
-    /// Where the reference is put together before it is mutated.
-    static let reference = MutantMaker.home + "/reference"
-
-    let name: String
-    /// The labs of that number; none for a folder of one's own.
-    let labs: [CourseLab]
-    /// The folders that hold the rules.
-    let folders: [String]
-    /// How the tests' names begin that hunt its mutants.
-    var graders: [String]
-
-    /// - Parameter name: a lab, or a folder of Swift files of one's own, whose mutants can only be listed.
-    init(_ name: String) throws {
-        self.name = name
-        labs = try CourseLab.all().filter { $0.number == name }
-        folders = labs.isEmpty ? [name] : labs.map { "\(Self.reference)/\($0.name)" }
-        graders = labs.flatMap(\.mutantsAreHuntedBy).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-        if labs.isEmpty, !FileManager.default.fileExists(atPath: name) {
-            throw CommandError("\(name) is neither a lab, such as Lab2, nor a folder.", status: 2)
-        }
-    }
+    try survivors.check(verdicts, isWhole: only == nil && !isUnexplainedOnly && graders == nil)
 }
 
 /// One mutant, as `Sources/Mutator` finds it.
@@ -109,7 +93,7 @@ private struct Row: Encodable {
         (file, line, function) = (verdict.mutant.file, verdict.mutant.line, verdict.mutant.function)
         (self.operator, original, mutated) = (verdict.mutant.kind, verdict.mutant.original, verdict.mutant.mutated)
         (test, seed, property) = (verdict.killer?.test, verdict.killer?.seed, verdict.killer?.property)
-        isReached = !verdict.reachedBy.isEmpty
+        isReached = verdict.isReached
         self.isExplained = verdict.killer == nil && isExplained
     }
 }

@@ -125,6 +125,12 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
+    func testSeedsThatRunAgain() throws {
+        XCTAssertEqual(try LabEnvironment([:]).reruns, 1)
+        XCTAssertEqual(try LabEnvironment(["LAB_RERUNS": "0"]).reruns, 0)
+        XCTAssertThrowsError(try LabEnvironment(["LAB_RERUNS": "-1"]))
+    }
+
     func testWhatIsSaidAboutHashing() {
         XCTAssertNil(LabEnvironment.remark(onDeterministicHashing: true))
         XCTAssertEqual(

@@ -21,6 +21,8 @@ struct LabEnvironment: Sendable {
     package let patience: Int
     /// After how many seeds that failed the others of a test are left out; nil to run them.
     package let failures: Int?
+    /// How many of a test's seeds run a second time, to see whether both runs go the same way.
+    package let reruns: Int
 
     /// How many events the first seed of a test shows, also if it passes; nil to show those of failures only.
     package let events: Int?
@@ -63,6 +65,10 @@ struct LabEnvironment: Sendable {
         let events = try read(
             "LAB_EVENTS", as: "a number of events", "1 to 1000: 1 for as many as a failure shows, or how many"
         ) { Self.number($0, in: 1...1000) }
+        let reruns = try read(
+            "LAB_RERUNS", as: "a number of seeds", "0 to 1000000, such as LAB_RERUNS=10"
+        ) { Self.number($0, in: 0...1_000_000) }
+        self.reruns = Int(reruns ?? 1)
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
         self.order = order
         do {

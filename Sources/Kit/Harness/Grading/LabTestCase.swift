@@ -74,7 +74,7 @@ open class LabTestCase: XCTestCase {
         for seed in environment.seeds {
             logbook.runWillBegin(seed)
             var result = run(seed, nil, environment.traces != nil)
-            if seed == environment.seeds[0], result.steps <= Self.stepsOfComparison {
+            if results.count < environment.reruns, result.steps <= Self.stepsOfComparison {
                 result = result.compared(with: run(seed, nil, false))
             }
             logbook.note(result)

@@ -1,0 +1,44 @@
+import Foundation
+
+/// What is mutated, and who hunts it.
+struct MutantLab {
+    /// Where the reference is put together before it is mutated.
+    static let reference = MutantMaker.home + "/reference"
+
+    let name: String
+    /// The labs of that number; none for a folder of one's own.
+    let labs: [CourseLab]
+    /// These, and the earlier labs to whose reference they add rules.
+    let mutated: [CourseLab]
+    /// How the tests' names begin that hunt its mutants.
+    var graders: [String]
+    private let course: [CourseLab]
+
+    /// The folders that hold the rules.
+    var folders: [String] { labs.isEmpty ? [name] : mutated.map { "\(Self.reference)/\($0.name)" } }
+
+    /// How the names of all its tests begin, and its own: no others must be built.
+    var commonGraders: String { graders.reduce(name) { $0.commonPrefix(with: $1) } }
+
+    /// - Parameter name: a lab, or a folder of Swift files of one's own, whose mutants can only be listed.
+    init(_ name: String) throws {
+        self.name = name
+        course = try CourseLab.all()
+        labs = course.filter { $0.number == name }
+        let names = labs.flatMap { [$0.name] + $0.additions.keys }
+        mutated = course.filter { names.contains($0.name) }
+        graders = labs.flatMap(\.mutantsAreHuntedBy).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+        if labs.isEmpty, !FileManager.default.fileExists(atPath: name) {
+            throw CommandError("\(name) is neither a lab, such as Lab2, nor a folder.", status: 2)
+        }
+    }
+
+    /// Whether a mutant is this lab's to hunt. Each has one lab: the last that claims it as an addition, or else the
+    /// one in whose folder it is.
+    func owns(_ mutant: Mutant) -> Bool {
+        let folder = String(mutant.file.prefix { $0 != "/" })
+        let words = "\(mutant.file) \(mutant.function) \(mutant.original)".lowercased()
+        let claimant = course.last { $0.additions[folder, default: []].contains { words.contains($0.lowercased()) } }
+        return labs.isEmpty || CourseLab.number(in: claimant?.name ?? folder) == name
+    }
+}

@@ -1,0 +1,65 @@
+import Foundation
+
+/// What came of one mutant.
+struct Verdict: Codable {
+    struct Killer: Codable {
+        let test: String
+        let seed: UInt64
+        /// The property that was violated.
+        let property: String
+    }
+
+    var mutant: Mutant
+    /// Who found it; nil if it survived.
+    var killer: Killer?
+    /// Whether any test runs the statement that it changes.
+    let isReached: Bool
+    /// With how many seeds it was hunted.
+    let seeds: Int
+}
+
+/// The verdicts on disk, so that a hunt that was interrupted goes on. They count as long as nothing they depend on
+/// changes; after that they still tell which test to ask first.
+final class VerdictStore {
+    private struct Line: Codable {
+        let fingerprint: String
+        let verdict: Verdict
+    }
+
+    private let handle: FileHandle
+    private let fingerprint: String
+    /// The latest for each mutant, by its identity: its number may be another by now.
+    private var lines: [String: Line] = [:]
+
+    init(file: String, fingerprint: String) throws {
+        self.fingerprint = fingerprint
+        let known = FileManager.default.contents(atPath: file)
+        // The last line may be half of one.
+        for text in known?.split(separator: UInt8(ascii: "\n")) ?? [] {
+            guard let line = try? JSONDecoder().decode(Line.self, from: text) else { continue }
+            lines[line.verdict.mutant.identity] = line
+        }
+        if known == nil { try Data().write(to: URL(fileURLWithPath: file)) }
+        handle = try FileHandle(forWritingTo: URL(fileURLWithPath: file))
+        try handle.seekToEnd()
+    }
+
+    /// Who has killed what, also in earlier hunts.
+    var kills: [(mutant: Mutant, test: String)] {
+        lines.values.compactMap { line in line.verdict.killer.map { (line.verdict.mutant, $0.test) } }
+    }
+
+    /// The verdict on a mutant, if there is one that counts.
+    subscript(mutant: Mutant) -> Verdict? {
+        guard let line = lines[mutant.identity], line.fingerprint == fingerprint else { return nil }
+        var verdict = line.verdict
+        verdict.mutant = mutant
+        return verdict
+    }
+
+    func append(_ verdict: Verdict) throws {
+        let line = Line(fingerprint: fingerprint, verdict: verdict)
+        lines[verdict.mutant.identity] = line
+        try handle.write(contentsOf: Data("\n".utf8) + JSONEncoder().encode(line))
+    }
+}

@@ -45,6 +45,11 @@ public protocol Model: Sendable {
 
     /// A state for people.
     func describe(state: State) -> String
+
+    /// `step` for the search, which knows states and effects by numbers; the first state is 0. No model need write it.
+    /// It stands here so that it is compiled with each model, for that model's types, which halves its time.
+    /// - Parameter effects: each input that there is, with its answer.
+    func numberedStep(_ effects: [(input: Input, output: Output?)]) -> (_ state: Int, _ effect: Int) -> Int?
 }
 
 extension Model {

@@ -78,6 +78,8 @@ bench:
 	$(REFERENCE) swift build --build-tests --scratch-path .build/reference
 	$(REFERENCE) swift build -c release --product labs --scratch-path .build/reference
 	.build/reference/release/labs bench --graders .build/reference/debug/QuorumPackageTests.xctest $(JSON:%=--json '%') $(HTML:%=--html '%')
+	@if command -v valgrind >/dev/null; then $(MAKE) --no-print-directory instructions; \
+	    else echo "note: there is no valgrind, so no instructions are counted."; fi
 
 # What seconds can't tell on a busy machine: whether somebody has made a lab slower.
 .PHONY: instructions

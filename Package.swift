@@ -289,7 +289,7 @@ let commandLine: Target =
     : .executableTarget(
         name: "labs",
         dependencies: ["Experiments", "Grading", "Harness", "LabHarness", "Linearizability", "RunRecord", "Simulation"]
-            + labs.map { .byName(name: $0) },
+            + (["LabRPC", "Wire"] + labs).map { .byName(name: $0) },
         swiftSettings: everywhere + [.define("ALL_LABS")])
 
 /// Graders see members of no module that they don't import: a solution may add some to anybody's types.

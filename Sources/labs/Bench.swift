@@ -18,12 +18,14 @@ func bench(_ arguments: inout Arguments) throws {
     let json = try arguments.option("--json")
     let lab = try arguments.option("--lab")
     let html = try arguments.option("--html")
+    let isFloorOnly = arguments.flag("--floor")
     try arguments.finish()
     var figures: [Figure]
     switch lab {
+    case _ where isFloorOnly: figures = try floorFigures()
     case nil:
         let growth = Growth()
-        figures = idleCluster() + loadedCluster() + hundredGroups() + growth.figures + (try histories())
+        figures = try floorFigures() + idleCluster() + loadedCluster() + hundredGroups() + growth.figures + histories()
         if let html {
             let page = Page(title: "How fast the simulation is", sections: [growth.plot.section])
             try page.text.write(toFile: html, atomically: true, encoding: .utf8)

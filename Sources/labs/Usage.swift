@@ -17,11 +17,11 @@ let usage = """
            labs compare TEST --seed S [--with reference | --with DIR] [--html OUT] [--graders BUNDLE]
            labs watch LAB [--seeds N] [--graders BUNDLE]
            labs check FILE... [--model cas-register|key-value] [--format FORMAT] [--html OUT] [--budget N]
-           labs bench [--graders BUNDLE] [--lab Lab5|Lab6|Lab7|Lab8] [--html FILE] [--json FILE]
+           labs bench [--graders BUNDLE] [--lab Lab5|Lab6|Lab7|Lab8 | --floor] [--html FILE] [--json FILE]
            labs determinism --graders BUNDLE [--lab LAB] [--pairs N]
            labs instructions --graders BUNDLE [--lab LAB] [--write]
            labs zoo FOLDER... [--only PATCH] [--quick] [--shrink] [--release] [--afresh] [--json FILE]
-           labs mutants LAB [--list] [--only TEXT] [--graders LAB] [--json FILE]
+           labs mutants LAB [--list] [--only TEXT] [--unexplained] [--seeds N] [--graders LAB] [--json FILE]
 
     grade         the score of a submission: a directory of the shape of Labs/, inside or outside this repository. LAB
                   is Lab2, Lab3A and so on, all labs if it is left out. See HANDOUT, chapter 8.
@@ -98,7 +98,7 @@ let usage = """
                   Status: 0 all are linearizable, 1 one is not, 2 wrong usage or a malformed file, 4 undecided; of
                   several 2 comes before 1, and 1 before 4.
     bench         measures the kit with the solution it was built with, and prints a table. --html FILE writes a page
-                  with plots, of Labs 6 and 7 none.
+                  with plots, of Labs 6 and 7 none. --floor measures only what a remote call takes at least.
                   --json FILE also writes the figures as one JSON object. QUORUM_HISTORIES=FOLDER holds real
                   histories to check (../shared/data).
     determinism   runs (test, seed) pairs of the graders again, each in a process of its own while the other cores are
@@ -118,6 +118,8 @@ let usage = """
                   one build, and lets the graders hunt each. It goes on where it was interrupted. It fails if one
                   survives that the MUTANTS.md of the lab doesn't explain. --list only lists them, also those of a
                   FOLDER; --only hunts those whose file or change holds TEXT; --graders lets only those tests hunt.
+                  All are hunted with one seed, and survivors that nobody has explained with --seeds N (10);
+                  --unexplained leaves the explained ones out.
                   --json FILE also writes the table as JSON.
 
     labs COMMAND --help says this of one command.

@@ -301,6 +301,13 @@ public final class Simulator: @unchecked Sendable {
     /// machine.
     public func lookAfterThisStep() { isLookAsked = true }
 
+    /// Something has returned that the step asked of another machine, so the thread isn't blocked, however long many
+    /// such calls take together. They count like steps of this instant: an endless loop of them is blocked after all.
+    public func callDidReturn() {
+        stepsAtInstant += 1
+        if stepsAtInstant <= limits.stepsAtOneInstant { Watchdog.beat(machine: currentMachine?.number ?? -1) }
+    }
+
     private func count(_ machine: Machine) {
         steps += 1
         stepsAtInstant += 1

@@ -24,6 +24,12 @@ final class WatchdogTests: XCTestCase {
         XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
     }
 
+    func testCallsThatReturnAreProgressButNotForEver() throws {
+        let outcome = try ChildProcess.run("WatchdogTests/testCallsOnAndOn")
+        XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
+        XCTAssertEqual(outcome.status, 70, outcome.text)
+    }
+
     func testPatienceIsTenSecondsUnlessSet() throws {
         let outcome = try ChildProcess.run("WatchdogTests/testTellsItsPatience")
         XCTAssertTrue(outcome.text.contains("<10, then 3>"), outcome.text)
@@ -58,6 +64,19 @@ final class WatchdogTests: XCTestCase {
             while ContinuousClock.now - start < .milliseconds(2200) { try await machine.sleep(for: .milliseconds(1)) }
         }
         print("<went on>")
+    }
+
+    func testCallsOnAndOn() throws {
+        try ChildProcess.isWhereThisRuns()
+        Watchdog.patience = 1
+        try simulate { simulator, _ in
+            for _ in 0..<30 {
+                usleep(100_000)
+                simulator.callDidReturn()
+            }
+            print("<went on>")
+            while true { simulator.callDidReturn() }
+        }
     }
 
     private func block(onMachine number: Int) throws {

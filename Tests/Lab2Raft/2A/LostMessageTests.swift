@@ -40,6 +40,26 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
+    /// A vote arrives when its candidate has begun the next election, of which the voter hears nothing.
+    func testAVoteComesLate() {
+        raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
+            let (messages, old) = (cluster.world.messages, try await cluster.checkOneLeader())
+            let (candidate, voter) = ((old + 1) % 3, (old + 2) % 3)
+            let first = cluster.status(of: old)?.term ?? 0
+            // So that the voter doesn't stand itself.
+            cluster.setClockRate(0.1, of: voter)
+            cluster.disconnect(old)
+            let vote = messages.hold(.replies(from: [voter], to: [candidate]))
+            // Who asks first whether it could win hears nothing, and begins no election: then there is nothing to see.
+            try await cluster.world.wait(within: .seconds(3)) { cluster.status(of: voter)?.term ?? 0 > first }
+            messages.drop(.requests(from: [candidate], to: [voter]))
+            let term = cluster.status(of: voter)?.term ?? 0
+            try await cluster.world.wait(within: .seconds(3)) { cluster.status(of: candidate)?.term ?? 0 > term }
+            vote.end()
+            try await cluster.sleep(for: .milliseconds(100))
+        }
+    }
+
     /// A server that has gone on to newer terms refuses what it is asked, and its answer comes when the election that
     /// it is about has been won without it, or when who sent the heartbeat leads no more. The term in it is news all
     /// the same.

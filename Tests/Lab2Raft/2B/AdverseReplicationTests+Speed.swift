@@ -4,11 +4,12 @@ import Lab2RaftSolution
 // How soon commands are committed, whatever else is under way.
 extension AdverseReplicationTests {
     /// Commands arrive faster than a message travels, so there is always one that no follower has yet. The others are
-    /// committed all the same.
+    /// committed all the same, also by the leader and one follower, which never have the same last entry.
     func testSteadyStream() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             cluster.conditions.latency = .uniform(.milliseconds(20) ... .milliseconds(30))
             let leader = try await cluster.checkOneLeader()
+            if cluster.world.seed % 2 == 1 { cluster.disconnect((leader + 1) % 3) }
             for number in 0..<400 {
                 _ = cluster.submit("stream \(number)", to: leader)
                 try await cluster.sleep(for: .milliseconds(5))

@@ -352,14 +352,16 @@ extension KVCluster {
         return false
     }
 
-    /// New clients ask a server, which can't answer, and are gone before they could ask again.
+    /// New clients ask a server, which can't answer, and are gone once they wait there.
     fileprivate func askAndLeave(_ server: Int, clients count: Int) async throws {
+        let before = servers.inspect(server)?.lastIndex ?? 0
         let clients = (0..<count).map { _ in makeClient() }
         for client in clients {
             setReach(of: client, to: [server])
             Task { try await client.append("gone", "never heard of") }
         }
-        try await sleep(for: .milliseconds(100))
+        // A clerk may try all others first.
+        try await world.wait(within: .seconds(3)) { servers.inspect(server)?.lastIndex ?? 0 >= before + count }
         for client in clients { client.leave() }
     }
 

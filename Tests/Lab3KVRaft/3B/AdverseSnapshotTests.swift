@@ -25,7 +25,8 @@ final class AdverseSnapshotTests: LabTestCase {
     }
 
     /// A follower that lacks what its leader has no more, and can't answer, is sent the snapshot again and again. It
-    /// hears its leader, and so has no reason for an election.
+    /// hears its leader, and so has no reason for an election. Later it has held some, and only its answers to the
+    /// snapshot tell of their terms.
     func testAMuteFollowerThatNeedsASnapshot() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 5
@@ -41,6 +42,12 @@ final class AdverseSnapshotTests: LabTestCase {
             let present = cluster.status(of: mute)?.term ?? 0
             try await cluster.sleep(for: .seconds(4))
             try cluster.expectSameTerm(present, as: cluster.status(of: mute)?.term ?? 0)
+
+            cluster.setLink(from: leader, to: mute, isUp: false)
+            try await cluster.sleep(for: .seconds(2))
+            cluster.world.messages.drop(.requests(from: [mute], to: Set(0..<3)))
+            cluster.heal()
+            try await cluster.sleep(for: .milliseconds(600))
         }
     }
 

@@ -84,14 +84,17 @@ extension MultiMasterTests {
             let replicas = 0..<cluster.size
             for alone in replicas {
                 cluster.setLinks(of: alone, areUp: false)
-                let (stuck, reading) = (cluster.append("alone\(alone) ", by: alone), cluster.read(by: alone))
+                // The read comes long before the write, which would hold up a read that has given up asking.
+                let reading = cluster.read(by: alone)
+                try await cluster.pass(100)
+                let stuck = cluster.append("alone\(alone) ", by: alone)
                 for replica in replicas where replica != alone {
                     try await cluster.end(of: cluster.append("other\(alone)\(replica) ", by: replica), within: 40)
                 }
                 try await cluster.pass(60)
                 guard !stuck.isOver, !reading.isOver else {
                     throw LabFailure(
-                        .returnedTooEarly, nodes: [alone], section: "rule 8",
+                        .returnedTooEarly, nodes: [alone], section: stuck.isOver ? "rule 8" : "rule 11",
                         message: "R\(alone) reaches nobody, and returns from a \(stuck.isOver ? "write" : "read").",
                         question: """
                             Who else must know of a write, and who may know of writes that this replica has never \

@@ -215,6 +215,33 @@ extension MultiMasterTests {
         }
     }
 
+    /// A replica knows what is decided without having voted, and then a request comes that was sent long before: R0's
+    /// slot was finished while R0 was down, as R1 had accepted it. R2, which has seen more, had asked R0 first.
+    func testALateQuestion() {
+        masters(Master.self, points: 4) { cluster in
+            try await cluster.pair([0: 1])
+            let answers = cluster.messages.drop(.replies(to: AcceptSlot.self, from: [1], to: [0]))
+            let call = cluster.append("a ", by: 0)
+            try await cluster.until("R1 accepts R0's write") { answers.count > 0 }
+            cluster.crash(0)
+            answers.end()
+            let slot = cluster.ownSlot(of: call)
+            let late = cluster.messages.hold(.requests(AcceptSlot.self, from: [2], to: [0]) { $0.slot == slot })
+            let news = cluster.messages.hold(.requests(CommitSlot.self, to: [0]) { $0.slot == slot })
+            let others = cluster.messages.drop(.requests(AcceptSlot.self, to: [1, 2]) { $0.slot == slot })
+            try await cluster.end(of: cluster.append("c ", by: 2), within: 40)
+            try await cluster.until("R2 asks R0 about its slot, since R1 is silent") { late.heldCount > 0 }
+            others.end()
+            try await cluster.expect(["a", "c"], by: [1, 2])
+            cluster.start(0)
+            for rule in [news, late] {
+                try await cluster.pass(0.1)
+                rule.end()
+            }
+            try await cluster.expect(["a", "c"])
+        }
+    }
+
     /// What a single other replica has accepted is kept when the owner is gone: R1 has said so, and R0 crashes before
     /// it hears that. Nobody can know that it wasn't decided. R2, which has seen more, must find that out, for nobody
     /// hears what R1 asks about that slot; and R1 refuses R2's first ballot, for it has promised itself a larger one.

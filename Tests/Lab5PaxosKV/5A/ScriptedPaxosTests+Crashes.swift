@@ -38,7 +38,7 @@ extension ScriptedPaxosTests {
     }
 
     /// An acceptor restarts, and knows what it has accepted: a value is chosen, and a proposer hears of that acceptor
-    /// and of one that knows nothing.
+    /// and of one that knows nothing. Then a reader asks right behind an Accept: what it is told must be on disk, too.
     func testAnAcceptorRestarts() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let x = Instance(key: "x", version: 1)
@@ -48,6 +48,16 @@ extension ScriptedPaxosTests {
             cluster.start(1)
             cluster.block(2, from: [0])
             try await cluster.expect(cluster.propose("w", at: x, by: 2), "v")
+
+            let script = cluster.makeScript()
+            for lag in 0..<4 {
+                let (y, value) = (Instance(key: "y\(lag)", version: 1), cluster.value("u"))
+                try await script.prepare(ballot(1, 10), y, at: [0, 1])
+                async let accepted = script.accept(value, in: ballot(1, 10), y, at: [0])
+                try await cluster.world.sleep(for: .microseconds(lag))
+                try await script.prepare(.zero, y, at: [0])
+                _ = try await accepted
+            }
         }
     }
 
@@ -101,13 +111,17 @@ extension ScriptedPaxosTests {
     }
 
     /// Reading what nobody has written leaves nothing on any disk, also not when something else is saved later.
+    /// Some of the time answers come one after the other, and then one acceptor gives none.
     func testReadsLeaveNothingBehind() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
             try await cluster.expect(cluster.propose("v", at: Instance(key: "x", version: 1), by: 0), "v")
             let before = (0..<cluster.size).map { cluster.diskSize(of: $0) }
             for version in 2...200 {
+                if version == 80 { cluster.messages.delay(.replies(from: [1], to: [0, 1, 2]), by: .milliseconds(2)) }
+                if version == 140 { cluster.messages.drop(.replies(from: [2], to: [0, 1, 2])) }
                 try await cluster.expect(cluster.read(Instance(key: "x", version: version), by: version % 3), nil)
             }
+            cluster.messages.endAll()
             let client = cluster.makeClient()
             for version in 201...300 { try await client.expect(nil, at: "x", version: version) }
             try await cluster.expect(cluster.propose("w", at: Instance(key: "y", version: 1), by: 0), "w")

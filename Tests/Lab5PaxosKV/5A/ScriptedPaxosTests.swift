@@ -200,7 +200,7 @@ final class ScriptedPaxosTests: LabTestCase {
     }
 }
 
-private func ballot(_ number: Int, _ proposer: Int) -> Ballot { Ballot(number: number, proposer: proposer) }
+func ballot(_ number: Int, _ proposer: Int) -> Ballot { Ballot(number: number, proposer: proposer) }
 
 extension PaxosCluster {
     /// S1 reads, and finds a vote at S0 when it only asks. Those who promise it a ballot have accepted another value,

@@ -71,7 +71,10 @@ final class ReadTests: LabTestCase {
     /// Answers to what was sent before a get came say nothing about the time since. They are late; meanwhile the leader
     /// is cut off, another is elected and writes, and a get comes to the old one.
     func testOldAnswersDoNotCount() {
-        reads(ReadServer.self, Clerk.self, points: 6) { try await $0.readAmongOldAnswers(by: [.log, .readIndex]) }
+        reads(ReadServer.self, Clerk.self, points: 6) { cluster in
+            try await cluster.readAmongOldAnswers(by: [.log, .readIndex])
+            try await cluster.readAmongOldAnswers(by: [.readIndex], isAlone: false)
+        }
     }
 
     /// A rival of the leader is elected, if anybody votes for it, when the leader has just been confirmed.
@@ -86,6 +89,7 @@ final class ReadTests: LabTestCase {
     /// A follower that lags behind must have executed the log as far as the leader says.
     func testAFollowerThatLags() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
+            try await cluster.readAtAFollowerThatHasNothing()
             try await cluster.readAtAFollowerThatLags(by: [.followerReadIndex])
             try await cluster.readWhileTheLeaderAsks()
         }

@@ -55,6 +55,11 @@ final class LeaseTests: LabTestCase {
         }
     }
 
+    /// The first that a voter hears of a term binds it, too; three servers.
+    func testAVoterHearsOnce() {
+        reads(ReadServer.self, Clerk.self, servers: 3, points: 4) { try await $0.askAVoterThatHasHeardOnce() }
+    }
+
     /// A voter that lacks an entry refuses what a new leader sends it, and has heard that leader all the same; three
     /// servers.
     func testAVoterRefusesEntries() {
@@ -154,10 +159,13 @@ final class LeaseTests: LabTestCase {
     func testOnlyLeadersHandOver() {
         reads(ReadServer.self, Clerk.self, points: 4) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
+            // If the leader heard of it, it might give up its lease, and so make up for their mistake.
+            let unheard = cluster.messages.drop(.requests(from: Set(cluster.others(than: leader)), to: [leader]))
             for other in cluster.others(than: leader) {
                 cluster.transferLeadership(from: other, to: (other + 1) % cluster.size)
             }
             try await cluster.sleep(for: .milliseconds(200))
+            unheard.end()
             try await cluster.defyARival(of: cluster.servers.checkOneLeader())
         }
     }

@@ -13,6 +13,7 @@ extension MembershipTests {
             cluster.beginWriting()
             try await cluster.commit(Membership(voters: trios[0], learners: [3]))
             try await cluster.change(to: Membership(voters: .all(Array(trios[..<3]))))
+            try await cluster.expectNoChange()
             try await cluster.change(to: Membership(voters: .all(Array(trios[2...]))))
             try await cluster.change(to: Membership(voters: trios[3]))
             try await cluster.change(to: Membership(voters: trios[0], learners: trios[1].servers))

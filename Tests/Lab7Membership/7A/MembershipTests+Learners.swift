@@ -5,15 +5,20 @@ import LabKit
 // Learners, and what new members find.
 extension MembershipTests {
     /// The cluster begins with a learner. It gets the log from the first entry on, has no vote, and gets one when
-    /// somebody wishes it.
+    /// somebody wishes it. While another change can't be committed it stays a learner, and S5 an outsider.
     func testTheFirstLearner() {
-        members(MemberServer.self, servers: 4, learners: [3], points: 3) { cluster in
+        members(MemberServer.self, servers: 6, learners: [3], points: 3) { cluster in
             let leader = try await cluster.settle()
             try await cluster.expectAllApplied(on: 3, after: "the first write, and it learns since the beginning")
             let others = (0..<3).filter { $0 != leader }
             for server in others { cluster.servers.crash(server) }
             try await cluster.expectNoWrite(
                 at: leader, because: "S3 is a learner, and two of three voters are down")
+            _ = cluster.propose(Membership(voters: trio(0), learners: [3, 4]), at: leader)
+            try await cluster.sleep(for: .seconds(1))
+            cluster.servers.disconnect(3)
+            try await cluster.sleep(for: .seconds(2))
+            cluster.servers.connect(3)
             for server in others { cluster.servers.start(server) }
             try await cluster.commit(Membership(voters: .majority([0, 1, 2, 3])))
         }
@@ -198,10 +203,11 @@ extension MembershipTests {
     /// Only the old voters have heard that they have no vote any more when the leader crashes, and they have heard it
     /// twice. Their logs are longer than those of all new ones, so that one of them must lead once more, until the new
     /// ones have agreed. It needs two of their votes, and at first there is one. With every other seed the old voters
-    /// become learners instead of leaving.
+    /// become learners instead of leaving. They aren't those that the cluster began with.
     func testOldVotersAreStillNeeded() {
-        members(MemberServer.self, servers: 6, points: 5) { cluster in
+        members(MemberServer.self, servers: 6, first: .majority([0]), points: 5) { cluster in
             let (old, new) = (trio(0), trio(1))
+            try await cluster.change(to: Membership(voters: old))
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             try await cluster.commit(Membership(voters: .all([old, new])))

@@ -6,15 +6,16 @@ import LabKit
 extension MembershipTests {
     /// A leader that is cut off appends a membership. Meanwhile the log of the others becomes a snapshot, which takes
     /// the place of that entry, too. By what it tells, the first members are still the last. The entry stands before
-    /// the snapshot's end, and the next time behind it.
+    /// the snapshot's end, then behind it, then it is the very last that the snapshot replaces, then the first after.
     func testASnapshotTakesAChangeBack() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
-            cluster.servers.snapshotInterval = 10
-            for count in [0, 200] {
+            for (count, distance) in [(0, nil), (200, nil), (20, 0), (20, 1)] {
                 let leader = try await cluster.settle()
                 cluster.servers.disconnect(leader)
                 for number in 0..<count { _ = cluster.servers.submit("in vain \(number)", to: leader) }
                 _ = cluster.propose(Membership(voters: trio(0), learners: [3]), at: leader)
+                let index = cluster.servers.inspect(leader)?.lastIndex ?? count
+                cluster.servers.snapshotInterval = distance.map { index - $0 } ?? 10
                 try await cluster.write(many: 50)
                 cluster.servers.connect(leader)
                 try await cluster.expectAllApplied(on: leader, after: "it could hear the others again")
@@ -50,7 +51,7 @@ extension MembershipTests {
     }
 
     /// A server has the whole log, but its answers are lost. So it is sent a snapshot, which ends before the last
-    /// membership in its log. That one still counts.
+    /// membership in its log, with every other seed right before it. That one still counts.
     func testTheMembersAfterASnapshot() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -61,14 +62,15 @@ extension MembershipTests {
             _ = cluster.propose(Membership(voters: trio(0), learners: [3]), at: leader)
             let end = cluster.servers.inspect(leader)?.lastIndex
             // The snapshot ends among these commands, and the next one is due only after the membership.
-            cluster.servers.snapshotInterval = start + 5
+            let last = start + (cluster.world.seed % 2 == 0 ? 5 : 8)
+            cluster.servers.snapshotInterval = last
             try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .microseconds(500)) {
                 cluster.servers.inspect(other)?.lastIndex == end
             }
             // It doesn't hear yet that they are committed.
             let unheard = cluster.messages.drop(.requests(from: [leader], to: [other]))
             try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
-                cluster.servers.inspect(leader)?.snapshotIndex == start + 5
+                cluster.servers.inspect(leader)?.snapshotIndex == last
             }
             for rule in [unanswered, unheard] { rule.end() }
             try await cluster.expectAllApplied(on: other, after: "it and S\(leader) could hear each other again")

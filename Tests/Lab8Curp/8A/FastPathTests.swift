@@ -196,6 +196,7 @@ final class FastPathTests: LabTestCase {
     func testCompareAndSwap() {
         curp(CurpServer.self, Clerk.self, isUnreliable: true, points: 5) {
             try await $0.countTogether(clients: 3, attempts: 12)
+            try await $0.swapInVain()
         }
     }
 

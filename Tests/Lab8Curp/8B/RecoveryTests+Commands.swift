@@ -54,6 +54,8 @@ extension RecoveryTests {
             let heard = (leader == odd ? [] : [odd]) + rest
             for witness in heard.prefix(2) { reports[others.firstIndex(of: witness)!].end() }
             _ = try await cluster.waitForView(after: reign.view)
+            // A leader may have put it on record anew, as an orphan.
+            if odd != leader { try cluster.expectOffTheRecord(orphan, at: odd) }
             for report in reports { report.end() }
             try await other.put("y", "what was found is executed by now")
             // The other may follow, as an orphan.
@@ -147,7 +149,8 @@ extension RecoveryTests {
         }
     }
 
-    /// A client has the result of one command, and says so with the next. Both have to be found.
+    /// A client has the result of one command, and says so with the next. Both have to be found. Of another
+    /// client's commands the second is found, and the first comes only then.
     func testAcknowledgements() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
@@ -159,10 +162,15 @@ extension RecoveryTests {
             }
             // Two gets of one key don't conflict.
             for _ in 1...2 { try await cluster.complete(script.command(.get, at: "k"), by: script, in: reign) }
+            let other = cluster.makeScript()
+            let late = other.command(.append("late"), at: "first")
+            try await cluster.complete(other.command(.put("1"), at: "second"), by: other, in: reign)
             cluster.servers.crash(reign.leader)
             log.lose()
             log.end()
-            _ = try await cluster.waitForView(after: reign.view)
+            let next = try await cluster.waitForView(after: reign.view)
+            _ = await other.propose(late, to: next.leader, in: next.view)
+            try await cluster.expectEverywhere("late", at: "first")
             for number in 1...4 { try await cluster.expectEverywhere("\(number)", at: "k\(number)") }
         }
     }

@@ -204,6 +204,24 @@ extension RecoveryTests {
         }
     }
 
+    /// The members are in the middle of their way, where old and new ones may decide together. Nothing is completed in
+    /// one round trip, neither with the leader that began it nor with the next.
+    func testHalfwayToNewMembers() {
+        curp(CurpServer.self, Clerk.self, servers: 6, members: 3, points: 5) { cluster in
+            let client = cluster.makeClient()
+            let reign = try await cluster.settle(client)
+            try await cluster.holdLearners(onTheWayTo: [3, 4, 5], in: reign, client).end()
+            try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
+                cluster.membership(of: reign.leader)?.voters != .majority([0, 1, 2])
+            }
+            try await cluster.expectNoFastPath(for: client, at: reign.leader) { cluster.servers.restart(reign.leader) }
+            let leader = try await cluster.settle(client).leader
+            // A new leader may have gone on by itself, and some ways never lead over two groups.
+            guard case .all = cluster.membership(of: leader)?.voters else { return }
+            try await cluster.expectNoFastPath(for: client, at: leader)
+        }
+    }
+
     /// A server has left, so the leader has opened a second view in its term. Its successor has that marker in the log,
     /// and has not executed it.
     func testTwoViewsOfOneTerm() {
@@ -238,17 +256,8 @@ extension RecoveryTests {
             let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
             _ = try await cluster.settle(writer)
             let reign = try await cluster.settle(reader)
-            // Who lacks over 100 entries gets no vote (Lab 7), and they do as long as the leader hears nothing else.
-            for number in 1...110 { try await writer.put("y", "\(number)") }
-            let learners = [3, 4]
-            let progress = cluster.messages.hold(.replies(from: Set(learners), to: [reign.leader]))
-            cluster.change(to: Array(0..<5), at: reign.leader)
-            // There may be a view for it, or none before they have their votes.
-            try await cluster.world.wait(within: .seconds(1)) {
-                cluster.inspect(reign.leader)?.view ?? .none > reign.view
-            }
-            try await reader.put("y", "now it knows that view")
-            let cutOff = learners + [reign.leader]
+            let progress = try await cluster.holdLearners(onTheWayTo: Array(0..<5), in: reign, reader)
+            let cutOff = [3, 4, reign.leader]
             cluster.servers.partition([cutOff, (0..<3).filter { $0 != reign.leader }])
             let unheard = cluster.messages.drop(.requests(from: [writer.machine], to: Set(cutOff)))
             try await writer.put("x", "1")

@@ -36,6 +36,29 @@ final class RecoveryTests: LabTestCase {
         }
     }
 
+    /// The same with five servers, and a follower stays with the old leader. A client that knows the new view takes it
+    /// for the leader of that.
+    func testADeposedLeaderOfFive() {
+        curp(CurpServer.self, Clerk.self, servers: 5, points: 4) { cluster in
+            let (writer, reader, script) = (cluster.makeClient(), cluster.makeClient(), cluster.makeScript())
+            _ = try await cluster.settle(writer)
+            let old = try await cluster.settle(reader).leader
+            let others = cluster.others(than: old)
+            let (minority, majority) = ([old, others[0]], Array(others[1...]))
+            cluster.servers.partition([minority, majority])
+            cluster.messages.drop(.requests(from: [writer.machine], to: Set(minority)))
+            try await writer.put("x", "1")
+            try await reader.expect("1", at: "x")
+            guard let new = cluster.newestLeader(among: majority) else { return }
+            let view = cluster.reign(of: new).view
+            let command = script.command(.put("1"), at: "k")
+            guard case .accepted = await script.propose(command, to: old, in: view) else { return }
+            try cluster.expectNotAccepted(
+                true, by: old, command, though: "its client named a newer view, which another leader has opened",
+                question: "The client counts this answer with those of the view that it named. Is it one of them?")
+        }
+    }
+
     /// A server was down while the log became a snapshot. What that has executed goes off its record, all else stays;
     /// and the snapshot tells of the view.
     func testASnapshotInsteadOfTheLog() {
@@ -64,6 +87,7 @@ final class RecoveryTests: LabTestCase {
             cluster.servers.restart(cluster.others(than: late)[1])
             reign = try await cluster.waitForView(after: reign.view)
             try await write(60)
+            try cluster.expectSnapshot(on: reign.leader, after: "120 writes of over 30 bytes each", limit: 2000)
             cluster.servers.start(late)
             _ = try await cluster.settle(client)
             try await cluster.expect(roundTrips: 1, since: "all are in one view") { try await client.put("x", "2") }

@@ -228,6 +228,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         guard !isLeftOut(server), let running = group.running[server] else { return nil }
         let bytes = Array(command.utf8)
         let submission = world.visit(running.replica.raft, on: running.platform) { $0.start(bytes) }
+        world.simulator.callDidReturn()
         world.recorder?.didSubmit(command, to: group.names[server], submission)
         rules.didSubmit(bytes, to: server, submission)
         // If the power failed meanwhile, nobody hears of the answer.

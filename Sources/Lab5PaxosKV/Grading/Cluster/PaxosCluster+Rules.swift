@@ -27,8 +27,9 @@ extension PaxosCluster: MessageWatcher {
         }
         guard let promise = message.reply(to: Prepare.self) else { return }
         isBegun = true
+        let isNews = promise.isGranted && request.ballot > .zero || rules.durability.isNews(promise, of: message.sender)
         try rules.acceptor(message.sender, didAnswer: request, promise)
-        try look(at: message.sender, request.instance, isDiskRead: promise.isGranted && request.ballot > .zero, &rules)
+        try look(at: message.sender, request.instance, isDiskRead: isNews, &rules)
     }
 
     private func acceptDidLeave(_ request: Accept, _ message: Message, _ rules: inout PaxosRules) throws(LabFailure) {

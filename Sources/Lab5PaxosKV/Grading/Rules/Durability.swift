@@ -5,8 +5,9 @@ import LabKit
 struct Durability {
     private var told: [Int: [Instance: AcceptorState]] = [:]
 
-    /// An acceptor's promise leaves it.
+    /// An acceptor's promise leaves it. Granted or not, it tells a vote, and a reader relies on that.
     mutating func acceptor(_ acceptor: Int, didPromise promise: Promise) {
+        if let vote = promise.vote { self.acceptor(acceptor, didAccept: vote, at: promise.instance) }
         guard promise.isGranted, promise.ballot > .zero else { return }
         raise(acceptor, promise.instance) { $0.promised = max($0.promised, promise.ballot) }
     }
@@ -21,6 +22,11 @@ struct Durability {
 
     private mutating func raise(_ acceptor: Int, _ instance: Instance, _ body: (inout AcceptorState) -> Void) {
         body(&told[acceptor, default: [:]][instance, default: AcceptorState()])
+    }
+
+    /// Whether a promise tells of a vote that its acceptor has told nobody of yet.
+    func isNews(_ promise: Promise, of acceptor: Int) -> Bool {
+        promise.vote.map { $0.ballot > told[acceptor]?[promise.instance]?.vote?.ballot ?? .zero } ?? false
     }
 
     /// The instances of which an acceptor has told anything.

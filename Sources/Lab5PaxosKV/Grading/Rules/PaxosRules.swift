@@ -8,7 +8,8 @@ struct PaxosRules {
     private var ballots = BallotRules()
     private var promises = KeptPromises()
     private var values: BackedValues
-    private var durability = Durability()
+    /// What acceptors must not forget.
+    private(set) var durability = Durability()
 
     /// - Parameter servers: how many acceptors there are.
     init(servers: Int) {

@@ -4,6 +4,18 @@ import LabKit
 // What servers say to each other for a get comes late, or never.
 
 extension ReadCluster {
+    /// The very first entry is committed, and a follower that is asked for it has executed nothing yet.
+    public func readAtAFollowerThatHasNothing() async throws {
+        let leader = try await servers.checkOneLeader()
+        let follower = (leader + 1) % size
+        let late = messages.hold(.requests(from: [leader], to: [follower]))
+        try await makeClient(nearest: leader).put("x", "first")
+        let reading = makeClient(.followerReadIndex, nearest: follower).begin("x")
+        try await sleep(for: latency * 10)
+        late.end()
+        try await expect(reading, "first")
+    }
+
     /// A follower lags behind by some entries, which come late and in any order. Two gets that it is asked for wait for
     /// them. One that came earlier waits there already, and another learns its index late: these say nothing about gets
     /// that came since.
@@ -73,23 +85,26 @@ extension ReadCluster {
     /// Answers are late that followers gave before a get came; meanwhile the leader is cut off, another is elected and
     /// writes, and the get comes to the old one. Another waits there since before: what is asked for that one says
     /// nothing about the time since, either. A third comes when the answers are there, which say no more by that.
-    public func readAmongOldAnswers(by modes: [ReadMode]) async throws {
+    /// - Parameter isAlone: whether it is cut off alone. Else one follower stays with it, whose answers are new.
+    public func readAmongOldAnswers(by modes: [ReadMode], isAlone: Bool = true) async throws {
         let writer = makeClient()
         for mode in modes {
             let leader = try await settle(writer, "1")
-            let others = Set(others(than: leader))
+            let minority: Set = isAlone ? [leader] : [leader, (leader + 2) % size]
+            let others = Set(0..<size).subtracting(minority)
             let readers = (0..<3).map { _ in makeClient(mode, nearest: leader) }
             for reader in readers { try await reader.expect("1", at: "x") }
             try await waitForQuiet()
             let late = messages.hold(.replies(from: others, to: [leader]))
             let early = readers[0].begin("x")
             try await wait(within: .seconds(1)) { late.heldCount >= others.count }
-            messages.drop(.requests(from: [leader], to: others))
-            messages.drop(.requests(from: others, to: [leader]))
+            messages.drop(.requests(from: minority, to: others))
+            messages.drop(.requests(from: others, to: minority))
             setReach(of: writer, to: others.sorted())
             try await writer.put("x", "2")
             let reading = readers[1].begin("x")
-            try await sleep(for: latency * 4)
+            // Who stays is to answer a heartbeat that was sent since.
+            try await sleep(for: latency * (isAlone ? 4 : 30))
             late.release()
             try await sleep(for: latency * 2)
             let last = readers[2].begin("x")

@@ -87,6 +87,36 @@ extension ReadCluster {
         deaf.end()
     }
 
+    /// Of three servers, one has missed some elections, and is bound to nobody. It hears the leader once, learns of its
+    /// term by that, and answers. Then the third one asks it for its vote.
+    public func askAVoterThatHasHeardOnce() async throws {
+        let writer = makeClient()
+        var leader = try await settle(writer, "1")
+        let voter = (leader + 1) % size
+        servers.crash(voter)
+        // So many that it is still behind when it has stood for election itself.
+        for _ in 0..<4 {
+            servers.restart(leader)
+            leader = try await settle(writer, "1")
+        }
+        let deaf = messages.drop(.requests(from: [leader], to: [voter]))
+        try await defyARival(of: leader) { [self] _ in
+            let mute = messages.drop(.requests(from: [voter], to: Set(0..<size)))
+            servers.start(voter)
+            try await waitForCandidacy(of: voter, after: voter)
+            for rule in [deaf, mute] { rule.end() }
+            try await letOneRequestPass(from: leader, to: voter)
+        }
+    }
+
+    /// A voter hears the leader once more, and is heard. What the leader sends it after that gets lost.
+    private func letOneRequestPass(from leader: Int, to voter: Int) async throws {
+        let heartbeats = messages.count(.requests(from: [leader], to: [voter]))
+        try await wait(within: .milliseconds(200)) { heartbeats.count > 0 }
+        messages.drop(.requests(from: [leader], to: [voter]))
+        try await sleep(for: latency * 2.2)
+    }
+
     /// Of three servers, one lacks an entry, and refuses what a new leader sends it. That may be a confirmation to the
     /// leader, so it binds the voter like any other. Then the third one stands for election, and asks it for its vote.
     public func askAVoterThatRefuses() async throws {
@@ -104,12 +134,8 @@ extension ReadCluster {
         unheard.end()
         guard isElected else { return refusals.end() }
         try await defyARival(of: successor, standing: leader) { _ in
-            // One refusal is heard, and what the leader then sends gets lost.
             refusals.end()
-            let heartbeats = self.messages.count(.requests(from: [successor], to: [voter]))
-            try await self.wait(within: .milliseconds(200)) { heartbeats.count > 0 }
-            self.messages.drop(.requests(from: [successor], to: [voter]))
-            try await self.sleep(for: self.latency * 2.2)
+            try await self.letOneRequestPass(from: successor, to: voter)
         }
     }
 

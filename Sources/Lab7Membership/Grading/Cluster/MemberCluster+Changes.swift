@@ -130,6 +130,22 @@ extension MemberCluster {
         rules.look(at: leader)
     }
 
+    /// The cluster has reached its goal, and its leader must leave it at that.
+    /// - Throws: `goalNotReached`.
+    public func expectNoChange(for duration: Duration = .milliseconds(500)) async throws {
+        let leader = try await leader()
+        guard let before = membership(of: leader) else { return }
+        try await sleep(for: duration)
+        guard let after = membership(of: leader), after.index > before.index else { return }
+        throw LabFailure(
+            .goalNotReached, nodes: [leader], index: after.index, section: "6",
+            message: """
+                the cluster has had the members that it was to have since index \(before.index), and nobody has asked \
+                for others. But S\(leader) goes on: it has appended a membership at index \(after.index). \(situation)
+                """,
+            question: "When is the way over: does the leader compare its members with its goal before the next step?")
+    }
+
     private func notReached(_ goal: Membership, within limit: Duration) -> LabFailure {
         LabFailure(
             .goalNotReached, nodes: leaders, section: "6",

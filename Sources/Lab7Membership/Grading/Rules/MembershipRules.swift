@@ -134,7 +134,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     /// does no harm.
     package func handlerWillBegin(at server: Int, from caller: Int?, _ method: any Method.Type, arguments: [UInt8]) {
         guard let caller, caller != server, let sight = sights[caller], sight.state.role == .leader,
-            isOutside(server, by: caller), isOutside(server, by: server),
+            isStranger(server) || isOutside(server, by: caller) && isOutside(server, by: server),
             // Raft's own requests have a term. A service above it may ask whom it likes: in Lab 8 a new leader asks all
             // others what they have on record.
             (method as? any LabelledMethod.Type)?.terms(in: arguments).isEmpty == false
@@ -143,18 +143,24 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         let disturbance = Disturbance(leader: caller, term: sight.state.term, server: server)
         disturbances[disturbance, default: 0] += 1
         guard disturbances[disturbance] == 5 else { return }
+        let since = isStranger(server) ? "never did" : "both have known that for more than a second"
         world.fail(
             LabFailure(
                 .outsiderDisturbed, nodes: [caller, server], term: sight.state.term, section: "6",
                 message: """
                     S\(caller), which leads term \(sight.state.term), sends \(method.name) to S\(server) again and \
-                    again, though S\(server) takes no part, and both have known that for more than a second. These are \
-                    the members: \(sight.entry.membership.words).
+                    again, though S\(server) takes no part, and \(since). These are the members: \
+                    \(sight.entry.membership.words).
                     """,
                 question: """
                     A server knows more peers than there are members: does a leader ask the last membership in its log \
                     whom to send to?
                     """))
+    }
+
+    /// Whether no membership has ever named a server.
+    private func isStranger(_ server: Int) -> Bool {
+        !first.contains(server) && !changes.contains { $0.entry.membership.contains(server) }
     }
 
     /// Whether somebody has known for long that a server takes no part. Until then it may be told of that.

@@ -227,6 +227,53 @@ extension CurpCluster {
             question: "What must a server still know of a command after a restart, or when a snapshot has come?")
     }
 
+    /// A value is replaced only if it is the very one that was expected: not if it comes before or after that in the
+    /// alphabet, nor if one begins with the other.
+    /// - Throws: `wrongValue`.
+    public func swapInVain() async throws {
+        let clerk = makeClerk()
+        try await clerk.put("kept", "b")
+        for old in ["", "a", "bb", "c"] {
+            let hasSwapped = try await clerk.compareAndSwap("kept", old: old, new: "z")
+            let value = try await clerk.get("kept")
+            guard hasSwapped || value != "b" else { continue }
+            throw LabFailure(
+                .wrongValue, section: "3.2",
+                message: """
+                    'kept' was 'b', and a clerk asked to make it 'z' if it is '\(old)'. It was told \(hasSwapped), and \
+                    the value is '\(value)' now.
+                    """,
+                question: "With what does the store compare the value, and how does the clerk know what came of it?")
+        }
+    }
+
+    /// A server's log has grown far beyond what it was told to keep.
+    /// - Parameters:
+    ///   - event: what has filled it, to follow "after".
+    ///   - limit: its `maxRaftState`, in bytes.
+    /// - Throws: `stateTooLarge` if it has no snapshot.
+    public func expectSnapshot(on server: Int, after event: String, limit: Int) throws {
+        guard servers.inspect(server)?.snapshotIndex == 0 else { return }
+        throw LabFailure(
+            .stateTooLarge, nodes: [server], section: "3.3",
+            message: "S\(server) has taken no snapshot after \(event), though its maxRaftState is \(limit) bytes.",
+            question:
+                "Who looks how large Raft's state is (node.disk.raftState), and hands Raft the store, as in Lab 3B?")
+    }
+
+    /// A witness has just executed a marker, and so has nothing on record of the view before.
+    /// - Throws: `memoryGrows`.
+    public func expectOffTheRecord(_ command: CurpCommand, at witness: Int) throws {
+        guard let state = inspect(witness), state.commands.contains(where: { $0.id == command.id }) else { return }
+        throw LabFailure(
+            .memoryGrows, nodes: [witness], section: "3.4",
+            message: """
+                S\(witness) is in \(state.view.oneLine), and still has on record what it was asked for in the view \
+                before: \(command.oneLine).
+                """,
+            question: "What wasn't recovered can't have been complete. What does a marker leave on the record?")
+    }
+
     /// A clerk can't have replaced a value that wasn't there any more when it could first reach anybody who leads.
     /// - Throws: `resultChanged`.
     public func expectNoSwap(_ hasSwapped: Bool, at key: String) throws {

@@ -189,25 +189,6 @@ extension CurpCluster {
         return (Task { try await clerk.compareAndSwap(key, old: "", new: "swapped") }, road)
     }
 
-    /// Servers were replaced: who goes by the old members is refused.
-    /// - Throws: `wronglyAccepted`.
-    public func expectOnlyNewMembers(_ script: ScriptedClient, in reign: Reign, after last: View) async throws {
-        func expectRefusal(_ isAccepted: Bool, by server: Int, _ command: CurpCommand) throws {
-            try expectNotAccepted(
-                isAccepted, by: server, command, though: "its client named the view of the old members",
-                question: """
-                    A client that knows the old members counts those. What makes a view another one, besides its term?
-                    """)
-        }
-        let command = script.command(.put("1"), at: "old members")
-        for witness in others(than: reign.leader) where membership(of: reign.leader)?.contains(witness) == true {
-            let reply = await script.record(command, at: [witness], in: last)[0]
-            try expectRefusal(reply == .accepted, by: witness, command)
-        }
-        guard case .accepted = await script.propose(command, to: reign.leader, in: last) else { return }
-        try expectRefusal(true, by: reign.leader, command)
-    }
-
     /// Clients count together: each adds one to a number if nobody else has meanwhile, and is told whether it has. Who
     /// has sees that at once.
     /// - Parameters:

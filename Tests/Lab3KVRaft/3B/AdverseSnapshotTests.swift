@@ -25,8 +25,8 @@ final class AdverseSnapshotTests: LabTestCase {
     }
 
     /// A follower that lacks what its leader has no more, and can't answer, is sent the snapshot again and again. It
-    /// hears its leader, and so has no reason for an election. Later it has held some, and only its answers to the
-    /// snapshot tell of their terms.
+    /// hears its leader, and so has no reason for an election. Later it has held some, and only one answer to the
+    /// snapshot tells of their terms.
     func testAMuteFollowerThatNeedsASnapshot() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 5
@@ -46,7 +46,11 @@ final class AdverseSnapshotTests: LabTestCase {
             cluster.setLink(from: leader, to: mute, isUp: false)
             try await cluster.sleep(for: .seconds(2))
             cluster.world.messages.drop(.requests(from: [mute], to: Set(0..<3)))
+            let answer = cluster.world.messages.hold(.replies(from: [mute], to: [leader]))
             cluster.heal()
+            try await cluster.world.wait(within: .seconds(1)) { answer.heldCount > 0 }
+            cluster.setLink(from: leader, to: mute, isUp: false)
+            answer.end()
             try await cluster.sleep(for: .milliseconds(600))
         }
     }

@@ -57,7 +57,8 @@ public struct Peer: Sendable {
             let arguments = try WireEncoder().encode(constant: request, of: platform.life)
             let reply = await platform.call(
                 R.self, at: address, arguments: arguments, timeout: timeout, isolation: #isolation)
-            return try reply.map { try WireDecoder().decode(R.Reply.self, from: $0) }
+            guard let reply else { return nil }
+            return try WireDecoder().decode(R.Reply.self, from: reply, for: platform.life)
         } catch {
             platform.refuse("\(platform.name) can't call \(R.self): \(error). Encoding and decoding must agree.")
             return nil
@@ -80,7 +81,7 @@ extension Node {
         let platform = platform
         platform.serve(type, on: isolation) { bytes in
             do {
-                let request = try WireDecoder().decode(R.self, from: bytes)
+                let request = try WireDecoder().decode(R.self, from: bytes, for: platform.life)
                 guard let reply = await handler(request) else { return nil }
                 return try WireEncoder().encode(constant: reply, of: platform.life)
             } catch {

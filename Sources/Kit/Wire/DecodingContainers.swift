@@ -15,7 +15,7 @@ struct ValueDecoder: Decoder, SingleValueDecodingContainer {
             throw input.mismatch([String: Any].self, Tag.name(of: Tag.fields), tag, at: position)
         }
         if ObjectIdentifier(type) == DictionaryKey.type { input.dictionary = position }
-        return KeyedDecodingContainer(FieldsDecoder(input: input, start: position))
+        return input.containers.container(for: type, of: input, start: position)
     }
 
     func unkeyedContainer() throws -> any UnkeyedDecodingContainer {
@@ -82,9 +82,10 @@ struct ValueDecoder: Decoder, SingleValueDecodingContainer {
 
 /// Decodes the fields of a keyed container, in any order.
 struct FieldsDecoder<Key: CodingKey>: KeyedDecodingContainerProtocol {
-    let input: WireInput
-    /// The offset of the container's tag.
-    let start: Int
+    let fields: Fields
+
+    private var input: WireInput { fields.input }
+    private var start: Int { fields.start }
 
     var codingPath: [any CodingKey] { input.codingPath(at: start) }
     var allKeys: [Key] {

@@ -3,28 +3,14 @@
 /// To make one takes three look-ups of generic types and an allocation: two fifths of the time for a struct of two
 /// fields, and 5 % of all that the tests of Labs 3 and 4 take. A ``FieldsEncoder`` knows nothing but its output, and so
 /// the next value's is the same.
-struct FieldsContainers {
-    /// A container as an object, whose type follows from that of the keys.
-    private final class Kept<Container> {
-        private let container: Container
-
-        init(_ container: Container) {
-            self.container = container
-        }
-
-        /// Never inlined: here the container's type is known from the object, elsewhere it would be looked up.
-        @inline(never)
-        func get() -> Container { container }
-    }
-
-    /// Each type of keys has a place, by its address; two with the same place take turns.
-    private var places: [(keys: ObjectIdentifier, kept: AnyObject)?] = Array(repeating: nil, count: 256)
+struct FieldsEncoders {
+    private var places: [(keys: ObjectIdentifier, kept: AnyObject)?] = Array(repeating: nil, count: Places.count)
 
     /// The container for keys of a type.
     @inline(__always)
     mutating func container<Key: CodingKey>(for keys: Key.Type, of output: WireOutput) -> KeyedEncodingContainer<Key> {
         let type = ObjectIdentifier(keys)
-        let place = Int(bitPattern: type) >> 4 & 255
+        let place = Places.place(of: Int(bitPattern: type))
         if let (known, kept) = places[place], known == type {
             return unsafeDowncast(kept, to: Kept<KeyedEncodingContainer<Key>>.self).get()
         }
@@ -38,5 +24,50 @@ struct FieldsContainers {
         let container = KeyedEncodingContainer(FieldsEncoder<Key>(output: output))
         places[place] = (ObjectIdentifier(keys), Kept(container))
         return container
+    }
+}
+
+/// The same for the decoders of one input. A ``FieldsDecoder`` knows where its fields are, so it is given again only
+/// when nobody has it any more.
+struct FieldsDecoders {
+    private var places: [(keys: ObjectIdentifier, fields: Fields, kept: AnyObject)?] =
+        Array(repeating: nil, count: Places.count)
+
+    /// The container for keys of a type, whose tag is at `start`.
+    @inline(__always)
+    mutating func container<Key: CodingKey>(
+        for keys: Key.Type, of input: WireInput, start: Int
+    ) -> KeyedDecodingContainer<Key> {
+        let type = ObjectIdentifier(keys)
+        let place = Places.place(of: Int(bitPattern: type))
+        if let (known, fields, kept) = places[place], known == type {
+            let kept = unsafeDowncast(kept, to: Kept<KeyedDecodingContainer<Key>>.self)
+            if kept.isUnshared() {
+                fields.start = start
+                return kept.get()
+            }
+        }
+        return makeContainer(for: keys, of: Fields(in: input, start: start), at: place)
+    }
+
+    @inline(never)
+    private mutating func makeContainer<Key: CodingKey>(
+        for keys: Key.Type, of fields: Fields, at place: Int
+    ) -> KeyedDecodingContainer<Key> {
+        let container = KeyedDecodingContainer(FieldsDecoder<Key>(fields: fields))
+        places[place] = (ObjectIdentifier(keys), fields, Kept(container))
+        return container
+    }
+}
+
+/// Where the fields are that a ``FieldsDecoder`` reads.
+final class Fields {
+    let input: WireInput
+    /// The offset of the container's tag.
+    var start: Int
+
+    init(in input: WireInput, start: Int) {
+        self.input = input
+        self.start = start
     }
 }

@@ -34,9 +34,7 @@ struct KnownElements {
 
     @inline(__always)
     private static func place(of bits: Bits, _ owner: Int) -> Int {
-        // The upper bits of this product depend on all bits of the sum.
-        let sum = bits.wrappedSum() &+ UInt64(truncatingIfNeeded: owner)
-        return Int(truncatingIfNeeded: (sum &* 0x9E37_79B9_7F4A_7C15) >> 53)
+        Places.place(of: Int(truncatingIfNeeded: bits.wrappedSum()) &+ owner)
     }
 
     /// The bytes of an owner's element of this type with these bits; nil if there is none.
@@ -55,7 +53,7 @@ struct KnownElements {
         _ value: Any, _ bits: Bits, as type: ObjectIdentifier, _ owner: Int, bytes: Slice<UnsafeBufferPointer<UInt8>>
     ) {
         guard bytes.count <= 256 else { return }
-        if places.isEmpty { places = Array(repeating: Element(), count: 1 << 11) }
+        if places.isEmpty { places = Array(repeating: Element(), count: Places.count) }
         places[Self.place(of: bits, owner)] = Element(
             type: type, bits: bits, owner: owner, value: value, bytes: Array(bytes))
     }

@@ -20,16 +20,23 @@ public struct WireDecoder: Sendable {
     ///   `debugDescription` says what was expected where, for instance "expected 8 bytes for Double at log[3].term
     ///   (byte 41), found 2". And whatever an `init(from:)` throws.
     public func decode<T: Decodable>(_ type: T.Type, from bytes: [UInt8]) throws -> T {
-        try bytes.withUnsafeBufferPointer { buffer in
-            let input = WireInput(buffer)
-            // A decoder that outlives this call finds no bytes.
-            defer { input.scanner = WireScanner(bytes: UnsafeBufferPointer(start: nil, count: 0)) }
-            var position = 0
-            let value = try input.decode(type, at: &position)
-            guard position == buffer.count else {
-                throw input.corrupted("the end of the input", at: position, found: "\(buffer.count - position) more")
-            }
-            return value
-        }
+        let input = WireInput.take()
+        defer { input.giveBack() }
+        return try input.decode(type, from: bytes)
+    }
+
+    /// The same value, and much faster if the same message has come before.
+    /// - Parameters:
+    ///   - type: the type of the value.
+    ///   - bytes: exactly one encoded value.
+    ///   - receiver: the life of a server that it is for. What its `init(from:)` makes may come from that server's
+    ///     memory, which no other may see.
+    package func decode<T: Decodable & Sendable>(_ type: T.Type, from bytes: [UInt8], for receiver: Int) throws -> T {
+        let input = WireInput.take()
+        defer { input.giveBack() }
+        if let known = input.messages.value(type, of: bytes, for: receiver) { return known.get() }
+        let value = try input.decode(type, from: bytes)
+        if !input.hasObjects { input.messages.add(value, of: bytes, for: receiver) }
+        return value
     }
 }

@@ -1,8 +1,17 @@
+import Synchronization
+
 /// The bytes to decode, shared by the containers of one decoder, and how far they have been read.
 ///
 /// As in ``WireOutput``, no access to a property lasts while code of others runs, and so the checks are off.
-final class WireInput {
-    @exclusivity(unchecked) var scanner: WireScanner
+final class WireInput: @unchecked Sendable {
+    // @unchecked: it belongs to whoever has taken it.
+
+    /// Inputs that nobody uses. None is ever freed, since its containers hold it; there are as many as were in use at
+    /// once.
+    private static let idle = Mutex<[WireInput]>([])
+    private static var noBytes: WireScanner { WireScanner(bytes: UnsafeBufferPointer(start: nil, count: 0)) }
+
+    @exclusivity(unchecked) private(set) var scanner = noBytes
     /// How many values the next one lies in.
     @exclusivity(unchecked) private var depth = 0
     /// The container read last, by the offset of its tag, and the offset of its next field or element.
@@ -14,9 +23,33 @@ final class WireInput {
 
     /// The container read last as a dictionary with string-like keys, by the offset of its tag.
     @exclusivity(unchecked) var dictionary = -1
+    /// Whether an object is among what was decoded.
+    @exclusivity(unchecked) private(set) var hasObjects = false
+    @exclusivity(unchecked) var containers = FieldsDecoders()
+    @exclusivity(unchecked) var messages = KnownMessages()
 
-    init(_ bytes: UnsafeBufferPointer<UInt8>) {
-        scanner = WireScanner(bytes: bytes)
+    private init() {}
+
+    /// An input for the caller alone, until it gives it back.
+    static func take() -> WireInput { idle.withLock { $0.popLast() } ?? WireInput() }
+
+    /// Lets others use it.
+    func giveBack() { Self.idle.withLock { $0.append(self) } }
+
+    /// Decodes the one value that the bytes stand for.
+    func decode<T: Decodable>(_ type: T.Type, from bytes: [UInt8]) throws -> T {
+        try bytes.withUnsafeBufferPointer { buffer in
+            scanner = WireScanner(bytes: buffer)
+            // A decoder that outlives this call finds no bytes.
+            defer { scanner = Self.noBytes }
+            (container, completed, dictionary, hasObjects) = (-1, -1, -1, false)
+            var position = 0
+            let value = try decode(type, at: &position)
+            guard position == buffer.count else {
+                throw corrupted("the end of the input", at: position, found: "\(buffer.count - position) more")
+            }
+            return value
+        }
     }
 
     /// Notes that the container whose tag is at `start` has been read up to `position`.
@@ -117,6 +150,7 @@ extension WireInput {
         try requireDepth(at: start)
         depth += 1
         defer { depth -= 1 }
+        if type is AnyClass { hasObjects = true }
         let isSome = tag == Tag.some && type is any OptionalValue.Type
         let value = try T(from: ValueDecoder(input: self, position: isSome ? start + 1 : start, isSome: isSome))
         position = try end(ofValueAt: start)

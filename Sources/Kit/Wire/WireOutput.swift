@@ -30,7 +30,7 @@ final class WireOutput: @unchecked Sendable {
     @exclusivity(unchecked) private var offsetInParent = 0
     /// What went wrong where an error could not be thrown.
     @exclusivity(unchecked) private var failure: (any Error)?
-    @exclusivity(unchecked) var containers = FieldsContainers()
+    @exclusivity(unchecked) var containers = FieldsEncoders()
     /// Whose it is what it is given; nil if that may change. Else elements may be known from before.
     @exclusivity(unchecked) private var owner: Int?
     @exclusivity(unchecked) private var elements = KnownElements()

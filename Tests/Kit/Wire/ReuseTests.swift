@@ -171,11 +171,71 @@ final class ReuseTests: XCTestCase {
         XCTAssertEqual(try told(2, "two"), ["two"])
     }
 
+    // MARK: - Decoding
+
+    private struct Heard: Decodable, Sendable {
+        let secret: String
+
+        init(from decoder: any Decoder) { secret = Told.secret.withLock { $0 } }
+    }
+
+    func testAMessageIsKnownAgainByItsReceiverAlone() throws {
+        func heard(_ receiver: Int, _ secret: String) throws -> String {
+            Told.secret.withLock { $0 = secret }
+            return try WireDecoder().decode(Heard.self, from: encode(1), for: receiver).secret
+        }
+        // More than there are places.
+        for receiver in 0..<5_000 { XCTAssertEqual(try heard(receiver, "\(receiver)"), "\(receiver)") }
+        XCTAssertEqual(try heard(4_999, "is not decoded again"), "4999")
+    }
+
+    func testMessagesThatDifferInOneByteOrInTheirType() throws {
+        for term in [1, 1, 2, 1] {
+            let bytes = try encode(Entry(term: term, command: [7]))
+            XCTAssertEqual(try WireDecoder().decode(Entry.self, from: bytes, for: 1), Entry(term: term, command: [7]))
+            XCTAssertThrowsError(try WireDecoder().decode(Other.self, from: bytes, for: 1))
+        }
+    }
+
+    private final class Object: Codable, @unchecked Sendable { var number = 1 }
+
+    func testEachMessageHasObjectsOfItsOwn() throws {
+        let bytes = try encode(["a": [Object()]])
+        let first = try WireDecoder().decode([String: [Object]].self, from: bytes, for: 1)
+        first["a"]?[0].number = 2
+        XCTAssertEqual(try WireDecoder().decode([String: [Object]].self, from: bytes, for: 1)["a"]?[0].number, 1)
+    }
+
+    /// Reads its fields only when all its like have their containers.
+    private struct Lazy: Decodable {
+        let fields: KeyedDecodingContainer<Name>
+
+        init(from decoder: any Decoder) throws { fields = try decoder.container(keyedBy: Name.self) }
+    }
+
+    private struct Terms: Decodable {
+        let terms: [Int]
+
+        init(from decoder: any Decoder) throws {
+            terms = try [Lazy](from: decoder).map { try $0.fields.decode(Int.self, forKey: Name("term")) }
+        }
+    }
+
+    func testAContainerThatSomebodyKeepsIsNotGivenAgain() throws {
+        let bytes = try encode([3, 4, 5].map { Entry(term: $0, command: []) })
+        XCTAssertEqual(try decode(Terms.self, bytes).terms, [3, 4, 5])
+        let late = try decode([Lazy].self, bytes)[0]
+        XCTAssertThrowsError(try late.fields.decode(Int.self, forKey: Name("term")))
+    }
+
+    // MARK: - Threads
+
     func testManyThreads() {
         let log = (0..<50).map { Entry(term: $0, command: Array("command \($0)".utf8)) }
         let bytes = try? encode(log)
         DispatchQueue.concurrentPerform(iterations: 200) { _ in
             XCTAssertEqual(try? WireEncoder().encode(constant: log, of: 1), bytes)
+            XCTAssertEqual(try? WireDecoder().decode([Entry].self, from: bytes ?? [], for: 1), log)
         }
     }
 }

@@ -35,7 +35,7 @@ func instructions(_ arguments: inout Arguments) throws {
 }
 
 /// What the runs of a lab cost when somebody last looked, in `Tests/<Lab>/instructions.json`: tests, each with the
-/// millions of instructions that its first seed takes. A new test begins with 0.
+/// millions of instructions that its second seed takes. A new test begins with 0.
 private struct InstructionCounts {
     /// A run may take so many percent more. Two builds of one source differ by less.
     static let bound = 5.0
@@ -60,8 +60,6 @@ private struct InstructionCounts {
 private struct InstructionCounter {
     /// The bundle without its debug information, which valgrind can't read.
     private let stripped: String
-    /// What a process takes that runs no test: it grows with each test that there is.
-    private var millionsToStart = 0.0
 
     init(bundle: String) throws {
         stripped = bundle + ".stripped"
@@ -71,21 +69,30 @@ private struct InstructionCounter {
         guard try Shell.run(["strip", "-g", "-o", stripped, bundle]).status == 0 else {
             throw CommandError("\(bundle) can't be read: build it first.", status: 2)
         }
-        millionsToStart = try millions(of: "NoTarget.NoTests/testNothing")
     }
 
     func remove() { try? FileManager.default.removeItem(atPath: stripped) }
 
-    /// The millions of instructions that the first seed of a test takes.
+    /// The millions of instructions that the second seed of a test takes.
+    ///
+    /// The first one pays for what a process does once: Swift searches all conformances of the bundle for each that it
+    /// needs, and the simulation all symbols for static variables. That grows with every test of any lab.
     func millions(of test: String) throws -> Double {
+        try millions(of: test, seeds: 2) - millions(of: test, seeds: 1)
+    }
+
+    private func millions(of test: String, seeds: Int) throws -> Double {
         let run = try Shell.run(
             ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null", stripped, test],
-            // The watchdog counts real seconds, and here everything takes fifty times as long.
-            environment: ["LAB_SEED": "1", "LAB_WATCHDOG": "600", "SWIFT_DETERMINISTIC_HASHING": "1"])
+            environment: [
+                "LAB_SEED": "", "LAB_SEEDS": "\(seeds)", "LAB_RERUNS": "0", "LAB_JOBS": "1",
+                // The watchdog counts real seconds, and here everything takes fifty times as long.
+                "LAB_WATCHDOG": "600", "SWIFT_DETERMINISTIC_HASHING": "1",
+            ])
         // Its last line is such as "==123== I   refs:      47,614,447".
         let line = run.output.split(separator: "\n").last { $0.contains("I   refs:") }
         guard run.status == 0, let count = line?.split(separator: ":").last.flatMap({ Double($0.filter(\.isNumber)) })
-        else { throw CommandError("\(test) did not pass under valgrind: run it with LAB_SEED=1 to see why.") }
-        return count / 1_000_000 - millionsToStart
+        else { throw CommandError("\(test) did not pass under valgrind: run it with LAB_SEEDS=2 to see why.") }
+        return count / 1_000_000
     }
 }

@@ -152,12 +152,12 @@ struct Grader {
         }
     }
 
-    /// Starts some tests in one process.
+    /// Starts some tests in one process, which gets no workers: whoever starts it deals out the cores.
     func start(_ tests: [String], environment: [String: String] = [:]) throws -> Run {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
         let process = try process([tests.joined(separator: ",")], output: FileHandle.nullDevice)
         process.environment = ProcessInfo.processInfo.environment
-            .merging(["LAB_RESULTS": file.path]) { $1 }.merging(environment) { $1 }
+            .merging(["LAB_RESULTS": file.path, "LAB_JOBS": "1"]) { $1 }.merging(environment) { $1 }
         try process.run()
         return Run(process: process, file: file, tests: tests)
     }

@@ -49,6 +49,17 @@ final class EnvironmentTests: XCTestCase {
             "LAB_REPLAY: \(path)x can't be read: name a file that 'labs shrink' or 'labs soak' wrote.")
     }
 
+    func testJobs() throws {
+        XCTAssertEqual(try LabEnvironment([:]).jobs, ProcessInfo.processInfo.activeProcessorCount)
+        XCTAssertEqual(try LabEnvironment(["LAB_JOBS": "3"]).jobs, 3)
+        let order = try JSONDecoder().decode(RunOrder.self, from: Data(#"{"seeds":[5,6],"proofs":{}}"#.utf8))
+        XCTAssertEqual(try LabEnvironment(["LAB_JOBS": "3"], order: order).jobs, 1)
+        assertProblem(
+            ["LAB_JOBS": "0"],
+            "LAB_JOBS=\"0\" is not a number of processes: write a number from 1 to 1000, such as LAB_JOBS=1 for this "
+                + "process alone.")
+    }
+
     func testEvents() throws {
         XCTAssertNil(try LabEnvironment([:]).events)
         for (text, lines) in ["1": 30, "2": 2, "1000": 1000] {

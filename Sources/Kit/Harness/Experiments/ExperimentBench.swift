@@ -14,24 +14,15 @@ struct ExperimentBench {
     static let current: ExperimentBench? =
         ProcessInfo.processInfo.environment[variable] == "1" ? ExperimentBench() : nil
 
-    private let orders = FileHandle.standardInput
-    private let outcomes = FileHandle.standardError
-
     /// Runs a test as long as somebody asks.
     func serve(_ run: (Experiment) -> Outcome) {
-        var unread = Data()
-        while true {
-            while let end = unread.firstIndex(of: UInt8(ascii: "\n")) {
-                guard let experiment = try? JSONDecoder().decode(Experiment.self, from: unread[..<end]),
-                    let outcome = try? JSONEncoder().encode(run(experiment))
-                else { return }
-                unread = Data(unread[(end + 1)...])
-                // Lab code may have written there, too, and left its line open.
-                try? outcomes.write(contentsOf: Data("\n".utf8) + outcome + Data("\n".utf8))
-            }
-            let more = orders.availableData
-            guard !more.isEmpty else { return }
-            unread += more
+        var orders = LineReader(.standardInput)
+        while let order = orders.next() {
+            guard let experiment = try? JSONDecoder().decode(Experiment.self, from: order),
+                let outcome = try? JSONEncoder().encode(run(experiment))
+            else { return }
+            // Lab code may have written there, too, and left its line open.
+            try? FileHandle.standardError.write(contentsOf: Data("\n".utf8) + outcome + Data("\n".utf8))
         }
     }
 }

@@ -76,8 +76,16 @@ struct Gradebook: Sendable {
     /// `Lab2A`: what the target, or the class of a hidden test, begins with; else the target.
     package static func part(of test: String) -> String {
         let names = test.prefix { $0 != "/" }.split(separator: ".").map(String.init)
-        return names.lazy.compactMap { $0.prefixMatch(of: /Lab[0-9]+[A-Z]/) }.first.map { String($0.output) }
-            ?? names.first ?? test
+        return names.lazy.compactMap(part(beginning:)).first ?? names.first ?? test
+    }
+
+    /// `Lab`, a number and a capital, if a name begins so. A regular expression took as long as a short test.
+    private static func part(beginning name: String) -> String? {
+        let number = name.dropFirst(3).prefix(while: \.isNumber)
+        guard name.hasPrefix("Lab"), !number.isEmpty, name[number.endIndex...].first?.isUppercase == true else {
+            return nil
+        }
+        return String(name[...number.endIndex])
     }
 
     /// All parts, in the order in which people do them: `Tests/<Lab>/2A` holds the graders of `Lab2A`.

@@ -18,6 +18,9 @@ import XCTest
 /// `LAB_SEEDS=1000` runs more seeds, `LAB_SEED=0x2a` exactly one, `LAB_REPLAY=FILE` the run in a file, and
 /// `LAB_RESULTS=FILE` appends a line a run.
 open class LabTestCase: XCTestCase {
+    /// How many scenarios the test has begun; most have one.
+    private var scenarios = 0
+
     /// Runs a scenario against a new cluster for every seed.
     ///
     /// A pass prints one line. The first failure is reported in full, with the command that replays it.
@@ -66,25 +69,17 @@ open class LabTestCase: XCTestCase {
     ) {
         let test = testName
         let environment = LabEnvironment.current
+        func runSeed(at place: Int) -> RunResult {
+            let seed = environment.seeds[place]
+            let result = run(seed, nil, environment.traces != nil)
+            guard place < environment.reruns, result.steps <= Self.stepsOfComparison else { return result }
+            return result.compared(with: run(seed, nil, false))
+        }
+        if let share = environment.share { Workers.work(on: share, of: test, run: runSeed) }
         var logbook = Logbook(of: test, points: points)
         // Who replays a run wants no other.
         if let replay = environment.replay, replay.run.test != test { return }
-        var results: [RunResult] = []
-        var (steps, failures) = (0, 0)
-        for seed in environment.seeds {
-            logbook.runWillBegin(seed)
-            var result = run(seed, nil, environment.traces != nil)
-            if results.count < environment.reruns, result.steps <= Self.stepsOfComparison {
-                result = result.compared(with: run(seed, nil, false))
-            }
-            logbook.note(result)
-            result.record = nil
-            results.append(result)
-            guard result.failure != nil else { continue }
-            (steps, failures) = (steps + result.steps, failures + 1)
-            if failures == environment.failures { break }
-            if environment.failures == nil, steps >= Self.stepsOfFailures { break }
-        }
+        let results = runSeeds(noting: &logbook, runSeed)
         logbook.testDidEnd(results)
         if var first = results.first(where: { $0.failure != nil }) {
             // If the failure was noticed long after its cause, the seed runs again, with the trace of that time.
@@ -98,6 +93,33 @@ open class LabTestCase: XCTestCase {
             // Should a later test crash the process, what was printed so far must not be lost.
             fflush(nil)
         }
+    }
+
+    /// Runs one seed after the other, until so many have failed that the rest would tell nothing new.
+    /// - Parameter run: runs the seed at a place.
+    private func runSeeds(noting logbook: inout Logbook, _ run: (_ place: Int) -> RunResult) -> [RunResult] {
+        let environment = LabEnvironment.current
+        var workers = Workers()
+        defer { workers.end() }
+        scenarios += 1
+        var results: [RunResult] = []
+        var (steps, failures) = (0, 0)
+        for (place, seed) in environment.seeds.enumerated() {
+            logbook.runWillBegin(seed)
+            var result = workers.pass(at: place) ?? run(place)
+            logbook.note(result)
+            result.record = nil
+            results.append(result)
+            if result.failure == nil {
+                // A worker runs the first scenario that it comes to.
+                if place == 0, scenarios == 1 { workers = Workers(for: testName, steps: result.steps) }
+                continue
+            }
+            (steps, failures) = (steps + result.steps, failures + 1)
+            if failures == environment.failures { break }
+            if environment.failures == nil, steps >= Self.stepsOfFailures { break }
+        }
+        return results
     }
 
     private func report(_ results: [RunResult], first: RunResult, leftOut: Int, test: String) -> String {

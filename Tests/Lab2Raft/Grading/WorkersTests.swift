@@ -1,0 +1,106 @@
+import Foundation
+import XCTest
+
+@testable import Harness
+@testable import Lab2RaftGrading
+
+/// Seeds that other processes run: it takes less time, and nobody can tell otherwise.
+final class WorkersTests: XCTestCase {
+    private struct Outcome {
+        let child: Child
+        /// The lines of the results file, without real times.
+        let results: [NSDictionary]
+        /// The seeds that ran in the process itself.
+        var seedsRun: [Int] {
+            child.output.split(separator: "\n").filter { $0.hasPrefix("runs ") }.compactMap { Int($0.dropFirst(5)) }
+        }
+    }
+
+    private func outcome(of fixture: String, jobs: Int, _ variables: [String: String] = [:]) throws -> Outcome {
+        let path = temporaryPath()
+        defer { try? FileManager.default.removeItem(atPath: path) }
+        let child = try Child(
+            fixture, ["LAB_SEEDS": "7", "LAB_JOBS": "\(jobs)", "LAB_RESULTS": path].merging(variables) { $1 })
+        let results = try lines(of: path).map { NSDictionary(dictionary: $0.filter { $0.key != "wallMilliseconds" }) }
+        return Outcome(child: child, results: results)
+    }
+
+    /// - Returns: what came of it with workers.
+    private func compareWithOneProcess(_ fixture: String, line: UInt = #line) throws -> Outcome {
+        let (alone, shared) = (try outcome(of: fixture, jobs: 1), try outcome(of: fixture, jobs: 3))
+        XCTAssertEqual(shared.child.status, alone.child.status, line: line)
+        XCTAssertEqual(shared.results, alone.results, line: line)
+        return shared
+    }
+
+    func testPassesAreTakenOver() throws {
+        let shared = try compareWithOneProcess("testIsLong")
+        XCTAssertEqual(shared.results.count, 7)
+        XCTAssertEqual(shared.seedsRun, [1, 2, 5])
+        XCTAssert(shared.child.output.contains("0 commits, 7 seeds"), shared.child.output)
+    }
+
+    func testAFailureRunsAgainForItsReport() throws {
+        let shared = try compareWithOneProcess("testIsLongAndFails")
+        XCTAssertEqual(shared.seedsRun, [1, 2, 3, 5])
+        XCTAssert(shared.child.output.contains("  seeds  1 of 7 failed: 0x3"), shared.child.output)
+        try shared.child.assertEndsWithReplay(of: "testIsLongAndFails", seed: 3)
+    }
+
+    func testWhatTakesAWorkerDownIsReported() throws {
+        let shared = try compareWithOneProcess("testIsLongAndCrashes")
+        XCTAssertEqual(shared.seedsRun, [1, 2, 3])
+        try shared.child.assertEndsWithReplay(of: "testIsLongAndCrashes", seed: 3)
+    }
+
+    func testASecondScenarioIsNotTakenForTheFirst() throws {
+        let shared = try compareWithOneProcess("testIsLongAndThenFails")
+        XCTAssertEqual(shared.child.status, 1)
+        XCTAssertEqual(shared.seedsRun, [1, 2, 5] + (1...7))
+    }
+
+    func testWorkersCompareTheRunsThatAreToRunTwice() throws {
+        let variables = ["LAB_SEEDS": "21", "LAB_RERUNS": "3"]
+        let shared = try outcome(of: "testDiffersWithOneSeed", jobs: 2, variables)
+        XCTAssertFalse(shared.seedsRun.contains(5))
+        XCTAssert(shared.child.output.contains("  seeds  1 of 21 failed: 0x3"), shared.child.output)
+    }
+
+    func testWhatIsShortOrWrittenDownRunsHere() throws {
+        let folder = temporaryPath()
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        XCTAssertEqual(try outcome(of: "testIsLong", jobs: 3, ["LAB_TRACE": folder]).seedsRun, Array(1...7))
+        XCTAssertEqual(try outcome(of: "testIsShort", jobs: 3, ["LAB_RERUNS": "0"]).seedsRun, Array(1...7))
+    }
+}
+
+extension ChildFixtures {
+    /// A scenario that lets others go first so many times, and does more with seed 3.
+    private func idle(turns: Int = 15_000, atSeed3 more: @escaping Body<Good> = { _ in }) {
+        unchecked(Good.self) { cluster in
+            print("runs \(cluster.world.seed)")
+            fflush(nil)
+            // Where workers tell of their runs.
+            try FileHandle.standardError.write(contentsOf: Data("a line that is left open".utf8))
+            for _ in 0..<turns { await Task.yield() }
+            if cluster.world.seed == 3 { try await more(cluster) }
+        }
+    }
+
+    func testIsShort() { idle(turns: 100) }
+
+    func testIsLong() { idle() }
+
+    func testIsLongAndFails() { idle { _ in throw LabFailure(.noLeader, message: "made up.") } }
+
+    func testIsLongAndCrashes() { idle { _ in abort() } }
+
+    func testIsLongAndThenFails() {
+        testIsLong()
+        testIsLongAndFails()
+    }
+
+    func testDiffersWithOneSeed() {
+        idle(turns: 4_000) { try await $0.sleep(for: .nanoseconds(Int.random(in: 1...1_000_000_000))) }
+    }
+}

@@ -3,7 +3,7 @@ let usage = """
     usage: labs grade [LAB...] --solution DIR [--seeds N] [--seeds-file FILE] [--hidden DIR] [--jobs N]
                       [--format FORMAT] [--out FILE] [--strict] [--require-sandbox] [--allow NAME]
                       [--points-by-rate] [--hidden-tells rule|name|points] [--isolate]
-           labs grade [LAB...] --class DIR --to OUT [--shard K/N] [the same options]
+           labs grade [LAB...] --class DIR --to OUT [--shard K/N] [the same options, but --out]
            labs merge FOLDER... --to OUT
            labs release --to DIR
            labs cheats FOLDER [--only PATCH] [--without-screen] [--isolate]
@@ -38,8 +38,9 @@ let usage = """
                   --isolate gives each server a process of its own, so that no code of the submission runs where its
                   results are made. Lab 2 alone, on Linux; it takes longer, and may (--minutes 60).
                   --class DIR grades each folder, .zip and .tar.gz of DIR, and goes on where it stopped: OUT/scores.csv
-                  is the table, OUT/reports has a report for each student. --shard K/N grades the Kth of N shares, with
-                  the same --seeds-file on each machine.
+                  is the table, OUT/reports has a report for each student, in the FORMAT. With --strict the status is 1
+                  unless all have all points. --shard K/N grades the Kth of N shares, with the same --seeds-file on each
+                  machine.
                   FORMAT is text, json, junit, gradescope, classroom50, prairielearn or autolab.
                   Status: 0 graded, 2 wrong usage, 3 it does not build, 5 it was refused; with --strict 1 if a test
                   failed.

@@ -150,6 +150,30 @@ else
     tail -n 20 "$log" "$work/merged/scores.csv" "$work/grades/scores.csv"
 fi
 
+# --- A class with what nobody can read, and the options of a class
+
+odd=$work/odd
+mkdir -p "$odd/film/Lab2Raft" "$odd/moodle_1_assignsubmission_file" "$work/pipe-within/Lab2Raft"
+truncate -s 4G "$odd/film/Lab2Raft/Film.swift"
+mkfifo "$work/pipe-within/Lab2Raft/Pipe.swift"
+tar -czf "$odd/pipe.tar.gz" -C "$work" pipe-within
+tar -czf "$odd/moodle_1_assignsubmission_file/lab2.tar.gz" -C "$right" Lab2Raft
+graded "a pipe and a huge file stop nobody" 0 "moodle_1_assignsubmission_file has $points of $points points" \
+    Lab2A --class "$odd" --to "$work/odd-grades" --seeds 1
+rm "$odd/film/Lab2Raft/Film.swift"
+graded "a class, strictly" 1 "2 taken over" Lab2A --class "$odd" --to "$work/odd-grades" --strict --format junit
+if grep -q '<testsuites' "$work/odd-grades/reports/moodle_1_assignsubmission_file.xml"; then
+    passed=$((passed + 1))
+    echo "ok: who was graded before has a report in the new format"
+else
+    failed=$((failed + 1))
+    echo "FAILED: who was graded before has no report in the new format"
+fi
+rm -r "$odd/film" "$odd/pipe.tar.gz"
+graded "a class that passes, strictly" 0 "1 taken over" Lab2A --class "$odd" --to "$work/odd-grades" --strict
+graded "one file for a class" 2 "--out is for one submission" --class "$odd" --to "$work/odd-grades" --out "$work/sheet"
+graded "one owner for a class" 2 "names one student" --class "$odd" --to "$work/odd-grades" --format classroom50
+
 # --- A machine that gives no namespaces
 
 mkdir -p "$work/bin"

@@ -47,6 +47,7 @@ struct GradeOptions {
         format = try arguments.choice("--format") ?? .text
         hiddenTests = try arguments.choice("--hidden-tells") ?? .rule
         out = try arguments.option("--out")
+        if case .all = subject { try Self.checkForClass(format, out) }
         if let out { try SheetFile.check(out) }
         let isIsolated = arguments.flag("--isolate")
         // It is built in another way, and so in another place.
@@ -86,6 +87,19 @@ struct GradeOptions {
         default:
             throw CommandError(
                 "--solution DIR is missing, or --class DIR with --to OUT; labs --help says how.", status: 2)
+        }
+    }
+
+    /// - Throws: `CommandError` for what has a meaning for one submission alone.
+    private static func checkForClass(_ format: SheetFormat, _ out: String?) throws {
+        if out != nil {
+            throw CommandError(
+                "--out is for one submission: leave it away, a class's table and reports go to --to OUT.", status: 2)
+        }
+        if format == .classroom50 {
+            throw CommandError(
+                "--format classroom50 names one student, by its variables: use --solution, or another format.",
+                status: 2)
         }
     }
 

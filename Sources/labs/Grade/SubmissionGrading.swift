@@ -18,7 +18,7 @@ struct SubmissionGrading {
     private var exam: Exam { workshop.exam.limited(to: options.labs) }
 
     /// The folders that are read: of the labs that are asked for, and of those that they build on.
-    private var folders: [String] {
+    var folders: [String] {
         let asked = labs.filter { lab in options.labs.isEmpty || options.labs.contains { $0.hasPrefix(lab.number) } }
         return CourseLab.closure(of: asked, in: labs).map(\.name).sorted()
     }
@@ -35,31 +35,31 @@ struct SubmissionGrading {
         }
     }
 
-    /// The sheet of a submission that wasn't taken in.
-    func refused(_ name: String, _ sentence: String) -> ScoreSheet {
-        var sheet = emptySheet(name, notes: [])
-        (sheet.obstacle, sheet.isComplete) = (.refused([sentence]), true)
-        return sheet
-    }
-
     private func emptySheet(_ name: String, notes: [String]) -> ScoreSheet {
         ScoreSheet(
             name, exam: exam, seeds: options.seeds.count, notes: notes, scoring: options.scoring,
             hiddenTests: options.hiddenTests)
     }
 
+    /// Grades the submission in a directory.
+    func grade(_ directory: String, as name: String, to file: SheetFile?) throws -> ScoreSheet {
+        try grade(try Submission(directory: directory, labs: folders), as: name, to: file)
+    }
+
     /// Grades one submission, and writes what is known whenever more is.
     /// - Parameters:
-    ///   - directory: where it is.
+    ///   - intake: reads it, or throws the `Refusal` that its sheet will have.
     ///   - name: what it is called.
     ///   - file: where its sheet goes; nil for nowhere.
-    func grade(_ directory: String, as name: String, to file: SheetFile?) throws -> ScoreSheet {
+    func grade(_ intake: @autoclosure () throws -> Submission, as name: String, to file: SheetFile?) throws
+        -> ScoreSheet
+    {
         let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
         let start = emptySheet(name, notes: isolation + workshop.sandbox.gaps)
         let sheet = Mutex(start)
         do {
             try file?.write(start)
-            let submission = try Submission(directory: directory, labs: folders)
+            let submission = try intake()
             let program = try workshop.build(
                 submission, seconds: options.buildSeconds, isGivenUp: { Interruption.isAsked })
             try Interruption.check()

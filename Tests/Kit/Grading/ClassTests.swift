@@ -77,6 +77,15 @@ final class ClassTests: XCTestCase {
         XCTAssertTrue(table.text.contains("bob"), table.text)
     }
 
+    func testEachHasOneReportInTheFormatThatWasAskedForLast() throws {
+        let records = try ClassRecords(folder)
+        let sheet = ScoreSheet("bob", exam: Exam(tests: []), seeds: 1, notes: [])
+        for format in [SheetFormat.text, .junit] { try records.report(sheet, of: "bob", as: format) }
+        XCTAssertEqual(try FileManager.default.contentsOfDirectory(atPath: "\(folder)/reports"), ["bob.xml"])
+        XCTAssertEqual(
+            FileManager.default.contents(atPath: "\(folder)/reports/bob.xml"), try SheetFormat.junit.render(sheet))
+    }
+
     func testRecordsAreKeptUntilSomethingChanges() throws {
         let records = try ClassRecords(folder)
         let exam = Exam(tests: [Exam.Test(name: "Lab2ATests.T/test", points: 5)])

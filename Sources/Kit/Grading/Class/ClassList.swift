@@ -11,18 +11,6 @@ package enum ClassList {
         let archive: Archive?
     }
 
-    /// What archives there are, by how their names end.
-    enum Archive: String, CaseIterable {
-        case zip = ".zip"
-        case tar = ".tar.gz"
-        case tgz = ".tgz"
-    }
-
-    /// The most bytes that an archive may hold, and the most of one file in it. Both are far more than a submission may
-    /// have: a copy of the whole repository will do.
-    private static let limit = 64 << 20
-    private static let limitOfFile = 8 << 20
-
     /// The submissions of a directory, by name.
     /// - Parameters:
     ///   - directory: where they are.
@@ -33,7 +21,7 @@ package enum ClassList {
         let entries = names.sorted().compactMap { name -> Entry? in
             let path = "\(directory)/\(name)"
             if name.hasPrefix(".") { return nil }
-            if let archive = Archive.allCases.first(where: { name.lowercased().hasSuffix($0.rawValue) }) {
+            if let archive = Archive(named: name) {
                 return Entry(name: String(name.dropLast(archive.rawValue.count)), path: path, archive: archive)
             }
             var isFolder: ObjCBool = false
@@ -55,51 +43,53 @@ package enum ClassList {
     ///   - place: an archive is unpacked there, in place of whatever was there before.
     ///   - labs: the folders that a submission has; it may lie within one folder more.
     /// - Throws: `Refusal` if the archive can't be unpacked.
-    package static func folder(of entry: Entry, unpackedTo place: String, labs: [String]) throws -> String {
-        guard let archive = entry.archive else { return root(of: entry.path, labs) }
-        let files = FileManager.default
-        try? files.removeItem(atPath: place)
-        try files.createDirectory(atPath: place, withIntermediateDirectories: true)
-        guard let size = try size(of: entry.path, archive) else { throw Refusal(nil, "the archive can't be read.") }
-        guard size <= limit else { throw Refusal(nil, "the archive holds \(size) bytes; it may hold \(limit).") }
-        let limits = ["prlimit", "--fsize=\(limitOfFile)", "--cpu=20"]
-        let words =
-            switch archive {
-            case .zip: ["unzip", "-q", "-o", entry.path, "-d", place]
-            case .tar, .tgz:
-                ["tar", "--extract", "--gzip", "--no-same-owner", "--file", entry.path, "--directory", place]
-            }
-        let unpacked = try Tool.run(limits + words, patience: .seconds(30))
-        guard unpacked.ending == .status(0) else { throw Refusal(nil, "the archive can't be unpacked.") }
+    static func folder(of entry: Entry, unpackedTo place: String, labs: [String]) throws -> String {
+        if let archive = entry.archive {
+            try archive.unpack(entry.path, to: place)
+            return root(of: place, labs)
+        }
+        let folder = root(of: entry.path, labs)
+        guard let (name, archive) = try archive(in: folder, labs) else { return folder }
+        try archive.unpack("\(folder)/\(name)", to: place)
         return root(of: place, labs)
     }
 
-    /// How many bytes an archive says it holds; nil if it says nothing that can be understood.
-    private static func size(of path: String, _ archive: Archive) throws -> Int? {
-        switch archive {
-        case .zip:
-            let listed = try Tool.run(["unzip", "-Zt", path], patience: .seconds(30))
-            return listed.output.firstMatch(of: /, ([0-9]+) bytes uncompressed/).flatMap { Int($0.output.1) }
-        case .tar, .tgz:
-            let listed = try Tool.run(["tar", "--list", "--verbose", "--gzip", "--file", path], patience: .seconds(30))
-            guard listed.ending == .status(0) else { return nil }
-            // Rights, owner, size, date, time, name.
-            let sizes = listed.output.split(separator: "\n").compactMap { line in
-                line.split(separator: " ").dropFirst(2).first.flatMap { Int($0) }
-            }
-            return sizes.reduce(0, +)
+    /// Moodle and Gradescope make a folder for each student, with the files that were uploaded: often one archive.
+    /// - Returns: nil if the folder holds labs, or no archive.
+    private static func archive(in folder: String, _ labs: [String]) throws -> (name: String, Archive)? {
+        let names = names(in: folder)
+        guard !names.contains(where: { $0 == "Labs" || labs.contains($0) }) else { return nil }
+        let archives = names.compactMap { name in Archive(named: name).map { (name: name, $0) } }
+        guard archives.count <= 1 else {
+            throw Refusal(nil, "the submission holds \(archives.count) archives: hand in one.")
         }
+        if let name = archives.first?.name, kind(of: "\(folder)/\(name)") != S_IFREG {
+            throw Refusal(name, "is no ordinary file: hand in the archive itself.")
+        }
+        return archives.first
     }
 
     /// A submission may lie in a folder of its archive's name, as archives of repositories do.
     private static func root(of folder: String, _ labs: [String]) -> String {
         var folder = folder
         for _ in 0..<3 {
-            let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [])
-                .filter { !$0.hasPrefix(".") && $0 != "__MACOSX" }
-            guard let name = names.first, names.count == 1, name != "Labs", !labs.contains(name) else { break }
+            let names = names(in: folder)
+            guard let name = names.first, names.count == 1, name != "Labs", !labs.contains(name),
+                kind(of: "\(folder)/\(name)") == S_IFDIR
+            else { break }
             folder += "/\(name)"
         }
         return folder
+    }
+
+    private static func names(in folder: String) -> [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [])
+            .filter { !$0.hasPrefix(".") && $0 != "__MACOSX" }
+    }
+
+    /// Of a link, that it is one: it might lead to another's work.
+    private static func kind(of path: String) -> mode_t? {
+        var status = stat()
+        return lstat(path, &status) == 0 ? status.st_mode & S_IFMT : nil
     }
 }

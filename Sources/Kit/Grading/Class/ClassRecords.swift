@@ -26,13 +26,19 @@ package struct ClassRecords {
         }
     }
 
-    /// Keeps a sheet, and writes the report for whoever handed the submission in.
+    /// Keeps a sheet.
     /// - Throws: what the file system says.
     package func keep(_ sheet: ScoreSheet, of name: String, fingerprint: String) throws {
         try JSONSheet.encode(Record(fingerprint: fingerprint, sheet: sheet))
             .write(to: URL(fileURLWithPath: "\(folder)/records/\(name).json"), options: .atomic)
-        try SheetFormat.text.render(sheet)
-            .write(to: URL(fileURLWithPath: "\(folder)/reports/\(name).txt"), options: .atomic)
+    }
+
+    /// Writes the report for whoever handed the submission in. One of another format goes: it may be of older work.
+    /// - Throws: what the file system says.
+    package func report(_ sheet: ScoreSheet, of name: String, as format: SheetFormat) throws {
+        let path = "\(folder)/reports/\(name)"
+        try format.render(sheet).write(to: URL(fileURLWithPath: path + format.suffix), options: .atomic)
+        for other in SheetFormat.allCases where other.suffix != format.suffix { unlink(path + other.suffix) }
     }
 
     /// All sheets.

@@ -31,7 +31,12 @@ package struct Submission: Sendable {
             throw Refusal(nil, "the submission \(directory.debugDescription) is no folder.")
         }
         var root = directory
-        if !labs.contains(where: { Entry.exists("\(root)/\($0)") }), Entry.exists("\(root)/Labs") { root += "/Labs" }
+        if !labs.contains(where: { Entry.exists("\(root)/\($0)") }), Entry.exists("\(root)/Labs") {
+            root += "/Labs"
+            guard try Entry(root, shownAs: "Labs").kind == .folder else {
+                throw Refusal("Labs", "is no folder: hand in the folder itself, and no link.")
+            }
+        }
         for lab in labs where Entry.exists("\(root)/\(lab)") {
             guard try Entry("\(root)/\(lab)", shownAs: lab).kind == .folder else {
                 throw Refusal(lab, "is no folder: a lab is a folder of Swift files, and no link.")

@@ -4,6 +4,15 @@ import Foundation
 package enum SheetFormat: String, CaseIterable, Sendable {
     case text, json, junit, gradescope, classroom50, prairielearn, autolab
 
+    /// How the name of such a file ends.
+    var suffix: String {
+        switch self {
+        case .text, .autolab: ".txt"
+        case .junit: ".xml"
+        case .json, .gradescope, .classroom50, .prairielearn: ".json"
+        }
+    }
+
     /// The sheet as a file of this format. All but `json`, which is for instructors, may reach students.
     package func render(_ sheet: ScoreSheet) throws -> Data {
         let sheet = self == .json ? sheet : sheet.forStudents

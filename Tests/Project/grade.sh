@@ -174,6 +174,16 @@ graded "a class that passes, strictly" 0 "1 taken over" Lab2A --class "$odd" --t
 graded "one file for a class" 2 "--out is for one submission" --class "$odd" --to "$work/odd-grades" --out "$work/sheet"
 graded "one owner for a class" 2 "names one student" --class "$odd" --to "$work/odd-grades" --format classroom50
 
+# --- The processes of a build: no Swift is known that starts any, so a script stands in for the compiler
+
+mkdir -p "$work/forks"
+printf '#!/bin/sh\nfor n in $(seq 200); do sleep 20 & done; wait\n' >"$work/forks/swift"
+chmod +x "$work/forks/swift"
+PATH=$PWD/$work/forks:$PATH graded "too many processes" 3 "processes at a time, and was given up" \
+    Lab2A --solution Labs --seeds 1
+printf '#!/bin/sh\necho "error: $*"\nexit 1\n' >"$work/forks/swift"
+PATH=$PWD/$work/forks:$PATH graded "two jobs on any machine" 3 "--jobs 2" Lab2A --solution Labs --seeds 1 --jobs 8
+
 # --- A machine that gives no namespaces
 
 mkdir -p "$work/bin"

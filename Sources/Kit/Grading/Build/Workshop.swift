@@ -31,6 +31,8 @@ package final class Workshop {
     private var namesFile: String { "\(home)/names.json" }
     /// Where submissions are built.
     private var products: String { "\(package)/.build/\(isolated == nil ? "" : "guest/")debug" }
+    /// For the compiler's temporary files: there they count as what a build wrote, and go with the submission.
+    private var temporary: String { "\(package)/.build/temporary" }
     /// The graders that were built last.
     private var bundle: String { "\(package)/.build/debug/QuorumPackageTests.xctest" }
     /// What was built last of a submission: graders with its code in them, or the program that holds its servers.
@@ -115,10 +117,13 @@ package final class Workshop {
 
     /// SwiftPM would plan the build as for the last submission, as long as that one's folders are there: of labs that
     /// only this one has, the skeleton would be graded.
+    ///
+    /// The number of jobs is the same on every machine. Memory grows with its square, and when it changes SwiftPM
+    /// compiles the kit again, in a submission's time: an image is built on one machine and grades on others.
     private func command(building product: String) -> [String] {
         [
             "swift", "build", "--package-path", package, "--product", product, "--manifest-cache", "none",
-            "--disable-build-manifest-caching",
+            "--disable-build-manifest-caching", "--jobs", "2",
         ]
     }
 
@@ -221,9 +226,16 @@ package final class Workshop {
         let files = FileManager.default
         forgetSubmission()
         try Mirror.write(submission.files, to: "\(package)/Submission")
+        try files.createDirectory(atPath: temporary, withIntermediateDirectories: true)
+        var watch = BuildWatch(folder: "\(package)/.build")
         let built = try Tool.run(
-            sandbox.words(building: buildCommand, seconds: seconds), environment: environment(of: "Submission"),
-            patience: .seconds(seconds), isGivenUp: isGivenUp)
+            sandbox.words(building: buildCommand, seconds: seconds),
+            environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
+            patience: .seconds(seconds), isGivenUp: isGivenUp, isTooMuch: { watch.isExceeded(by: $0) })
+        if let excess = watch.excessAtTheEnd() {
+            forgetSubmission()
+            throw BuildFailure(sentence: excess, errors: [])
+        }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/Submission/", with: "") }
         guard let ending = built.ending else {
             throw BuildFailure(
@@ -253,7 +265,8 @@ package final class Workshop {
     /// Removes all that was made of an earlier submission: none of it may be linked into this one.
     private func forgetSubmission() {
         let files = FileManager.default
-        try? files.removeItem(atPath: product)
+        // Nobody reads the index for editors, and each submission would add to it.
+        for path in [product, temporary, "\(products)/index"] { try? files.removeItem(atPath: path) }
         for lab in labs {
             let folder = "\(products)/\(lab).build"
             // SwiftPM writes its plan only when it has changed.

@@ -66,8 +66,18 @@ package final class ChildProcess {
         while !wait(options: 0) {}
     }
 
+    /// The processes of its session: itself, and all that it started.
+    var session: [pid_t] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        return names.compactMap { pid_t($0) }.filter { getsid($0) == pid }
+    }
+
     /// Kills what it left in its session.
-    package func killSession() { Foundation.kill(-pid, SIGKILL) }
+    package func killSession() {
+        Foundation.kill(-pid, SIGKILL)
+        // SwiftPM starts each compiler in a group of its own.
+        for process in session { Foundation.kill(process, SIGKILL) }
+    }
 
     private func wait(options: Int32) -> Bool {
         var (status, usage) = (Int32(0), rusage())

@@ -11,12 +11,14 @@ enum Tool {
     ///   - environment: variables to add.
     ///   - patience: after which it is ended.
     ///   - isGivenUp: whether nobody wants it any more.
-    /// - Returns: how it ended, nil if it took too long, and all that it wrote to both streams, as far as
+    ///   - isTooMuch: whether it takes more than it may, and is ended.
+    /// - Returns: how it ended, nil if it was ended, and all that it wrote to both streams, as far as
     ///   `longestOutput` goes.
     /// - Throws: `ChildProcess.Problem` if there is no such program.
     static func run(
         _ words: [String], environment: [String: String] = [:], in directory: String = "/",
-        patience: Duration = .seconds(120), isGivenUp: () -> Bool = { false }
+        patience: Duration = .seconds(120), isGivenUp: () -> Bool = { false },
+        isTooMuch: (ChildProcess) -> Bool = { _ in false }
     ) throws -> (ending: ChildProcess.Ending?, output: String, peakMegabytes: Int) {
         let (nothing, output) = (try Descriptor.nothing(), try Descriptor.pipe())
         output.read.neverWaits()
@@ -32,7 +34,7 @@ enum Tool {
             if !isOver { usleep(10_000) }
             let read = output.read.available(atMost: 1 << 20)
             text += read.prefix(longestOutput - text.count)
-            if ContinuousClock.now > deadline || isGivenUp() { break }
+            if ContinuousClock.now > deadline || isGivenUp() || isTooMuch(child) { break }
         }
         child.kill()
         child.killSession()

@@ -1,0 +1,52 @@
+import Foundation
+import XCTest
+
+@testable import Grading
+
+/// The limits on all processes of a build together, with a shell in place of the compiler.
+final class BuildWatchTests: XCTestCase {
+    private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
+        .path
+
+    override func setUpWithError() throws {
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+    }
+
+    override func tearDown() { try? FileManager.default.removeItem(atPath: folder) }
+
+    private func build(_ script: String) throws -> (ending: ChildProcess.Ending?, excess: String?) {
+        var watch = BuildWatch(folder: folder, megabytes: 4, processes: 8)
+        let ending = try Tool.run(
+            ["bash", "-c", script], in: folder, patience: .seconds(20), isTooMuch: { watch.isExceeded(by: $0) }
+        ).ending
+        return (ending, watch.excessAtTheEnd())
+    }
+
+    func testWhatWasThereBeforeDoesNotCount() throws {
+        try Data(count: 8 << 20).write(to: URL(fileURLWithPath: "\(folder)/kit"))
+        let built = try build("head -c 1M /dev/urandom >object; sleep 0.3 & sleep 0.3; wait")
+        XCTAssertEqual(built.ending, .status(0))
+        XCTAssertNil(built.excess)
+    }
+
+    func testManySmallFilesAreTooMuch() throws {
+        let built = try build("for n in $(seq 6); do head -c 1M /dev/urandom >$n; done; sleep 10")
+        XCTAssertNil(built.ending)
+        XCTAssertEqual(built.excess, "its build wrote more than 4 MB, and was given up.")
+    }
+
+    func testABuildThatIsOverBeforeAnybodyLooks() throws {
+        XCTAssertNotNil(try build("head -c 6M /dev/urandom >object").excess)
+    }
+
+    func testTooManyProcessesAreAllEnded() throws {
+        // Each in a group of its own, as SwiftPM starts compilers.
+        let built = try build("set -m; for n in $(seq 12); do sleep 10 & echo $! >>started; done; wait")
+        XCTAssertEqual(built.excess, "its build had more than 8 processes at a time, and was given up.")
+        usleep(300_000)
+        for number in try String(contentsOfFile: "\(folder)/started", encoding: .utf8).split(separator: "\n") {
+            // One that has ended has no program, also while nobody has waited for it.
+            XCTAssertNil(try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(number)/exe"))
+        }
+    }
+}

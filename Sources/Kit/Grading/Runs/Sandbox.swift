@@ -2,7 +2,7 @@ import Foundation
 
 /// How runs are kept from the machine: with the tools of util-linux, as far as this machine lets them.
 package struct Sandbox: Sendable {
-    private enum Isolation: Sendable {
+    enum Isolation: Sendable {
         /// Namespaces, made by root.
         case ofRoot
         /// Namespaces, made by a user who may make one of users first.
@@ -42,7 +42,7 @@ package struct Sandbox: Sendable {
         self.init(root, found ?? .none, isRoot: isRoot, layers: found == nil ? [] : layers)
     }
 
-    private init(_ root: RuntimeRoot, _ isolation: Isolation, isRoot: Bool, layers: Set<Layer>) {
+    init(_ root: RuntimeRoot, _ isolation: Isolation, isRoot: Bool, layers: Set<Layer>) {
         self.root = root
         self.isolation = isolation
         self.isRoot = isRoot
@@ -114,7 +114,9 @@ package struct Sandbox: Sendable {
         switch isolation {
         case .ofRoot, .ofUser:
             let users = isRoot ? [] : ["--user", "--map-root-user"]
-            let change = isRoot ? ["chroot", "--userspec=\(user)"] : ["chroot"]
+            // Who made a namespace of users is root in it, and could leave the root folder. In one more, where it has
+            // no number, it is nobody.
+            let change = isRoot ? ["chroot", "--userspec=\(user)"] : ["unshare", "--user", "--root"]
             let script = ["sh", "-euc", Self.script, "sandbox", root.path, program.bundle, program.guest ?? ""]
             return Self.namespaces + users + script + unprivileged + change + [root.path, "/bundle"] + arguments
         case .none:

@@ -76,9 +76,13 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// A new leader with a lease doesn't know yet what its predecessor has committed.
+    /// A new leader with a lease doesn't know yet what its predecessor has committed. And one that no majority has
+    /// answered has no lease, though it led a moment ago.
     func testANewLeaseholder() {
-        reads(ReadServer.self, Clerk.self, points: 5) { try await $0.readAtANewLeader(by: modes) }
+        reads(ReadServer.self, Clerk.self, points: 5) { cluster in
+            try await cluster.readAtANewLeader(by: modes)
+            for isAnswered in [false, true] { try await cluster.readAtALeaderThatIsBackAtOnce(isAnswered: isAnswered) }
+        }
     }
 
     /// A follower that lags behind asks a leader with a lease.

@@ -67,22 +67,75 @@ extension ReadCluster {
         guard let leader = try await servers.waitForLeader(among: others(than: first), within: .seconds(5)) else {
             return
         }
+        servers.start(first)
+        for reading in try await beginGets(by: [.clientDriven, .readIndex], atDeposed: leader, writer) {
+            try await expect(reading, "3")
+        }
+    }
+
+    /// A leader hands over, and has its leadership back at once the same way. No majority answers it in the new term,
+    /// so it has no lease, however slow its clock is: what was answered in the earlier term doesn't count. Then it is
+    /// deposed, and gets come as in `readWhileALeaderBeginsToFollow`.
+    /// - Parameter isAnswered: whether one server answers it, and then another one's answer of the earlier term comes.
+    /// - Throws: `staleRead`.
+    public func readAtALeaderThatIsBackAtOnce(isAnswered: Bool) async throws {
+        defer { messages.endAll() }
+        let writer = makeClient()
+        let leader = try await settle(writer, "1")
+        let others = others(than: leader)
+        let (between, slow) = (others[0], others[1])
+        let old = messages.hold(.replies(from: [slow], to: [leader]))
+        try await wait(within: .milliseconds(200)) { old.heldCount > 0 }
+        // Its later answers go their way.
+        messages.delay(.replies(from: [slow], to: [leader]), by: .zero)
+        for (from, to) in [(leader, between), (between, leader)] {
+            transferLeadership(from: from, to: to)
+            // Who waits for the answer that is held has not handed over, and there is nothing to see.
+            guard try await wait(within: .milliseconds(500), until: { servers.status(of: to)?.isLeader == true })
+            else { return }
+        }
+        messages.drop(.replies(from: Set(others.dropFirst(isAnswered ? 1 : 0)), to: [leader]))
+        // So a lease that it should not have lasts until another is elected.
+        servers.setClockRate(0.02, of: leader)
+        try await sleep(for: latency * 2.2)
+        if isAnswered { old.end() }
+        let reading = try await beginGets(by: [.lease], atDeposed: leader, writer)[0]
+        servers.setClockRate(1, of: leader)
+        do {
+            try await expect(reading, "3")
+        } catch var failure as LabFailure where failure.kind == .staleRead {
+            failure.message = """
+                S\(leader) had handed over and was elected again at once. No majority answered it in its new term, so \
+                it had no lease, and it doesn't matter that its clock was slow. \(failure.message)
+                """
+            failure.question = """
+                Which answers does a leader count for its lease: also those to what it sent in an earlier term, be it \
+                that it still remembers them, or that they come late?
+                """
+            throw failure
+        }
+    }
+
+    /// Nobody hears a new leader any more, and the others write '2' and '3' to 'x'. Then gets come to it, and it hears
+    /// of the first write. At the end all rules about messages are over.
+    private func beginGets(
+        by modes: [ReadMode], atDeposed leader: Int, _ writer: ReadClient<Clerk>
+    ) async throws -> [Reading] {
         let others = Set(others(than: leader))
         messages.drop(.requests(from: [leader], to: others))
         let late = messages.hold(.requests(from: others, to: [leader]))
-        servers.start(first)
         setReach(of: writer, to: others.sorted())
         try await writer.put("x", "2")
         // The next heartbeats say that it is committed.
         for _ in 0..<2 { try await waitForQuiet() }
         messages.drop(.requests(from: others, to: [leader]))
         try await writer.put("x", "3")
-        let readings = [ReadMode.clientDriven, .readIndex].map { makeClient($0, nearest: leader).begin("x") }
+        let readings = modes.map { makeClient($0, nearest: leader).begin("x") }
         try await sleep(for: latency * 4)
         late.release()
         try await sleep(for: latency * 10)
         messages.endAll()
         setReach(of: writer, to: Array(0..<size))
-        for reading in readings { try await expect(reading, "3") }
+        return readings
     }
 }

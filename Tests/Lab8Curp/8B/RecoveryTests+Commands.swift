@@ -121,6 +121,7 @@ extension RecoveryTests {
             try await client.append("x", ".")
             try await cluster.expectEverywhere("1 ", at: "k")
             try await cluster.expectEverywhere("new", at: "p")
+            try await cluster.repeatWhileItIsExecuted(by: script, in: reign)
         }
     }
 

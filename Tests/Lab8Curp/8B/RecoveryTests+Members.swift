@@ -109,18 +109,19 @@ extension RecoveryTests {
 
     /// All three members give way to two others. A client knows nothing of that, and asks those who have left: the old
     /// leader knows nobody who leads, and the next one has heard nothing since, and takes that one for the leader.
+    /// At last the new leader leaves, too, while somebody waits in it.
     func testThoseWhoHaveLeftAreAsked() {
-        curp(CurpServer.self, Clerk.self, servers: 5, members: 3, points: 4) { cluster in
+        curp(CurpServer.self, Clerk.self, servers: 6, members: 3, points: 4) { cluster in
             let late = cluster.makeClient()
             let leader = try await cluster.settle(late).leader
             let believer = (leader + 1) % 3
             cluster.servers.setClockRate(0.05, of: believer)
-            cluster.change(to: [3, 4], at: leader)
+            cluster.change(to: [3, 5], at: leader)
             try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
-                cluster.membership(of: leader)?.voters == .majority([3, 4])
+                cluster.membership(of: leader)?.voters == .majority([3, 5])
             }
-            let silence = cluster.messages.drop(.requests(from: Set(0..<5), to: [believer]))
-            _ = try await cluster.servers.waitForLeader(among: [3, 4], within: .seconds(5))
+            let silence = cluster.messages.drop(.requests(from: Set(0..<6), to: [believer]))
+            _ = try await cluster.servers.waitForLeader(among: [3, 5], within: .seconds(5))
             let attempt = late.begin { try await $0.append("x", "1") }
             let isOver = try await cluster.world.wait(within: .seconds(5)) { attempt.isOver }
             silence.end()
@@ -137,6 +138,7 @@ extension RecoveryTests {
                         """)
             }
             try await late.expect("1", at: "x")
+            try await cluster.waitInALeaderThatLeaves(members: [3, 5])
         }
     }
 

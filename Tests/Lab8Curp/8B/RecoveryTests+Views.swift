@@ -18,9 +18,9 @@ extension RecoveryTests {
             cluster.servers.restart(witness)
             // What its predecessor has asked may come again, and late.
             await script.repeatQuestions(ofTerm: reign.view.term, to: others)
-            func expectFrozen(_ witnesses: [Int], _ reason: String) async throws {
+            func expectFrozen(_ witnesses: [Int], in view: View, _ reason: String) async throws {
                 let command = script.command(.put("1"), at: "k")
-                for (witness, reply) in zip(witnesses, await script.record(command, at: witnesses, in: reign.view)) {
+                for (witness, reply) in zip(witnesses, await script.record(command, at: witnesses, in: view)) {
                     try cluster.expectNotAccepted(
                         reply == .accepted, by: witness, command, though: reason,
                         question: """
@@ -29,7 +29,8 @@ extension RecoveryTests {
                             """)
                 }
             }
-            try await expectFrozen(others, "a new leader has already counted what was on record in that view")
+            try await expectFrozen(
+                others, in: reign.view, "a new leader has already counted what was on record in that view")
             // Another is elected, and its questions are late: all that the witness hears of it is a newer term.
             let questions = cluster.messages.hold(.requests(Collect.self))
             let term = cluster.servers.status(of: witness)?.term ?? 0
@@ -40,7 +41,7 @@ extension RecoveryTests {
                 cluster.servers.status(of: witness)?.term ?? 0 > term
             }
             try await expectFrozen(
-                [witness],
+                [witness], in: reign.view,
                 """
                 a new leader has already counted what was on record in that view, and all that came since is a newer \
                 term, and no marker
@@ -61,6 +62,21 @@ extension RecoveryTests {
             try await cluster.expect(roundTrips: 1, since: "witnesses aren't frozen any more") {
                 try await client.append("x", "2")
             }
+            // All that a witness hears of a new leader is its question, so its Raft stays in the term of the last one.
+            try await cluster.expectQuiet()
+            let deaf = cluster.others(than: next.leader)[0]
+            cluster.servers.setClockRate(0.05, of: deaf)
+            cluster.messages.drop(.requests(from: Set(0..<3), to: [deaf]))
+            cluster.messages.delay(.requests(Collect.self, to: [deaf]), by: .zero)
+            let report = cluster.messages.hold(.replies(to: Collect.self, from: [deaf]))
+            cluster.servers.restart(next.leader)
+            if try await cluster.world.wait(within: .seconds(5), until: { report.heldCount > 0 }) {
+                await script.repeatQuestions(ofTerm: next.view.term, to: [deaf])
+                try await expectFrozen(
+                    [deaf], in: next.view,
+                    "it has told a new leader what is on record, and all that came since is the old one's question")
+            }
+            cluster.messages.endAll()
         }
     }
 

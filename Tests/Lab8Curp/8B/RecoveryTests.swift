@@ -91,6 +91,9 @@ final class RecoveryTests: LabTestCase {
             cluster.servers.start(late)
             _ = try await cluster.settle(client)
             try await cluster.expect(roundTrips: 1, since: "all are in one view") { try await client.put("x", "2") }
+            // Each of these takes Raft's state beyond the limit at once.
+            for _ in 0..<8 { try await client.put("y", String(repeating: "long ", count: 500)) }
+            try await cluster.expectShortLogs(after: "8 writes of 2,500 bytes each", limit: 2000)
         }
     }
 

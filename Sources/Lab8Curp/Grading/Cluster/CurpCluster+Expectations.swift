@@ -149,13 +149,16 @@ extension CurpCluster {
     }
 
     /// A leader was deposed, and whoever has asked it before must hear something, if only that it doesn't lead.
+    /// - Parameter event: how it has lost its leadership, to follow its name.
     /// - Throws: `unanswered`.
-    public func expect(_ answered: MessageRule, toReach asked: MessageRule, by leader: Int) async throws {
+    public func expect(
+        _ answered: MessageRule, toReach asked: MessageRule, by leader: Int, who event: String = "was deposed"
+    ) async throws {
         if try await world.wait(within: .seconds(5), until: { answered.count >= asked.count }) { return }
         throw LabFailure(
             .unanswered, nodes: [leader], section: "3.2.3",
             message: """
-                S\(leader) was deposed, and has known it for 5 s. A client had asked it before: \
+                S\(leader) \(event), and has known it for 5 s. A client had asked it before: \
                 \(asked.count - answered.count) of these requests still have no answer, not even that it doesn't lead. \
                 \(situation)
                 """,
@@ -227,6 +230,33 @@ extension CurpCluster {
             question: "What must a server still know of a command after a restart, or when a snapshot has come?")
     }
 
+    /// A command comes again each millisecond while it is committed and executed, and has the same result each time.
+    /// - Throws: `resultChanged`.
+    public func repeatWhileItIsExecuted(by script: ScriptedClient, in reign: Reign) async throws {
+        let swap = script.command(.compareAndSwap(old: "", new: "1"), at: "again")
+        let log = holdLog(of: reign.leader)
+        var attempts: [Task<Propose.Reply?, Never>] = []
+        for number in 0..<30 {
+            attempts.append(Task { await script.propose(swap, to: reign.leader, in: reign.view) })
+            if number == 10 { log.end() }
+            try await sleep(for: .milliseconds(1))
+        }
+        for attempt in attempts {
+            let reply = await attempt.value
+            guard reply == .accepted(result: "1") || reply == .executed(result: "1") else { continue }
+            throw LabFailure(
+                .resultChanged, nodes: [reign.leader], section: "3.3",
+                message: """
+                    this command came again and again while it was committed: \(swap.oneLine). Its result is '', and \
+                    once S\(reign.leader) said that it is '1', which the command itself has written. \(situation)
+                    """,
+                question: """
+                    A leader looks whether a command is executed, and whether it waits in the log. What if it is \
+                    executed between the two: is there an await?
+                    """)
+        }
+    }
+
     /// A value is replaced only if it is the very one that was expected: not if it comes before or after that in the
     /// alphabet, nor if one begins with the other.
     /// - Throws: `wrongValue`.
@@ -259,6 +289,24 @@ extension CurpCluster {
             message: "S\(server) has taken no snapshot after \(event), though its maxRaftState is \(limit) bytes.",
             question:
                 "Who looks how large Raft's state is (node.disk.raftState), and hands Raft the store, as in Lab 3B?")
+    }
+
+    /// Within a second Raft's state must take at most eight times `maxRaftState` on every server, as in Lab 3B.
+    /// - Parameters:
+    ///   - event: what has filled the logs, to follow "after".
+    ///   - limit: their `maxRaftState`, in bytes.
+    /// - Throws: `stateTooLarge`.
+    public func expectShortLogs(after event: String, limit: Int) async throws {
+        func tooLarge() -> Int? { servers.runningServers.first { servers.raftStateSize(of: $0) > 8 * limit } }
+        try await world.wait(within: .seconds(1)) { tooLarge() == nil }
+        guard let server = tooLarge() else { return }
+        throw LabFailure(
+            .stateTooLarge, nodes: [server], section: "3.3",
+            message: """
+                a second after \(event), Raft's state takes \(servers.raftStateSize(of: server)) bytes on \
+                S\(server), though its maxRaftState is \(limit) bytes.
+                """,
+            question: "Does a server take a snapshot also when one entry has taken Raft's state far beyond the limit?")
     }
 
     /// A witness has just executed a marker, and so has nothing on record of the view before.

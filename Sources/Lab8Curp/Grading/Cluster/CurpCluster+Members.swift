@@ -54,4 +54,32 @@ extension CurpCluster {
         guard case .accepted = await script.propose(command, to: reign.leader, in: last) else { return }
         try expectRefusal(true, by: reign.leader, command)
     }
+
+    /// A leader removes itself. A command comes after the last change, and isn't committed with it. The leader steps
+    /// down, and hears of no newer term: whoever waits there must be told all the same.
+    /// - Throws: `unanswered`.
+    public func waitInALeaderThatLeaves(members: [Int]) async throws {
+        defer { messages.endAll() }
+        guard let leader = newestLeader(among: members) else { return }
+        let (reign, script) = (reign(of: leader), makeScript())
+        let rest = members.filter { $0 != leader }
+        messages.drop(.requests(from: Set(others(than: leader)), to: [leader]))
+        change(to: rest, at: leader)
+        func knows(_ server: Int) -> Bool { membership(of: server)?.voters == .majority(rest) }
+        try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) { knows(leader) }
+        let agreement = messages.hold(.replies(from: Set(rest), to: [leader]))
+        try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) { rest.allSatisfy(knows) }
+        messages.drop(.requests(from: [leader], to: Set(rest)))
+        let asked = messages.count(.requests(from: [script.machine], to: [leader]))
+        let answered = messages.count(.replies(from: [leader], to: [script.machine]))
+        let command = script.command(.put("1"), at: "left")
+        _ = await script.propose(command, to: leader, in: reign.view)
+        Task { await script.sync(command.id, at: leader) }
+        try await sleep(for: latency * 2)
+        agreement.end()
+        // Who needs more than these answers to step down still leads, and there is nothing to see.
+        guard try await world.wait(within: .seconds(1), until: { servers.status(of: leader)?.isLeader == false })
+        else { return }
+        try await expect(answered, toReach: asked, by: leader, who: "has removed itself and stepped down in its term")
+    }
 }

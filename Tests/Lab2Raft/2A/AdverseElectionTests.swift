@@ -126,7 +126,7 @@ final class AdverseElectionTests: LabTestCase {
     }
 
     /// A server that is alone starts one election after the other, and waits another time before each, but no longer
-    /// and longer.
+    /// and longer, nor longer than a follower that has just heard its leader.
     func testTimeOutsAreDrawnAnew() {
         raft(Raft.self, servers: 3, points: 3, stage: .election) { cluster in
             let alone = (try await cluster.checkOneLeader() + 1) % 3
@@ -134,6 +134,8 @@ final class AdverseElectionTests: LabTestCase {
             let waits = try await cluster.waitsBeforeElections(of: alone, count: 6, within: .seconds(12))
             try cluster.expectDifferent(waits, of: alone)
             try cluster.expectShort(waits, of: alone)
+            cluster.connect(alone)
+            try await cluster.compareFirstAndLaterWaits()
         }
     }
 
@@ -217,6 +219,7 @@ extension RaftCluster {
         guard let status = status(of: leader), status.isLeader, status.term > old,
             connectedServers.allSatisfy({ self.status(of: $0)?.term == status.term })
         else { return }
+        let (calls, before) = (callsMade(by: leader), traffic)
         try await sleep(for: .seconds(1))
         try expectSameTerm(
             status.term, as: try checkTerms(),
@@ -225,6 +228,33 @@ extension RaftCluster {
                 Does a leader send heartbeats that was deposed and elected again in less than 100 ms? What sent them \
                 in its earlier term may not have noticed yet that this is over.
                 """)
+        try expectRPCs(
+            callsMade(by: leader) - calls, within: 0...60,
+            to: "let S\(leader) lead for an idle second, when it had been deposed and at once elected again",
+            since: before,
+            question: """
+                What sent heartbeats in its earlier term may have slept all the while. When it wakes, the server \
+                leads: does it look which term?
+                """)
+    }
+
+    /// Ten times a follower is cut off, and waits for its first election; the last one stays alone, and holds more.
+    fileprivate func compareFirstAndLaterWaits() async throws {
+        var (alone, first) = (0, [Duration]())
+        for _ in 0..<10 {
+            connect(alone)
+            let leader = try await checkOneLeader()
+            alone = (leader + 1) % size
+            try await waitForRequest(from: leader, to: alone)
+            disconnect(alone)
+            let start = world.now
+            // Its answer may be a message of its own.
+            try await sleep(for: .milliseconds(50))
+            try await waitForElection(of: alone, within: .seconds(5))
+            first.append(world.now - start)
+        }
+        let later = try await waitsBeforeElections(of: alone, count: 10, within: .seconds(15))
+        try expect(later, of: alone, toBeLike: first)
     }
 
     /// Waits until a server that doesn't lead asks others for something: that is an election, or what comes before it.

@@ -66,6 +66,34 @@ extension AdverseReplicationTests {
             try await cluster.sleep(for: .seconds(3))
             try cluster.expectBytes(
                 cluster.bytesSent - before, within: 0...50_000, to: "stay idle while answers arrive that are 3 s late")
+            try await cluster.hearLateOfRefusals()
         }
+    }
+}
+
+extension RaftCluster {
+    /// Of three servers, one lacks a large command, and refuses what a new leader sends it. Its first refusals arrive
+    /// when it has long had the command.
+    fileprivate func hearLateOfRefusals() async throws {
+        let behind = (try await checkOneLeader() + 1) % size
+        disconnect(behind)
+        let index = try await agree(on: randomCommand(length: 100_000), servers: size - 1, retry: true)
+        // It begins a term of its own, so that there is a new leader, which takes it for up to date.
+        try await sleep(for: .milliseconds(1500))
+        let answers = MessageMatch.replies(from: [behind], to: Set(0..<size))
+        let late = world.messages.hold(answers)
+        connect(behind)
+        try await sleep(for: .seconds(2))
+        let prompt = world.messages.delay(answers, by: .zero)
+        defer { for rule in [late, prompt] { rule.end() } }
+        // Who awaits one answer at a time, however long, has sent nothing more, and there is nothing to see.
+        guard try await world.wait(within: .seconds(2), until: { lastApplied(on: behind) >= index }) else { return }
+        try await sleep(for: .milliseconds(300))
+        let before = bytesSent
+        late.end()
+        try await sleep(for: .milliseconds(500))
+        try expectBytes(
+            bytesSent - before, within: 0...50_000,
+            to: "stay idle while refusals arrive that S\(behind) had sent before it got all that it lacked")
     }
 }

@@ -261,6 +261,29 @@ extension RaftCluster {
             question: "Does a candidate wait longer after each defeat? It must not.")
     }
 
+    /// A server waits no longer after a defeat than before its first election. Time-outs are drawn at random, so this
+    /// tells only of a difference that is no chance: each wait is longer, and on average nearly twice as long.
+    /// - Parameters:
+    ///   - later: the times that a server waited after its defeats.
+    ///   - first: the times that followers waited after they had last heard their leader.
+    public func expect(_ later: [Duration], of server: Int, toBeLike first: [Duration]) throws {
+        func mean(_ waits: [Duration]) -> Duration { waits.reduce(.zero, +) / waits.count }
+        guard later.count >= 8, let shortest = later.min(), let longest = first.max(), shortest > longest,
+            mean(later) > mean(first) * 1.75
+        else { return }
+        throw LabFailure(
+            .noLeader, nodes: [server], section: "5.2",
+            message: """
+                followers that were cut off began an election after \(mean(first).inMilliseconds) ms on average, and \
+                never later than \(longest.inMilliseconds) ms. After its defeats S\(server) waited \
+                \(mean(later).inMilliseconds) ms on average, and never less than \(shortest.inMilliseconds) ms.
+                """,
+            question: """
+                Does a candidate wait longer after a defeat? It must not: its next election is due one time-out after \
+                the last one began, drawn from the same range as ever.
+                """)
+    }
+
     /// What to throw when every attempt of a scenario met a new term.
     public func termKeptChanging(attempts: Int) -> LabFailure {
         LabFailure(

@@ -59,6 +59,7 @@ final class AdverseKeyValueTests: LabTestCase {
             cluster.servers.heal()
             for client in [writer, early, late] { cluster.setReach(of: client, to: Array(0..<cluster.size)) }
             _ = try await (first, second)
+            try await cluster.readTogetherOnASlowNetwork()
         }
     }
 
@@ -217,11 +218,21 @@ final class AdverseKeyValueTests: LabTestCase {
             }
             try await cluster.sleep(for: .seconds(3))
             try cluster.expectBoundedMemory(clients: 8 * rounds)
+            // The same if only one waits.
+            let leader = try await cluster.servers.checkOneLeader()
+            let others = (0..<cluster.size).filter { $0 != leader }
+            cluster.servers.partition([[leader], others])
+            try await cluster.askAndLeave(leader, clients: 1)
+            _ = try await cluster.servers.checkOneLeader(among: others)
+            cluster.servers.heal()
+            try await cluster.sleep(for: .seconds(3))
+            try cluster.expectBoundedMemory(clients: 8 * rounds + 1)
         }
     }
 
     /// A leader is deposed while a request waits in it, and what it had put into the log for it is lost. It leads
-    /// again, and the client, which has reached nobody else since, is answered.
+    /// again, and the client, which has reached nobody else since, is answered. Then a leader that leads again commits
+    /// what it had put into the log before, where a client waits in its successor.
     func testALeaderLeadsAgain() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             let other = cluster.makeClient()
@@ -253,6 +264,7 @@ final class AdverseKeyValueTests: LabTestCase {
                         what does a server still remember of a request that it has given up?
                         """)
             }
+            try await cluster.waitWhereAnOlderEntryIsCommitted()
         }
     }
 
@@ -350,6 +362,56 @@ extension KVCluster {
             servers.restart(leader)
         }
         return false
+    }
+
+    /// Figure 8, with three servers: a leader that is cut off appends entries, and commits them when it leads again.
+    /// The one that led in between doesn't know that, and has given a client's append one of these indexes.
+    fileprivate func waitWhereAnOlderEntryIsCommitted() async throws {
+        let (writer, client) = (makeClient(), makeClient())
+        try await writer.put("x", "begin")
+        let first = try await servers.checkOneLeader()
+        let others = (0..<size).filter { $0 != first }
+        servers.partition([[first], others])
+        try await askAndLeave(first, clients: 6)
+        let second = try await servers.checkOneLeader(among: others)
+        let rest = (0..<size).filter { $0 != second }
+        servers.partition([[second], rest])
+        setReach(of: writer, to: rest)
+        try await writer.put("y", "commits what is before it")
+        let last = servers.inspect(second)?.lastIndex ?? 0
+        setReach(of: client, to: [second])
+        async let append: Void = client.append("x", " and more")
+        try await world.wait(within: .seconds(3)) { servers.inspect(second)?.lastIndex ?? 0 > last }
+        // So no refusal deposes it: the first that it hears is what the other has committed.
+        let unheard = world.messages.drop(.requests(from: [second], to: Set(rest)))
+        servers.heal()
+        try await sleep(for: .milliseconds(300))
+        unheard.end()
+        for client in [writer, client] { setReach(of: client, to: Array(0..<size)) }
+        try await append
+        try await client.expect("begin and more", at: "x")
+    }
+
+    /// Five clients read at once, while a round trip between servers takes longer than one of them takes to ask again.
+    fileprivate func readTogetherOnASlowNetwork() async throws {
+        let leader = try await servers.checkOneLeader()
+        let readers = (0..<5).map { _ in makeClient() }
+        let slow = world.messages.delay(.replies(from: Set(0..<size), to: Set(0..<size)), by: .milliseconds(40))
+        defer { slow.end() }
+        let isDone = try await world.ends(within: .seconds(5)) {
+            try await self.each(readers) { try await $0.get("k") }
+        }
+        guard !isDone else { return }
+        throw LabFailure(
+            .unanswered, nodes: [leader], section: "8",
+            message: """
+                five clients began a get at once, and after 5 s not all of them have an answer. Nothing failed, but \
+                the answers of servers to each other took 40 ms longer.
+                """,
+            question: """
+                A get that is asked for again begins anew. Does a leader let each request wait until its entry is \
+                executed, also when others come meanwhile, and does a clerk wait as long?
+                """)
     }
 
     /// New clients ask a server, which can't answer, and are gone once they wait there.

@@ -15,12 +15,14 @@ final class AdverseSnapshotTests: LabTestCase {
         }
     }
 
-    /// Snapshots arrive twice and late, while the log goes on.
+    /// Snapshots arrive twice and late, while the log goes on. At last it is the refusal of one that is late.
     func testRepeatedAndLateSnapshots() {
         raft(Raft.self, servers: 3, points: 5) { cluster in
             cluster.conditions.duplication = 0.5
             cluster.conditions.requestDelay = .zero ... .milliseconds(150)
             try await cluster.runWithSnapshots(victims: .disconnected, rounds: 12)
+            (cluster.conditions.duplication, cluster.conditions.requestDelay) = (0, nil)
+            try await cluster.hearLateOfARefusedSnapshot()
         }
     }
 
@@ -146,6 +148,19 @@ final class AdverseSnapshotTests: LabTestCase {
         }
     }
 
+    /// The power fails everywhere when there is one command only, and a snapshot of it.
+    func testASnapshotOfTheFirstEntry() {
+        keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1, isTimed: true, points: 1) { cluster in
+            let client = cluster.makeClient()
+            try await client.put("k", "the first")
+            // The followers hear of the commit with the next heartbeat.
+            try await cluster.sleep(for: .milliseconds(200))
+            for server in 0..<cluster.size { cluster.servers.crash(server) }
+            cluster.servers.startAll()
+            try await client.expect("the first", at: "k")
+        }
+    }
+
     /// Clients only read. What the store holds stays the same, but the log grows, so snapshots are due as ever.
     func testSnapshotsWhileClientsOnlyRead() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 300, isTimed: true, points: 3) { cluster in
@@ -263,6 +278,47 @@ extension RaftCluster {
             question: """
                 InstallSnapshot is a request like the others: what does its receiver look at first, and what does it \
                 answer if the sender's term is older than its own (Figure 13, step 1)?
+                """)
+    }
+
+    /// Of three servers, one needs a snapshot, and refuses it, for it is in a newer term. One refusal deposes the
+    /// leader, and the others arrive when it leads again.
+    fileprivate func hearLateOfARefusedSnapshot() async throws {
+        let leader = try await checkOneLeader()
+        let (behind, third) = ((leader + 1) % size, (leader + 2) % size)
+        let term = status(of: leader)?.term ?? 0
+        let (messages, toBehind) = (world.messages, MessageMatch.requests(from: [leader, third], to: [behind]))
+        messages.drop(.requests(from: [behind], to: [leader, third]))
+        let unheard = messages.drop(toBehind)
+        for number in 0..<20 { try await agree(on: "with two, \(number)", servers: size - 1, retry: true) }
+        // A server with PreVote begins no term alone, and there is nothing to see.
+        guard try await world.wait(within: .seconds(2), until: { status(of: behind)?.term ?? 0 > term }) else {
+            return messages.endAll()
+        }
+        // So the same leader is elected, in a term that is the newest of all.
+        for server in [behind, third] { setClockRate(0.05, of: server) }
+        let refusals = messages.hold(.replies(from: [behind], to: [leader]))
+        unheard.end()
+        try await world.wait(within: .milliseconds(500)) { refusals.heldCount > 1 }
+        messages.drop(toBehind)
+        refusals.release(1)
+        try await world.wait(within: .seconds(2)) { status(of: leader).map { $0.isLeader && $0.term > term } ?? false }
+        refusals.end()
+        try await sleep(for: .milliseconds(20))
+        messages.endAll()
+        for server in [behind, third] { setClockRate(1, of: server) }
+        let index = lastApplied
+        guard try await !world.wait(within: .seconds(6), until: { lastApplied(on: behind) >= index }) else { return }
+        throw LabFailure(
+            .noAgreement, nodes: [behind, leader], index: index, section: "7",
+            message: """
+                S\(behind) had refused a snapshot of term \(term), and S\(leader) heard that when it led a later \
+                term. All have been able to talk for 6 s since, and S\(behind)'s service has what was committed up to \
+                index \(lastApplied(on: behind)) only, and not up to \(index). \(situation)
+                """,
+            question: """
+                The refusal of a snapshot looks like a confirmation, but for its term. Does a leader look in which \
+                term it sent the request, before it believes that the follower has the snapshot?
                 """)
     }
 }

@@ -65,6 +65,7 @@ extension AdverseShardKVTests {
             try await cluster.expectFewQuestions()
             try await cluster.expectQuickMove(by: client)
             try await cluster.expectLeadersToMoveShards()
+            try await cluster.expectSilenceBetweenGroups()
         }
     }
 
@@ -169,6 +170,32 @@ extension ShardCluster {
         try await leave(102)
         try await expectQuietFollowers(for: 2, in: [100, 101], while: "group 102 couldn't give its shards away")
         setLinksBetween(machines(of: [102]), master.servers.numbers, areUp: true)
+    }
+
+    /// Shards have moved, and all can talk. Soon there is a second in which no group calls another.
+    fileprivate func expectSilenceBetweenGroups() async throws {
+        try await settle()
+        let pairs = groupNumbers.flatMap { from in groupNumbers.filter { $0 != from }.map { (from: from, to: $0) } }
+        let seconds = 10
+        for second in 1...seconds {
+            let calls = pairs.map {
+                world.messages.count(.requests(from: Set(self[$0.from].numbers), to: Set(self[$0.to].numbers)))
+            }
+            try await sleep(for: .seconds(1))
+            for rule in calls { rule.end() }
+            guard let (pair, rule) = zip(pairs, calls).first(where: { $0.1.count > 0 }) else { return }
+            guard second == seconds else { continue }
+            throw LabFailure(
+                .tooManyRPCs, nodes: machines(of: [pair.from, pair.to]),
+                message: """
+                    for \(seconds) seconds there was no new configuration, and all could talk. Still group \
+                    \(pair.from) called group \(pair.to) \(rule.count) times in the last of them.
+                    """,
+                question: """
+                    A group sends a shard, or says that one is here, until the other has answered. Where does it note \
+                    that answer, so that it stops?
+                    """)
+        }
     }
 
     /// Cuts the leaders off from their groups until others lead.

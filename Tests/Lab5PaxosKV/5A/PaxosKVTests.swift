@@ -221,7 +221,8 @@ final class PaxosKVTests: LabTestCase {
     }
 
     /// A server is down, or has lost the others, and clients ask another: one server after the other, and clients come
-    /// that know nobody. Others reach no server at all for a while, and go on soon when they do.
+    /// that know nobody. Others reach no server at all for a while, and go on soon when they do; and so do those that
+    /// have long asked servers which couldn't reach each other.
     func testADeadServer() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
             for server in 0..<cluster.size {
@@ -233,6 +234,7 @@ final class PaxosKVTests: LabTestCase {
                 cluster.mend()
             }
             try await cluster.cutClientsOff()
+            try await cluster.askWithoutAMajority()
         }
     }
 
@@ -318,6 +320,35 @@ extension PaxosCluster {
                     """,
                 question: "How long does a clerk wait until it asks again, and does that time ever stop growing?")
         }
+    }
+
+    /// Clients ask again and again for the same key, while no server reaches another. When they do, all is soon done.
+    fileprivate func askWithoutAMajority() async throws {
+        part(Array(0..<size))
+        let clients = (0..<3).map { _ in makeClient() }
+        let appends = clients.map { client in Task { try await client.append("z", ".") } }
+        defer { for append in appends { append.cancel() } }
+        try await world.sleep(for: .seconds(5))
+        mend()
+        let (start, before, isDone) = (now, world.network.traffic.calls, Flag())
+        Task {
+            for append in appends { try await append.value }
+            isDone.isSet = true
+        }
+        var calls: Int { world.network.traffic.calls - before }
+        // Proposers that multiply would use up the steps of the run before the time is over, and that explains nothing.
+        try await world.wait(within: .seconds(10)) { isDone.isSet || calls > 20_000 }
+        guard !isDone.isSet else { return }
+        throw LabFailure(
+            .tooSlow, nodes: Array(0..<size),
+            message: """
+                for 5 s three clients asked for an append to one key, while no server could reach another. Since then \
+                all have talked for \((now - start).inSeconds) s, in \(calls) calls, and not all three are done.
+                """,
+            question: """
+                Each request of a clerk starts a proposer. What ends it when the clerk has given up and asked again? \
+                If nothing does, they become ever more, and thwart each other.
+                """)
     }
 
     /// Somebody has promises of all, and one acceptor alone accepts the value: it isn't chosen, and whoever comes next

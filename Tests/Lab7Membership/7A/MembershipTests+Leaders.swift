@@ -5,7 +5,7 @@ import LabKit
 // Leaders that are cut off with members of their own, leaders that leave, and servers that were removed.
 extension MembershipTests {
     /// A leader that is cut off appends a membership. Another is elected without it, and the entry has to go: from then
-    /// on the old members count again.
+    /// on the old members count again. Who names such an entry in a proposal hasn't seen the members that came since.
     func testAChangeIsTakenBack() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -26,6 +26,20 @@ extension MembershipTests {
             // Of its change nothing is left that could be in the way of another.
             try await cluster.elect(leader).end()
             try await cluster.commit(Membership(voters: old))
+            // Once more, and this time the entry that has to go has a larger index than the successor's membership.
+            let last = try await cluster.leader()
+            let rest = old.servers.filter { $0 != last }
+            cluster.servers.partition([[last], rest])
+            for number in 0..<10 { _ = cluster.servers.submit("lost \(number)", to: last) }
+            guard case .accepted(let lost) = cluster.propose(Membership(voters: old, learners: [3]), at: last) else {
+                return
+            }
+            let next = try await cluster.leader(among: rest)
+            try await cluster.commit(Membership(voters: old, learners: [4]))
+            guard cluster.leaders.first == next, cluster.membership(of: next)?.index != lost else { return }
+            try cluster.expect(
+                .outdated, to: Membership(voters: old, learners: [3, 5]), at: next, after: lost,
+                for: "it names entry \(lost), which only a deposed leader has, and other members have come since")
         }
     }
 

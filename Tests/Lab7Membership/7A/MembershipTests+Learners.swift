@@ -318,6 +318,9 @@ extension MemberCluster {
         servers.replaceDisk(of: lost)
         let unheard = messages.drop(.requests(from: [leader], to: [lost]))
         servers.start(lost)
+        try expect(
+            .lagging(lost), to: Membership(voters: trio(0)), at: leader,
+            for: "it was removed, and nothing is known of its log since: its disk is new")
         try await commit(Membership(voters: rest, learners: [lost]))
         late.end()
         try await sleep(for: .milliseconds(20))

@@ -49,6 +49,19 @@ final class HandInTests: XCTestCase {
 
     // MARK: - Archives
 
+    func testNamesThatCantBeThoseOfReportsAreRefusedBeforeAnybodyIsGraded() throws {
+        func refusal() -> String {
+            do { return "\(try ClassList.entries(of: "\(folder)/class"))" } catch {
+                return (error as? Refusal)?.sentence ?? ""
+            }
+        }
+        // A third name sorts between the two.
+        try shell("mkdir class/ann class/ann-marie; touch class/ann.zip")
+        XCTAssertEqual(refusal(), #"two submissions are called "ann": rename one of them."#)
+        try shell("mv class/ann class/\(String(repeating: "a", count: 251))")
+        XCTAssert(refusal().hasSuffix("has over 200 bytes: shorten it."), refusal())
+    }
+
     func testArchivesOfBothKinds() throws {
         try putZip("alice.zip")
         try shell("tar -czf class/bob.tar.gz work")

@@ -11,11 +11,14 @@ package enum ClassList {
         let archive: Archive?
     }
 
+    /// A file's name has 255 bytes at most, and what is written for a submission adds to its name.
+    private static let longestName = 200
+
     /// The submissions of a directory, by name.
     /// - Parameters:
     ///   - directory: where they are.
     ///   - shard: take only each so-many-th of them, beginning with this one, counted from 1.
-    /// - Throws: `Refusal` if there are none, or two have one name.
+    /// - Throws: `Refusal` if there are none, if two have one name, or one's is too long for a file's.
     package static func entries(of directory: String, shard: (number: Int, count: Int) = (1, 1)) throws -> [Entry] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         let entries = names.sorted().compactMap { name -> Entry? in
@@ -31,10 +34,21 @@ package enum ClassList {
         guard !entries.isEmpty else {
             throw Refusal(nil, "\(directory.debugDescription) holds no submission: no folder, .zip or .tar.gz.")
         }
-        for (entry, next) in zip(entries, entries.dropFirst()) where entry.name == next.name {
-            throw Refusal(nil, "two submissions are called \(entry.name.debugDescription): rename one of them.")
-        }
+        try check(names: entries.map(\.name))
         return entries.enumerated().filter { $0.offset % shard.count == shard.number - 1 }.map(\.element)
+    }
+
+    /// Each submission's record and report are files of its name.
+    private static func check(names: [String]) throws {
+        var seen: Set<String> = []
+        for name in names {
+            guard seen.insert(name).inserted else {
+                throw Refusal(nil, "two submissions are called \(name.debugDescription): rename one of them.")
+            }
+            guard name.utf8.count <= longestName else {
+                throw Refusal(nil, "the name \(name.debugDescription) has over \(longestName) bytes: shorten it.")
+            }
+        }
     }
 
     /// The folder of a submission.

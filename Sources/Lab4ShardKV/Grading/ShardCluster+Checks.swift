@@ -42,8 +42,11 @@ extension ShardCluster {
     }
 
     /// All servers' disks together may hold only so many bytes (challenge 1), and must hold what clients wrote.
+    /// - Parameters:
+    ///   - bounds: how many they may hold.
+    ///   - question: what a tutor asks if they hold more, in place of the usual question.
     /// - Throws: `stateTooLarge`, or `stateTooSmall`.
-    public func expectTotalSize(within bounds: ClosedRange<Int>) throws {
+    public func expectTotalSize(within bounds: ClosedRange<Int>, question: String? = nil) throws {
         let sizes = groupNumbers.flatMap { group in
             (0..<self[group].size).map { server in
                 (
@@ -74,7 +77,7 @@ extension ShardCluster {
                 all servers together keep \(total) bytes on their disks; \(bound) are allowed, since every key belongs \
                 to one group only: \(words).
                 """,
-            question: """
+            question: question ?? """
                 A group that has handed over a shard needs it no more. Who deletes it, and when, so that it is gone \
                 from all servers, and yet never lost?
                 """)

@@ -63,7 +63,8 @@ package struct ConfigurationLog: Sendable {
                 """
                 Is a clerk answered before its command is committed and executed? Does each change add a \
                 configuration, and name the servers that a join names, also of a group that is there already? Is a \
-                new clerk's first command taken for a copy of another's?
+                new clerk's first command taken for a copy of another's? Does a leader find that there is nothing to \
+                do before it has executed all that is in its log?
                 """
         )
     }
@@ -170,7 +171,7 @@ package struct ConfigurationLog: Sendable {
                 """,
             question: """
                 Do all shards of a group that leaves go to others, and do those of nobody go to the first that joins? \
-                Does a move look whether its group is there?
+                Does a move look whether its group is there, when it is executed and not when it comes in?
                 """)
     }
 

@@ -31,6 +31,41 @@ final class AdverseReadTests: LabTestCase {
         }
     }
 
+    /// The followers store a write, and their answers are on the way while they elect another leader and others write.
+    /// A get comes to the old leader, and then the answers. It commits the write, which says nothing about now.
+    func testAnEarlierWriteVouchesForNoGet() {
+        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
+            for round in 0..<2 {
+                let (early, reader, writer) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+                try await writer.put("k", "old \(round)")
+                let leader = try await cluster.servers.checkOneLeader()
+                let others = (0..<cluster.size).filter { $0 != leader }
+                cluster.setReach(of: writer, to: others)
+                for client in [early, reader] {
+                    cluster.setReach(of: client, to: [leader])
+                    // From now on it asks the leader first.
+                    try await client.get("k")
+                }
+                let messages = cluster.world.messages
+                let answers = messages.hold(.replies(from: Set(others), to: [leader]))
+                async let write: Void = early.put("other", "\(round)")
+                try await cluster.sleep(for: .milliseconds(50))
+                // A second copy of the write would stand in the log where nobody else has it.
+                cluster.setReach(of: early, to: [])
+                messages.drop(.requests(from: [leader], to: Set(others)))
+                messages.drop(.requests(from: Set(others), to: [leader]))
+                try await writer.put("k", "new \(round)")
+                async let read: String = reader.get("k")
+                try await cluster.sleep(for: .milliseconds(50))
+                answers.end()
+                try await cluster.sleep(for: .milliseconds(100))
+                messages.endAll()
+                for client in [early, reader, writer] { cluster.setReach(of: client, to: Array(0..<cluster.size)) }
+                _ = try await (write, read)
+            }
+        }
+    }
+
     /// A follower that doesn't hear its leader any more is elected, though all others have heard that a moment ago, and
     /// clients write at once. That the old leader has just been followed says nothing about now.
     func testFollowersMayElectAnotherAtOnce() {

@@ -178,6 +178,31 @@ final class LateMessageTests: LabTestCase {
         }
     }
 
+    /// Two servers have missed what the others have only as a snapshot. One of them gets it, and is elected before it
+    /// restarts or takes one of its own. Then the other comes back.
+    func testASnapshotIsPassedOn() {
+        raft(Raft.self, servers: 5, points: 3) { cluster in
+            cluster.snapshotInterval = 4
+            for number in 1...4 { try await cluster.agree(on: "with all, \(number)", servers: 5, retry: true) }
+            let leader = try await cluster.checkOneLeader()
+            let (heir, last) = ((leader + 1) % 5, (leader + 2) % 5)
+            let others = (0..<5).filter { $0 != heir && $0 != last }
+            for server in [heir, last] { cluster.crash(server) }
+            for number in 1...8 { try await cluster.agree(on: "with three, \(number)", servers: 3, retry: true) }
+            cluster.start(heir)
+            try await cluster.agree(on: "with four", servers: 4, retry: true)
+            // So it is the first whose election timer runs out.
+            for server in others {
+                cluster.setClockRate(0.05, of: server)
+                cluster.restart(server)
+            }
+            try await cluster.world.wait(within: .seconds(3)) { cluster.status(of: heir)?.isLeader == true }
+            for server in others { cluster.setClockRate(1, of: server) }
+            cluster.start(last)
+            try await cluster.agree(on: "with all again", servers: 5, retry: true)
+        }
+    }
+
     /// A follower gets a snapshot, and nothing else, when nobody asks for anything; then it restarts. Both times its
     /// service has the state at once, and not only when the next command comes.
     func testASnapshotReachesAnIdleService() {

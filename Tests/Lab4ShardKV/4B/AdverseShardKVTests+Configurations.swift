@@ -240,7 +240,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// One server of the shard master is down, and groups get their configurations from the others.
+    /// One server of the shard master is down, and groups get their configurations from the others. The same when it
+    /// answers them, and is behind.
     func testAMasterIsDown() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
@@ -254,11 +255,42 @@ extension AdverseShardKVTests {
                 try await cluster.expectAndAppend(&values, by: client)
                 cluster.master.servers.start(server)
             }
+            try await cluster.join(100)
+            for server in 0..<cluster.master.servers.size {
+                try await cluster.expect(values, by: client)
+                try await cluster.expectConfiguration(pastMaster: server)
+            }
         }
     }
 }
 
 extension ShardCluster {
+    /// A server of the shard master can talk to everybody but the other two, which add a configuration. Groups 100 and
+    /// 101 must come to it.
+    fileprivate func expectConfiguration(pastMaster server: Int) async throws {
+        master.setLinks(of: server, areUp: false)
+        defer { master.setLinks(of: server, areUp: true) }
+        // If it led, whoever asks before there is another leader might wait for it as long as it is cut off.
+        master.servers.crash(server)
+        master.servers.start(server)
+        try await administrator.move(shard: shards(of: 101)[0], to: 100)
+        let number = master.latestNumber
+        let behind = { [100, 101].first { self.reached(by: $0) < number } }
+        try await world.wait(within: .seconds(10)) { behind() == nil }
+        guard let group = behind() else { return }
+        throw LabFailure(
+            .tooSlow, nodes: machines(of: [group]) + [master.servers.numbers[server]],
+            message: """
+                two servers of the shard master have had configuration \(number) for 10 s, and group \(group) can \
+                reach them, but has not taken it. The third, \(master.servers.names[server]), is cut off from the two \
+                and doesn't have it; it still answers groups. \(situation)
+                """,
+            question: """
+                A server of the master that hasn't the next configuration may be behind: whom does the group's leader \
+                ask the next time?
+                """)
+    }
+
     /// A client had an answer when no group had any shard.
     fileprivate func answeredForNobody() -> LabFailure {
         LabFailure(

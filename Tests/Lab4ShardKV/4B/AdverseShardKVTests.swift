@@ -218,6 +218,7 @@ final class AdverseShardKVTests: LabTestCase {
     }
 
     /// Of two groups that get shards one can't be reached, and of the other one server: that holds up nobody else.
+    /// Nor does a group that is down hold up a shard which a later configuration gives to another.
     func testAGroupThatCannotBeReachedHoldsUpNobody() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
@@ -247,11 +248,15 @@ final class AdverseShardKVTests: LabTestCase {
                 try await cluster.leave(101, 102)
                 try await cluster.expect(values, by: client)
             }
+            try await cluster.join(101, 102)
+            try await cluster.expect(values, by: client)
+            try await cluster.expectLaterShardToOvertake(values, by: client)
         }
     }
 
     /// What was handed over is deleted, also if the answers were lost and the other group has gone on since. The second
-    /// time it has given the shards away and got them again, from another group.
+    /// time it has given the shards away and got them again, from another group. At last it is the entry for the
+    /// deletion that is lost.
     func testDeletionAfterLostAnswers() {
         shardKV(
             Lab4.self, maxRaftState: 1, isTimed: true, points: 4
@@ -259,6 +264,9 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.join(100)
             let client = cluster.makeClient()
             let values = try await cluster.fill(10, by: client, length: 3000)
+            // As in challenge 1: two servers have all keys, which are letters and digits, five bits each; and all three
+            // have them in snapshots, two in the log or on its way, and some more.
+            let bounds = 2 * 10 * 3000 * 5 / 8...3 * (10 * 3000 + 2 * 3000 + 6000)
             defer { cluster.didArrive = nil }
             for comeBack in [false, true] {
                 // From the first arrival on, neither an answer of group 101 nor a word of its own reaches group 100.
@@ -280,17 +288,77 @@ final class AdverseShardKVTests: LabTestCase {
                 try await cluster.expect(values, by: client)
                 try await cluster.shortenLastAnswers(to: client)
                 try await cluster.sleep(for: .seconds(2))
-                // As in challenge 1: two servers have all keys, which are letters and digits, five bits each; and all
-                // three have them in snapshots, two in the log or on its way, and some more.
-                try cluster.expectTotalSize(within: 2 * 10 * 3000 * 5 / 8...3 * (10 * 3000 + 2 * 3000 + 6000))
+                try cluster.expectTotalSize(within: bounds)
                 try await cluster.leave(101, 102)
                 try await cluster.settle()
             }
+            try await cluster.expect(values, by: client)
+            try await cluster.loseTheEntriesForDeletion()
+            try await cluster.expect(values, by: client)
+            try await cluster.shortenLastAnswers(to: client)
+            try await cluster.sleep(for: .seconds(3))
+            try cluster.expectTotalSize(
+                within: bounds,
+                question: """
+                    Group 100's leader heard that shards had arrived when it could commit nothing, and later led \
+                    again: does it, or the group that got them, take a deletion for done that was never executed?
+                    """)
         }
     }
 }
 
 extension ShardCluster {
+    /// Group 100 has a shard for group 101, which is down, and by the next configuration one for group 102.
+    fileprivate func expectLaterShardToOvertake(_ values: [String], by client: KVClient<Clerk>) async throws {
+        let owned = try await shards(of: 100)
+        guard let key = values.indices.first(where: { shard(of: $0) == owned[1] }) else { return }
+        self[101].crashAll()
+        try await administrator.move(shard: owned[0], to: 101)
+        try await administrator.move(shard: owned[1], to: 102)
+        let number = master.latestNumber
+        // A group may wait with the next configuration until what it gave away has arrived.
+        let haveTakenIt = try await world.wait(within: .seconds(2)) {
+            [100, 102].allSatisfy { reached(by: $0) >= number }
+        }
+        guard haveTakenIt,
+            try await !world.ends(within: .seconds(10), { try await client.expect(values[key], at: "\(key)") })
+        else { return }
+        throw LabFailure(
+            .tooSlow, nodes: machines(of: [100, 102]),
+            message: """
+                groups 100 and 102 have been in configuration \(number) for 10 s, which moves shard \(owned[1]) from \
+                the one to the other, and a client still has no answer about it. They can talk; group 101, which is \
+                to get shard \(owned[0]) by the configuration before, is down. \(situation)
+                """,
+            question: "Does each shard that was put aside move by itself, or does it wait for one that can't move?")
+    }
+
+    /// Group 100 gives shards to the other two. Its leader hears that they have arrived when it is cut off from its
+    /// followers, and so loses what it puts into the log for that. Those who lead meanwhile can't reach the other
+    /// groups; when it leads again, all can talk.
+    fileprivate func loseTheEntriesForDeletion() async throws {
+        guard let leader = self[100].leader else { return }
+        let (givers, takers) = (machines(of: [100]), machines(of: [101, 102]))
+        didArrive = { [unowned self] _, group in
+            guard group != 100 else { return }
+            setLinksInGroup(100, of: leader, areUp: false)
+            setLinksBetween(givers.filter { $0 != givers[leader] }, takers, areUp: false)
+        }
+        try await join(101, 102)
+        try await sleep(for: .seconds(2))
+        didArrive = nil
+        setLinksBetween(givers, takers, areUp: false)
+        setLinksInGroup(100, of: leader, areUp: true)
+        for _ in 0..<12 {
+            try await sleep(for: .seconds(1))
+            guard let newest = self[100].leader else { continue }
+            if newest == leader { break }
+            self[100].crash(newest)
+            self[100].start(newest)
+        }
+        setLinksBetween(givers, takers, areUp: true)
+    }
+
     /// Shards that group 102 has got from group 100 go to group 101 and come back, while group 100 doesn't know that
     /// they have ever arrived.
     fileprivate func moveBackAndForth() async throws {

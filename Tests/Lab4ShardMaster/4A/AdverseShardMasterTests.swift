@@ -260,6 +260,33 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
+    /// A request comes to a leader that has not executed all that is in its log: a move to a group whose leave waits
+    /// there, and a move or a leave when all servers have restarted.
+    func testWhatIsThereIsDecidedAtExecution() {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            let (administrator, mover) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+            try await administrator.join(cluster.names([1, 2, 3, 4, 5]))
+            for group in [5, 4] {
+                // So they know who leads.
+                for asker in [administrator, mover] { try await asker.query() }
+                guard let leader = cluster.servers.leader else { continue }
+                cluster.setLatency(.milliseconds(40), from: leader)
+                async let leave: Void = administrator.leave([group])
+                try await cluster.sleep(for: .milliseconds(20))
+                try await mover.move(shard: 0, to: group)
+                try await leave
+                cluster.setLatency(nil, from: leader)
+            }
+            let owner = try await administrator.query().shards[0]
+            cluster.servers.crashAll()
+            cluster.servers.startAll()
+            try await administrator.move(shard: 0, to: owner == 1 ? 2 : 1)
+            cluster.servers.crashAll()
+            cluster.servers.startAll()
+            try await administrator.leave([3])
+        }
+    }
+
     /// A group leaves and comes back with other servers, or joins with others while it is there.
     func testGroupsComeBackWithOtherServers() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in

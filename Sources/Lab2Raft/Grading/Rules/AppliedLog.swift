@@ -112,7 +112,8 @@ struct AppliedLog {
             question: """
                 A snapshot that is older than the log, or comes from the leader of an older term, is ignored: is it \
                 saved all the same? Are the shorter log and its snapshot saved in one call? And if it came from the \
-                leader, did that take index and bytes for the request at one moment?
+                leader, did that take index and bytes for the request at one moment, and are the bytes its newest, \
+                also if it had received them itself?
                 """)
     }
 

@@ -218,7 +218,8 @@ extension MembershipTests {
     }
 
     /// A server is removed, and doesn't hear of it. When it asks for votes, a learner has heard nothing of the leader
-    /// for long but a snapshot, and that just now. It is bound by it as by any other message.
+    /// for long but a snapshot, and that just now. It is bound by it as by any other message. Then the same with
+    /// entries that don't fit its log.
     func testOnlyASnapshotWasHeard() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -246,6 +247,25 @@ extension MembershipTests {
             try await cluster.expectUndisturbed(
                 leader, inTerm: term, by: removed, for: .milliseconds(500),
                 when: "S\(learner) had just got a snapshot from S\(leader)")
+            // It misses that it leaves and comes back. The leader knows nothing of its log then, and guesses too much.
+            cluster.servers.snapshotInterval = nil
+            let absence = cluster.messages.drop(.requests(from: [leader], to: [learner]))
+            let voters = Voters.majority([leader, other].sorted())
+            try await cluster.commit(Membership(voters: voters))
+            try await cluster.write()
+            try await cluster.commit(Membership(voters: voters, learners: [learner]))
+            try await cluster.sleep(for: .seconds(2))
+            let refusals = cluster.messages.hold(.replies(from: [learner], to: [leader]))
+            absence.end()
+            try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
+                refusals.heldCount > 0
+            }
+            candidacies.release()
+            try await cluster.sleep(for: .milliseconds(10))
+            refusals.end()
+            try await cluster.expectUndisturbed(
+                leader, inTerm: term, by: removed, for: .milliseconds(500),
+                when: "S\(learner), which lacked entries, had just answered a request of S\(leader)")
             for rule in [candidacies, unheard] { rule.end() }
         }
     }
@@ -269,7 +289,8 @@ extension MemberCluster {
                 """,
             question: """
                 A server that has just heard the leader has no reason to vote for another, whatever its own log says \
-                of the members: does it refuse, and does it leave its term as it is, too? And does the leader itself?
+                of the members: does it refuse, and does it leave its term as it is, too? And does the leader itself? \
+                Is the leader heard also by a snapshot, and by entries that don't fit the log?
                 """)
     }
 

@@ -147,7 +147,10 @@ extension MembershipTests {
             }
             cluster.servers.crash(leader)
             cluster.servers.heal()
-            try await cluster.write()
+            // The other voter stands, too, and need not ask whom it takes for a learner. With clocks of one speed it
+            // could be the first in term after term, and have voted for itself whenever it is asked.
+            cluster.servers.setClockRate(0.5, of: 1 - leader)
+            try await cluster.write(within: .seconds(30))
         }
     }
 
@@ -237,7 +240,8 @@ extension MembershipTests {
     }
 
     /// The leader becomes a learner. It leads on until the others have agreed to that. Then one of them must lead, and
-    /// it learns.
+    /// it learns. That one gives up its vote, too, and restarts before anybody has heard of it: its log is the longest,
+    /// so it must lead once more. With every other seed it leaves instead of becoming a learner.
     func testTheLeaderBecomesALearner() {
         members(MemberServer.self, servers: 3, points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -246,6 +250,17 @@ extension MembershipTests {
             try await cluster.expectLeaderWithVote()
             try await cluster.write()
             try await cluster.expectAllApplied(on: leader, after: "another led, and it was a learner")
+            let successor = try await cluster.leader()
+            let last = Voters.majority(others.filter { $0 != successor })
+            let learners = cluster.world.seed % 2 == 0 ? [leader, successor].sorted() : [leader]
+            cluster.servers.disconnect(successor)
+            _ = cluster.propose(Membership(voters: last, learners: learners), at: successor)
+            try await cluster.sleep(for: .milliseconds(50))
+            cluster.servers.restart(successor)
+            cluster.servers.connect(successor)
+            try await cluster.expectLeader(afterRestartOf: successor)
+            try await cluster.write(within: .seconds(10))
+            try await cluster.expectLeaderWithVote()
         }
     }
 
@@ -308,6 +323,22 @@ extension MemberCluster {
             question: """
                 A leader that has no vote in the new configuration steps down when the others have agreed to that. \
                 Does it also if the entry is its predecessor's, or makes it a learner?
+                """)
+    }
+
+    /// One of two voters has restarted, and only its own log says that it has no vote any more. Somebody must lead.
+    fileprivate func expectLeader(afterRestartOf leaving: Int) async throws {
+        if try await world.wait(within: .seconds(30), until: { !leaders.isEmpty }) { return }
+        throw LabFailure(
+            .noLeader, nodes: [leaving], section: "6",
+            message: """
+                S\(leaving) appended a membership in which it has no vote, and restarted before anybody had heard of \
+                it. Its log is the longest, so nobody else can win. All servers run and are connected, and none was \
+                elected in 30 s. \(situation)
+                """,
+            question: """
+                Who has only just lost its vote stands for election until it knows that this is committed. How does a \
+                server find out after a restart that it had one by the membership before the last?
                 """)
     }
 

@@ -113,7 +113,10 @@ final class MembershipTests: LabTestCase {
             try cluster.expectIncoherent(membership(new), at: leader)
             try cluster.expectIncoherent(membership(.all([new, trio(2)])), at: leader)
             try cluster.expectIncoherent(membership(.majority(Array(0..<5))), at: leader)
-            // One server at a time is always coherent, and two are if that makes six of four.
+            // Only one server is new, and it is a quorum with S0.
+            let pairs = Voters.all([.majority([0, 1, 3]), .majority([0, 2, 3])])
+            for voters in [.majority([0, 1, 3]), pairs] { try cluster.expectIncoherent(membership(voters), at: leader) }
+            // From one majority to another, one server more or less is always coherent, and two if four become six.
             try await cluster.commit(membership(.majority(Array(0..<4))))
             try await cluster.commit(membership(.majority(Array(0..<6))))
             try cluster.expectIncoherent(membership(old), at: leader)

@@ -116,6 +116,9 @@ final class HierarchyTests: LabTestCase {
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: single, learners: [1, 2, 4, 5, 7, 8]))
             try cluster.expectIncoherent(Membership(voters: nested), at: leader)
+            // One voter more is too much if the shape changes: S0 and S1 need neither S3 nor S6.
+            let four = Voters.most([.majority([0]), .majority([1]), .majority([3, 6])])
+            try cluster.expectIncoherent(Membership(voters: four), at: leader)
             let joint = Membership(voters: .all([single, nested]))
             cluster.servers.crash(8)
             try await cluster.write(many: 150)
@@ -130,6 +133,8 @@ final class HierarchyTests: LabTestCase {
             try await cluster.commit(joint)
             try await cluster.commit(Membership(voters: nested))
             try cluster.expectIncoherent(Membership(voters: flat), at: try await cluster.leader())
+            // Nor does one voter less help: S0, S1, S6 and S8 leave five of eight.
+            try cluster.expectIncoherent(Membership(voters: .majority(Array(0..<8))), at: try await cluster.leader())
             // The other two data centres are a quorum without this one.
             try cluster.expectIncoherent(Membership(voters: trio(0)), at: try await cluster.leader())
             // They are one without these groups, too: three of five need S0, S1 and S3, and no more.

@@ -97,6 +97,21 @@ final class RecoveryTests: LabTestCase {
         }
     }
 
+    /// Each entry becomes a snapshot as soon as it is executed, the first marker too. A server that is down at the
+    /// beginning hears of the view in no other way.
+    func testASnapshotOfTheFirstMarker() {
+        curp(CurpServer.self, Clerk.self, maxRaftState: 1, points: 2) { cluster in
+            let late = cluster.servers.random(below: 3)
+            cluster.servers.crash(late)
+            let reign = try await cluster.waitForView(after: .none)
+            try await cluster.sleep(for: .milliseconds(500))
+            cluster.servers.start(late)
+            try await cluster.expect(reign.view, bySnapshotAt: late)
+            try await cluster.makeClient().put("x", "1")
+            try await cluster.expectEverywhere("1", at: "x")
+        }
+    }
+
     /// Servers crash and are parted, in all weathers.
     func testChaos() {
         curp(CurpServer.self, Clerk.self, hasWeather: true, points: 8) {

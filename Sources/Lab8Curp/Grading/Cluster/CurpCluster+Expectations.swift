@@ -291,6 +291,24 @@ extension CurpCluster {
                 "Who looks how large Raft's state is (node.disk.raftState), and hands Raft the store, as in Lab 3B?")
     }
 
+    /// A server was down when a view was opened, and is back. It must soon be in that view, or in a newer one, though
+    /// the marker may be in no log any more.
+    /// - Throws: `notRecovered`.
+    public func expect(_ view: View, bySnapshotAt server: Int) async throws {
+        if try await world.wait(within: .seconds(5), until: { inspect(server)?.view ?? .none >= view }) { return }
+        throw LabFailure(
+            .notRecovered, nodes: [server], section: "3.4",
+            message: """
+                S\(server) was down when the others entered \(view.oneLine). It has been back for 5 s, its Raft has a \
+                snapshot up to index \(servers.inspect(server)?.snapshotIndex ?? 0), and it still isn't in that view. \
+                \(situation)
+                """,
+            question: """
+                A snapshot carries the last marker, and may stand for nothing else. Does a server take every snapshot \
+                that ends beyond what it has executed, also if that is nothing yet, and does it enter its view?
+                """)
+    }
+
     /// Within a second Raft's state must take at most eight times `maxRaftState` on every server, as in Lab 3B.
     /// - Parameters:
     ///   - event: what has filled the logs, to follow "after".

@@ -4,7 +4,7 @@ import Lab2RaftSolution
 /// Lab 2B: logs that differ in ways that chance seldom makes.
 final class ConflictTests: LabTestCase {
     /// Follower (f) of Figure 7: where the leader has an entry of an older term, it has entries of a newer one, which
-    /// nobody else has. They are no match.
+    /// nobody else has. They are no match. Then a candidate with a wrong entry hears from the leader of its own term.
     func testAnEntryOfANewerTermIsNoMatch() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
@@ -27,6 +27,7 @@ final class ConflictTests: LabTestCase {
             try await cluster.sleep(for: .milliseconds(300))
             cluster.heal()
             try await cluster.agree(on: "with all again", servers: 5, retry: true)
+            try await cluster.bringBackACandidate()
         }
     }
 
@@ -119,6 +120,36 @@ final class ConflictTests: LabTestCase {
 }
 
 extension RaftCluster {
+    /// A follower has an entry of a leader that is cut off, and the others commit another in its place. It comes to the
+    /// term of their leader by its own elections, so no message tells it of a newer one. What it knew of the old
+    /// leader's log says nothing of this one's, whose first request it must refuse.
+    fileprivate func bringBackACandidate() async throws {
+        let old = try await checkOneLeader()
+        let (follower, rest) = ((old + 1) % 5, (2...4).map { (old + $0) % 5 })
+        partition([[old, follower], rest])
+        _ = submit("on two of five", to: old)
+        let second = try await checkOneLeader(among: rest)
+        _ = submit("in its place", to: second)
+        try await sleep(for: .milliseconds(500))
+
+        // Whoever is elected now begins behind that entry, and knows that it is committed.
+        let (voters, secondTerm) = (rest.filter { $0 != second }, status(of: second)?.term ?? 0)
+        partition([[old, follower], voters])
+        try await world.wait(within: .seconds(2)) { voters.contains { status(of: $0)?.term ?? 0 > secondTerm } }
+        partition([[old, follower], rest])
+        let term = status(of: try await checkOneLeader(among: rest))?.term ?? 0
+
+        // One that asks first whether it could win (PreVote) never gets there.
+        partition([rest])
+        try await world.wait(within: .seconds(4), lookingEvery: .milliseconds(10)) {
+            status(of: follower)?.term ?? 0 >= term
+        }
+        partition([rest + [follower]])
+        try await sleep(for: .milliseconds(300))
+        heal()
+        try await agree(on: "with the candidate", servers: 5, retry: true)
+    }
+
     /// If a server stands for election in a term, another must vote for it that is free to.
     /// - Parameter refused: whom the voter has refused in that term.
     fileprivate func expectVote(of voter: Int, for candidate: Int, in term: Int, after refused: Int) async throws {

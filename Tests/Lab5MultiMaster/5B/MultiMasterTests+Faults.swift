@@ -78,7 +78,8 @@ extension MultiMasterTests {
         }
     }
 
-    /// One replica reaches nobody, and decides nothing; the other two do. When it is back, all is done.
+    /// One replica reaches nobody, and decides nothing; the other two do. When it is back, all is done. At last
+    /// its clients give up meanwhile: the slot that is left open is finished all the same.
     func testAReplicaAlone() {
         masters(Master.self, points: 5) { cluster in
             let replicas = 0..<cluster.size
@@ -108,6 +109,7 @@ extension MultiMasterTests {
                 ["alone\(alone)"] + replicas.filter { $0 != alone }.map { "other\(alone)\($0)" }
             }
             try await cluster.expect(Set(all))
+            try await cluster.giveUp(at: cluster.random(below: cluster.size))
         }
     }
 

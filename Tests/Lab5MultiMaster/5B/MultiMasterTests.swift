@@ -75,19 +75,10 @@ final class MultiMasterTests: LabTestCase {
     /// so it must depend on R2's too, of which nobody but R1 has told R0.
     ///
     /// Then R1's and R2's depend on each other, and R1's next returns before R0's begins. All wait for R2's, and are
-    /// applied at once: R0's comes last.
+    /// applied at once: R0's comes last. At last the first story again, and R1 restarts before R0 asks it.
     func testIndirectDependencies() {
         masters(Master.self, points: 7) { cluster in
-            let pairing = try await cluster.pair([0: 1, 1: 2, 2: 0])
-            let commits = cluster.loseCommits()
-            let held = cluster.messages.hold(.requests(AcceptSlot.self, from: [2]))
-            let late = cluster.append("c ", by: 2)
-            try await cluster.until("R2 asks for its write to be accepted") { held.heldCount > 0 }
-            try await cluster.end(of: cluster.append("b ", by: 1))
-            try await cluster.end(of: cluster.append("a ", by: 0))
-            held.end()
-            try await cluster.end(of: late)
-            for rule in pairing + [commits] { rule.end() }
+            try await cluster.writeAfterHearsay(at: "x", isRestarted: false)
 
             try await cluster.pair([0: 1, 1: 2, 2: 1])
             let answers = cluster.messages.hold(.replies(to: AcceptSlot.self, to: [2]))
@@ -98,6 +89,10 @@ final class MultiMasterTests: LabTestCase {
             answers.end()
             try await cluster.end(of: rivals[0])
             try await cluster.expect(["a", "b", "c", "a1", "b1", "b2", "c1"])
+
+            cluster.messages.endAll()
+            try await cluster.writeAfterHearsay(at: "y", isRestarted: true)
+            try await cluster.expect(["a", "b", "c"], at: "y")
         }
     }
 
@@ -126,6 +121,25 @@ final class MultiMasterTests: LabTestCase {
 }
 
 extension MultiMasterCluster {
+    /// R2's write is held up. R1 knows of it only since its own depends on it, and then R0 asks R1.
+    /// - Parameter isRestarted: whether R1 restarts before that.
+    fileprivate func writeAfterHearsay(at key: String, isRestarted: Bool) async throws {
+        let pairing = try await pair([0: 1, 1: 2, 2: 0])
+        let commits = loseCommits()
+        let held = messages.hold(.requests(AcceptSlot.self, from: [2]))
+        let late = append("c ", to: key, by: 2)
+        try await until("R2 asks for its write to be accepted") { held.heldCount > 0 }
+        try await end(of: append("b ", to: key, by: 1))
+        if isRestarted {
+            crash(1)
+            start(1)
+        }
+        try await end(of: append("a ", to: key, by: 0))
+        held.end()
+        try await end(of: late)
+        for rule in pairing + [commits] { rule.end() }
+    }
+
     /// Every owner decides its slots within a round trip, and so nobody else may have begun to finish one.
     fileprivate func expectNobodyToFinish(slotsOf writes: Int) throws {
         guard attemptCount > writes else { return }

@@ -6,13 +6,15 @@ import LabKit
 extension ScriptedPaxosTests {
     /// A proposer restarts, and never uses a ballot again. It crashed when one acceptor had its value, and proposes
     /// another to those that have none. First its own acceptor has never heard of the ballot, then it has accepted in
-    /// it. Then it comes back to that instance when it has had values chosen in others. At last the ballot is that of
-    /// its second attempt.
+    /// it. Then it comes back to that instance when it has had values chosen in others. Then the ballot is that of its
+    /// second attempt. At last a refusal has made it jump far ahead, and after the restart it hears only the same.
     func testAProposerRestarts() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            for (version, (voter, witness, other)) in [(1, 2, 0), (0, 1, 2), (1, 2, 0), (1, 2, 0)].enumerated() {
+            let parts = [(1, 2, 0), (0, 1, 2), (1, 2, 0), (1, 2, 0), (1, 2, 0)]
+            for (version, (voter, witness, other)) in parts.enumerated() {
                 let x = Instance(key: "accepted by S\(voter)", version: version + 1)
-                let (isBusy, isRefused) = (version == 2, version == 3)
+                let (isBusy, isRefused, isBehind) = (version == 2, version == 3, version == 4)
+                if isBehind { try await cluster.makeScript().prepare(ballot(100_000, 10), x, at: [0, 1, 2]) }
                 let blocked = cluster.block(0, from: [other])
                 let lost = cluster.messages.drop(.requests(Accept.self, from: [0], to: [witness]))
                 let first = isRefused ? cluster.messages.hold(.requests(Accept.self, from: [0], to: [voter])) : nil
@@ -24,7 +26,14 @@ extension ScriptedPaxosTests {
                 for rule in blocked + [lost] { rule.end() }
                 cluster.start(0)
                 if isBusy { try await cluster.proposeElsewhere(below: used) }
-                let others = cluster.block(0, from: [voter])
+                var others = cluster.block(0, from: [voter])
+                if isBehind {
+                    // The witness's refusal would tell it of its own old ballot, and so make up for its disk.
+                    let low = MessageMatch.requests(Prepare.self, from: [0], to: [witness]) {
+                        $0.ballot > .zero && $0.ballot < used
+                    }
+                    others.append(cluster.messages.drop(low))
+                }
                 try await cluster.expect(cluster.propose("v1b", at: x, by: 0), "v1b")
                 if let vote = cluster.inspect(witness, x)?.vote, vote.ballot <= used {
                     throw cluster.wrongDecision(

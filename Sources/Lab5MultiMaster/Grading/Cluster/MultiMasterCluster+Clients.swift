@@ -32,6 +32,40 @@ extension MultiMasterCluster {
         return calls.all
     }
 
+    /// A replica is cut off, and its clients give up a write and a read: their tasks are cancelled. Nobody else has
+    /// heard of the write's slot, so when the replica is back it must finish that itself, or no read returns there.
+    /// - Throws: `notSettled`.
+    public func giveUp(at replica: Int) async throws {
+        guard let running = replicas.running[replica] else { return }
+        setLinks(of: replica, areUp: false)
+        let write = Write(id: RequestID(client: 99, sequence: 1), key: "given up", value: ".", isAppend: true)
+        rules.order.didBegin(write)
+        let (master, patience) = (running.replica, roundTrip * 10)
+        running.platform.machine.spawn(on: master) {
+            // Who has given up doesn't care how a call ends.
+            await withTaskGroup(of: Void.self) { group in
+                group.addTask { try? await master.write(write) }
+                group.addTask { try? await master.synchronize() }
+                try? await master.node.clock.sleep(for: patience)
+                group.cancelAll()
+            }
+        }
+        try await pass(12)
+        setLinks(of: replica, areUp: true)
+        let reading = read(by: replica)
+        if try await world.wait(within: roundTrip * 100, until: { reading.isOver }) { return }
+        throw LabFailure(
+            .notSettled, nodes: [replica], section: "rule 9",
+            message: """
+                R\(replica) was cut off, and its clients gave up a write and a read: their tasks were cancelled. For \
+                100 round trips it has reached the others again, and a new read there has not returned.
+                """,
+            question: """
+                A slot stays open when its client gives up, and only its owner may know of it. Who finishes it then? \
+                What does a task leave behind that ends with a CancellationError?
+                """)
+    }
+
     /// Clients write and read everywhere; each that hears nothing for long asks another replica.
     /// - Parameter isCut: whether replicas are cut off meanwhile, one at a time.
     public func use(rounds: Int, isCut: Bool = false) async throws {

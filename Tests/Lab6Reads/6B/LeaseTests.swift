@@ -15,8 +15,12 @@ final class LeaseTests: LabTestCase {
     }
 
     /// The leader is cut off: its lease is over before another leader writes. Clocks are 5 % too slow or too fast.
+    /// Then two followers answer it, one long after the other: that renews no lease.
     func testALeaseRunsOut() {
-        reads(ReadServer.self, Clerk.self, points: 6) { try await $0.outliveALease() }
+        reads(ReadServer.self, Clerk.self, points: 6) { cluster in
+            try await cluster.outliveALease()
+            try await cluster.answerInTurn()
+        }
     }
 
     /// The same with clocks that may be wrong by half, as the servers were told.

@@ -18,6 +18,37 @@ extension ReadCluster {
         }
     }
 
+    /// Of five servers, one follower alone answers the leader, and then helps to elect another. After that a second
+    /// follower answers. With the leader they are three, but the first has long been free of its promise.
+    public func answerInTurn() async throws {
+        let writer = makeClient()
+        let leader = try await settle(writer, "before")
+        let reader = try await makeLeaseReader(leader, "before")
+        let others = others(than: leader)
+        let (early, late) = (others[0], others[1])
+        let silence = messages.drop(.replies(from: Set(others.dropFirst()), to: [leader]))
+        try await waitForAnswers(2, of: early, to: leader)
+        let majority = others.filter { $0 != late }
+        servers.partition([[leader, late], majority])
+        setReach(of: writer, to: majority)
+        setReach(of: reader, to: [leader])
+        try await writer.put("x", "after")
+        silence.end()
+        try await waitForAnswers(1, of: late, to: leader)
+        let reading = reader.begin("x")
+        try await sleep(for: .milliseconds(200))
+        mend([reader, writer])
+        try await expect(reading, "after")
+    }
+
+    /// Waits until so many more answers have come, or for a second: a leader that hears no majority may resign.
+    private func waitForAnswers(_ count: Int, of follower: Int, to leader: Int) async throws {
+        let answers = messages.count(.replies(from: [follower], to: [leader]))
+        try await wait(within: .seconds(1)) { answers.count >= count }
+        answers.end()
+        try await sleep(for: latency)
+    }
+
     /// Makes clocks run at other rates from now on.
     func setClockRates(of leader: Int, _ own: Double, andOthers theirs: Double) {
         for server in 0..<size { servers.setClockRate(server == leader ? own : theirs, of: server) }

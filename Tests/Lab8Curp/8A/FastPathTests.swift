@@ -171,7 +171,8 @@ final class FastPathTests: LabTestCase {
     }
 
     /// A witness is asked when the command is long executed: nobody would take it off the record again. Of the first
-    /// command the client has said by then that it has the result, of the second it hasn't.
+    /// command the client has said by then that it has the result, of the second it hasn't. Then a command comes when
+    /// its client's next one is executed: it isn't late for that, and must be kept.
     func testALateRecord() {
         curp(CurpServer.self, Clerk.self, points: 4) { cluster in
             let client = cluster.makeClient()
@@ -189,6 +190,17 @@ final class FastPathTests: LabTestCase {
                 }
                 try await cluster.expectQuiet()
             }
+
+            let script = cluster.makeScript()
+            let (first, second) = (script.command(.put("1"), at: "first"), script.command(.put("2"), at: "second"))
+            try await cluster.complete(second, by: script, in: reign)
+            try await cluster.expectEverywhere("2", at: "second")
+            // The leader is asked only afterwards, so nobody can have executed it when the record is looked at.
+            if await script.record(first, at: [witness], in: reign.view) == [.accepted] {
+                try cluster.expectOnRecord(first, at: witness, after: second)
+            }
+            _ = await script.propose(first, to: reign.leader, in: reign.view)
+            try await cluster.expectEverywhere("1", at: "first")
         }
     }
 

@@ -178,6 +178,7 @@ extension RecoveryTests {
 
     /// A client has asked two witnesses, and crashed before it reached the leader. What they say first of it is lost.
     /// Another has asked the leader as if it were a witness, and nobody else. Each had ten commands under way.
+    /// At last an orphan is in the leader's log, and not committed, when a command comes that conflicts with it.
     func testAnOrphan() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
@@ -201,6 +202,26 @@ extension RecoveryTests {
                 }
                 try await cluster.expectQuiet()
             }
+
+            let orphan = script.command(.put("1"), at: "k")
+            let swap = script.command(.compareAndSwap(old: "", new: "2"), at: "k")
+            _ = await script.record(orphan, at: [others[0]], in: reign.view)
+            let (log, last) = (cluster.holdLog(of: reign.leader), cluster.lastIndex(at: reign.leader))
+            await script.report(orphan, to: reign.leader)
+            // A leader may take its time with an orphan.
+            if cluster.lastIndex(at: reign.leader) > last,
+                case .accepted = await script.propose(swap, to: reign.leader, in: reign.view)
+            {
+                try cluster.expectNotAccepted(
+                    true, by: reign.leader, swap,
+                    though: "an orphan that writes that key is in its log, and not committed",
+                    question: """
+                        A leader looks for conflicts with all that is in its log and not executed. Does that include \
+                        what a witness has reported (ReportOrphan)?
+                        """)
+            }
+            log.end()
+            try await cluster.expectQuiet()
         }
     }
 

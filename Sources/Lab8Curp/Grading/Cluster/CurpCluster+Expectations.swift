@@ -340,6 +340,23 @@ extension CurpCluster {
             question: "What wasn't recovered can't have been complete. What does a marker leave on the record?")
     }
 
+    /// A witness has just accepted a command that no leader knows, and must have it on record.
+    /// - Parameter later: a command of the same client, with a higher number, that is executed.
+    /// - Throws: `lostRecord`.
+    public func expectOnRecord(_ command: CurpCommand, at witness: Int, after later: CurpCommand) throws {
+        guard let state = inspect(witness), !state.commands.contains(where: { $0.id == command.id }) else { return }
+        throw LabFailure(
+            .lostRecord, nodes: [witness], section: "3.2.2",
+            message: """
+                S\(witness) said "accepted", and doesn't have this on record, though nobody has executed it: \
+                \(command.oneLine). It had executed a later command of the same client: \(later.oneLine).
+                """,
+            question: """
+                A client may have several commands under way, and they may come in any order. By what does a witness \
+                know that this very command is executed?
+                """)
+    }
+
     /// A clerk can't have replaced a value that wasn't there any more when it could first reach anybody who leads.
     /// - Throws: `resultChanged`.
     public func expectNoSwap(_ hasSwapped: Bool, at key: String) throws {

@@ -5,9 +5,10 @@ import Lab4ShardMasterGrading
 import LabKit
 
 extension LabTestCase {
-    /// Runs a scenario against a new shard master, three groups of three servers, and their clients for every seed.
+    /// Runs a scenario against a new shard master, three groups, and their clients for every seed.
     /// - Parameters:
     ///   - solution: what is under test.
+    ///   - extraServers: how many servers the last group has beyond the three that each has.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
     ///   - maxRaftState: near how many bytes of Raft's state a server takes a snapshot; nil for never.
     ///   - isTimed: whether it can't stand weather that makes clients wait.
@@ -15,13 +16,13 @@ extension LabTestCase {
     ///   - timeLimit: the virtual time in which the scenario must be over (MIT: 120 s).
     ///   - body: the scenario; throws a `LabFailure` when something is wrong.
     public func shardKV<Solution: ShardedSolution>(
-        _ solution: Solution.Type, isUnreliable: Bool = false, maxRaftState: Int? = nil, isTimed: Bool = false,
-        points: Int,
-        timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
-        _ body: @escaping @Sendable (ShardCluster<Solution>) async throws -> Void
+        _ solution: Solution.Type, extraServers: Int = 0, isUnreliable: Bool = false, maxRaftState: Int? = nil,
+        isTimed: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
+        line: UInt = #line, _ body: @escaping @Sendable (ShardCluster<Solution>) async throws -> Void
     ) {
         grade(
-            ShardCluster<Solution>.self, .init(maxRaftState: maxRaftState, isTimed: isTimed),
+            ShardCluster<Solution>.self,
+            .init(extraServers: extraServers, maxRaftState: maxRaftState, isTimed: isTimed),
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
     }
 }
@@ -31,6 +32,7 @@ extension ShardCluster: Cluster {
     package struct Setup: Sendable {
         let groups: Int
         var servers: Int
+        let extraServers: Int
         let shards: Int
         let maxRaftState: Int?
         let isTimed: Bool
@@ -39,16 +41,18 @@ extension ShardCluster: Cluster {
         /// - Parameters:
         ///   - groups: how many groups there are.
         ///   - servers: how many servers each has.
+        ///   - extraServers: how many more the last one has.
         ///   - shards: how many shards there are.
         ///   - maxRaftState: near how many bytes of Raft's state a server takes a snapshot; nil for never.
         ///   - isTimed: whether the scenario can't stand weather that makes clerks wait.
         ///   - isChecked: whether the servers are held to the rules at every step.
         package init(
-            groups: Int = 3, servers: Int = 3, shards: Int = ShardConfig.shardCount, maxRaftState: Int? = nil,
-            isTimed: Bool = false, isChecked: Bool = true
+            groups: Int = 3, servers: Int = 3, extraServers: Int = 0, shards: Int = ShardConfig.shardCount,
+            maxRaftState: Int? = nil, isTimed: Bool = false, isChecked: Bool = true
         ) {
             self.groups = groups
             self.servers = servers
+            self.extraServers = extraServers
             self.shards = shards
             self.maxRaftState = maxRaftState
             self.isTimed = isTimed
@@ -60,9 +64,8 @@ extension ShardCluster: Cluster {
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package convenience init(_ setup: Setup, in world: World) {
-        self.init(
-            groups: setup.groups, size: setup.servers, shards: setup.shards, maxRaftState: setup.maxRaftState,
-            world: world)
+        let sizes = (1...setup.groups).map { setup.servers + ($0 == setup.groups ? setup.extraServers : 0) }
+        self.init(sizes: sizes, shards: setup.shards, maxRaftState: setup.maxRaftState, world: world)
         isChecked = setup.isChecked
         world.beginWeatherOfLab4(isTimed: setup.isTimed)
     }

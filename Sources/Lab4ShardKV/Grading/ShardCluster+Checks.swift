@@ -212,7 +212,7 @@ extension ShardCluster {
             question: "From which variables does inspect() take its shards, and from which does the state machine?")
     }
 
-    private func reports(_ group: Int, of shard: Int) -> Bool {
+    func reports(_ group: Int, of shard: Int) -> Bool {
         (0..<self[group].size).contains { server in
             self[group].look(at: server) { $0.inspect() }?.serves.contains(shard) == true
         }

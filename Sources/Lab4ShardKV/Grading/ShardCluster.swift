@@ -43,7 +43,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     public let administrator: Administrator<MasterClerk>
     let groups: [Int: ReplicaGroup<Server>]
     let directory: Directory
-    private var raftRules: [RaftRules] = []
+    private(set) var raftRules: [Int: RaftRules] = [:]
     var rules = ShardRules()
     /// Whether the servers are held to the rules at every step.
     var isChecked = true
@@ -59,21 +59,20 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     static var firstGroup: Int { 100 }
 
     /// - Parameters:
-    ///   - groups: how many groups there are.
-    ///   - size: how many servers each has.
+    ///   - sizes: how many servers each group has.
     ///   - shards: how many shards there are.
     ///   - maxRaftState: what the servers get.
     ///   - world: the run it belongs to.
-    init(groups count: Int, size: Int, shards: Int, maxRaftState: Int?, world: World) {
+    init(sizes: [Int], shards: Int, maxRaftState: Int?, world: World) {
         self.maxRaftState = maxRaftState
         let master = MasterCluster<Master, MasterClerk>(size: 3, shards: shards, world: world)
         self.master = master
-        let groupNumbers = (0..<count).map { Self.firstGroup + $0 }
+        let groupNumbers = sizes.indices.map { Self.firstGroup + $0 }
         self.groupNumbers = groupNumbers
         let directory = Directory(world: world)
         self.directory = directory
         groups = Dictionary(
-            uniqueKeysWithValues: groupNumbers.map { group in
+            uniqueKeysWithValues: zip(groupNumbers, sizes).map { group, size in
                 let names = (0..<size).map { "S\(group).\($0)" }
                 let servers = ReplicaGroup(names: names, world: world) { node, peers, me, platform in
                     Server(
@@ -105,7 +104,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     func followRules() {
         master.followRules()
         for group in groupNumbers {
-            raftRules.append(self[group].followRaftRules { $0.inspect() })
+            raftRules[group] = self[group].followRaftRules { $0.inspect() }
             self[group].observeSteps(by: SenderObserver(in: world) { [weak self] in self?.didSend($0, of: group) })
         }
     }
@@ -201,6 +200,9 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
 
     /// The latest configuration that a group was seen in.
     public func reached(by group: Int) -> Int { rules.reached(by: group) }
+
+    /// Where the log of a server of a group ends, or ended when it crashed.
+    public func lastIndex(of server: Int, in group: Int) -> Int { raftRules[group]?.lastSeen(server).lastIndex ?? 0 }
 
     // MARK: - The network
 

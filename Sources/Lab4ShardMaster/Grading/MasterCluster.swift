@@ -24,7 +24,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     /// The run: its network, its time, its randomness.
     public let world: World
     package let configurations: Configurations
-    private var raftRules: RaftRules?
+    private(set) var raftRules: RaftRules?
     private let administratorsLetter: String
     private var administrators = 0
     /// How many configurations each server was last seen to have: most looks find nothing new.

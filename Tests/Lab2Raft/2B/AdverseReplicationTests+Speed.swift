@@ -19,7 +19,8 @@ extension AdverseReplicationTests {
     }
 
     /// New commands are on their way as soon as the leader has them. Sent with the heartbeats, fifteen rounds take 1.5
-    /// s. That goes for who leads again, too, though it was cut off in the middle of something.
+    /// s. That goes for who leads again, too, though it was cut off in the middle of something; and for the
+    /// rest of more commands than one request may carry.
     func testCommandsDoNotWaitForHeartbeats() {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             for term in 0..<6 {
@@ -33,6 +34,8 @@ extension AdverseReplicationTests {
                 // It may stand at once when it hears that it leads no more.
                 try await cluster.sleep(for: cluster.electionTimeout)
             }
+            try await cluster.agree(on: "before a burst", servers: 3, retry: true)
+            try await cluster.expectNoRests(inBurstOf: 400, to: cluster.checkOneLeader())
         }
     }
 

@@ -49,6 +49,7 @@ final class AdverseReplicationTests: LabTestCase {
 
     /// Services that take half a second for each entry hold up nobody: entries are committed as fast as messages
     /// travel, and the leader leads on. If it is the leader's that takes long, the others apply them all the same.
+    /// At last the leader fails while the others' services are busy, and they elect the next.
     func testSlowServicesHoldUpNobody() {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: true)
@@ -67,6 +68,21 @@ final class AdverseReplicationTests: LabTestCase {
             try cluster.expectProgress(to: 15, of: 15, in: .seconds(2))
             try await cluster.sleep(for: .seconds(2))
             try cluster.expectSameTerm(term, as: try cluster.checkTerms())
+            for server in 0..<3 { cluster.setServicePause(server == leader ? nil : .seconds(8), of: server) }
+            _ = cluster.submit("slowest", to: leader)
+            try await cluster.sleep(for: .milliseconds(300))
+            cluster.disconnect(leader)
+            for server in 0..<3 { cluster.setServicePause(nil, of: server) }
+            try await cluster.checkOneLeader()
+            try await cluster.sleep(for: .seconds(6))
+        }
+    }
+
+    /// Each answer takes 60 ms, which a call's time-out must allow for.
+    func testASlowNetwork() {
+        raft(Raft.self, servers: 3, points: 2, stage: .replication) { cluster in
+            cluster.world.setLatency(.milliseconds(30) ... .milliseconds(30))
+            for number in 1...5 { try await cluster.agree(on: "slowly, \(number)", servers: 3, retry: true) }
         }
     }
 
@@ -346,6 +362,14 @@ final class AdverseReplicationTests: LabTestCase {
             try cluster.expectBytes(
                 cluster.bytesSent - beforeElection, within: 0...80_000,
                 to: "elect a leader and bring back S\(behind), which lacked the last entry after those 100,000 bytes")
+        }
+    }
+
+    /// One leader follows the other, each for a few round trips: its entries reach some, and it hears some of these.
+    /// What was not heard may come terms later.
+    func testOneLeaderAfterAnother() {
+        raft(Raft.self, servers: 3, points: 5, stage: .replication, timeLimit: .seconds(600)) {
+            try await $0.runSuccession(elections: 120, crashes: false)
         }
     }
 

@@ -103,6 +103,19 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
+    /// Commands without bytes, with zeros and line breaks in them, and a long one come back from the disk as they were.
+    func testCommandsOfAnyBytesSurvive() {
+        raft(Raft.self, servers: 3, points: 2) { cluster in
+            let leader = try await cluster.checkOneLeader()
+            for command in ["first", "", "\0\n\0", "ü,;:|", "", cluster.randomCommand(length: 70_000)] {
+                _ = cluster.submit(command, to: leader)
+            }
+            try await cluster.agree(on: "the last", servers: 3, retry: true)
+            for server in 0..<3 { cluster.crash(server) }
+            cluster.startAll()
+        }
+    }
+
     /// A server without others restarts after each command. It sends nothing, and yet all that it has committed is on
     /// its disk.
     func testAClusterOfOneRestarts() {
@@ -121,6 +134,13 @@ final class AdversePersistenceTests: LabTestCase {
             cluster.nemesis.crashAfterCommit = 0.3
             cluster.nemesis.longestOutage = .seconds(1)
             try await cluster.submitCommands(for: .seconds(12))
+        }
+    }
+
+    /// One leader follows the other, each for a few round trips, and between two of them some servers restart, or all.
+    func testRestartsBetweenLeaders() {
+        raft(Raft.self, servers: 5, points: 5, timeLimit: .seconds(400)) {
+            try await $0.runSuccession(elections: 70, crashes: true)
         }
     }
 

@@ -305,6 +305,33 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
+    /// A client doesn't hear that its append is done, and is cut off for more than a minute, while others write.
+    func testAClientIsAwayForLong() {
+        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
+            let (away, other) = (cluster.makeClient(), cluster.makeClient())
+            try await away.put("k", "begin")
+            cluster.setHearing(of: away, isDeaf: true)
+            async let write: Void = away.append("k", " and more")
+            try await cluster.sleep(for: .milliseconds(100))
+            cluster.setReach(of: away, to: [])
+            for number in 0..<14 {
+                try await cluster.sleep(for: .seconds(5))
+                try await other.put("other", "\(number)")
+            }
+            cluster.setReach(of: away, to: Array(0..<cluster.size))
+            try await write
+            try await other.expect("begin and more", at: "k")
+        }
+    }
+
+    /// One leader follows the other, each for a few round trips. Requests come to who has just been elected, to who is
+    /// cut off, and to who is deposed and still commits by answers that come late.
+    func testOneLeaderAfterAnother() {
+        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 5, timeLimit: .seconds(300)) {
+            try await $0.runSuccession(elections: 60)
+        }
+    }
+
     /// All servers restart with a long log and no snapshot. What is in it is committed again all at once, by the first
     /// command that comes then, and every entry is executed.
     func testALongLogIsExecutedAgain() {

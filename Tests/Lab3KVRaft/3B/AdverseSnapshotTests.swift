@@ -171,6 +171,18 @@ final class AdverseSnapshotTests: LabTestCase {
         }
     }
 
+    /// The store grows far beyond what a log may take. Its snapshots cost more and more, and are due as ever.
+    func testALargeStoreHasAShortLog() {
+        keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 500, isTimed: true, points: 2) { cluster in
+            let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 150))
+            for number in 0..<100 {
+                try await client.put("\(number)", value)
+                try await cluster.sleep(for: .milliseconds(20))
+                try cluster.expectSizes()
+            }
+        }
+    }
+
     /// Clients put long values, and whenever one has its answer, others wait. Logs stay short all the same.
     func testSnapshotsWhileOthersWait() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 2000, isTimed: true, points: 3) { cluster in
@@ -184,7 +196,8 @@ final class AdverseSnapshotTests: LabTestCase {
         }
     }
 
-    /// All servers have everything when they restart. Whoever leads then keeps its snapshot to itself.
+    /// All servers have everything when they restart. Whoever leads then keeps its snapshot to itself, also when one
+    /// comes back with wrong entries behind it.
     func testANewLeaderSendsNobodyItsSnapshot() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 3) { cluster in
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 2000))
@@ -200,10 +213,12 @@ final class AdverseSnapshotTests: LabTestCase {
             for server in 0..<cluster.size { cluster.servers.crash(server) }
             cluster.servers.startAll()
             let before = cluster.servers.bytesSent
+            let end = cluster.servers.inspect(0)?.lastIndex ?? 0
             try await cluster.servers.checkOneLeader()
             try await cluster.sleep(for: .seconds(1))
             let purpose = "elect a leader and stay idle, when all have the same snapshot of 80,000 bytes"
             try cluster.servers.expectBytes(cluster.servers.bytesSent - before, within: 0...40_000, to: purpose)
+            try await cluster.mendAConflict(behind: end, by: client)
         }
     }
 
@@ -222,6 +237,24 @@ final class AdverseSnapshotTests: LabTestCase {
         }
     }
 
+    /// One leader follows the other, each for a few round trips, and there is a snapshot after every few entries: it
+    /// meets logs that are longer, shorter, and of newer terms.
+    func testSnapshotsOfOneLeaderAfterAnother() {
+        raft(Raft.self, servers: 3, points: 4, timeLimit: .seconds(700)) { cluster in
+            cluster.snapshotInterval = 2 + cluster.random(below: 3)
+            try await cluster.runSuccession(elections: 150, crashes: true)
+        }
+    }
+
+    /// The same with the store and its clients.
+    func testClientsOfOneLeaderAfterAnother() {
+        keyValue(
+            KVServer.self, Clerk.self, servers: 3, maxRaftState: 200, isTimed: true, points: 3, timeLimit: .seconds(300)
+        ) {
+            try await $0.runSuccession(elections: 50)
+        }
+    }
+
     /// Everything at once on the Raft level: crashes at saves, cuts, partitions, and messages lost, repeated and late.
     func testSnapshotsInChaos() {
         raft(Raft.self, servers: 5, points: 6) { cluster in
@@ -236,6 +269,34 @@ final class AdverseSnapshotTests: LabTestCase {
 }
 
 extension KVCluster {
+    /// A leader comes back with wrong entries, to a leader that has all from the beginning of their term.
+    /// - Parameter end: where the logs ended before that term.
+    fileprivate func mendAConflict(behind end: Int, by client: KVClient<Clerk>) async throws {
+        let stranded = makeClient()
+        try await stranded.put("k", "with all")
+        let leader = try await servers.checkOneLeader()
+        let others = (0..<size).filter { $0 != leader }
+        setReach(of: stranded, to: [leader])
+        setReach(of: client, to: others)
+        servers.disconnect(leader)
+        let write = Task { try await stranded.put("k", "given up") }
+        try await sleep(for: .milliseconds(100))
+        stranded.leave()
+        write.cancel()
+        try await client.put("k", "in its place")
+        // The next leader knows nothing of the one that is away, and begins at the end of its own log.
+        servers.restart(try await servers.checkOneLeader(among: others))
+        try await servers.checkOneLeader(among: others)
+        let before = servers.bytesSent
+        servers.connect(leader)
+        try await sleep(for: .seconds(2))
+        // Who has taken another snapshot meanwhile may have to send it.
+        guard others.allSatisfy({ servers.inspect($0)?.snapshotIndex ?? .max <= end }) else { return }
+        try servers.expectBytes(
+            servers.bytesSent - before, within: 0...40_000,
+            to: "bring back S\(leader), which has the same snapshot of 80,000 bytes and needs only entries behind it")
+    }
+
     fileprivate func restartWhileDeaf(_ clients: [KVClient<Clerk>], _ round: Int, _ others: [KVClient<Clerk>])
         async throws
     {

@@ -105,30 +105,97 @@ extension AdverseShardKVTests {
             let values = try await cluster.fill(by: client)
             try await cluster.giveInVain(from: 101, to: 102) { try await cluster.letEveryServerLead(of: 101) }
             try await cluster.expect(values, by: client)
-            let shard = try await cluster.shards(of: 100)[0]
-            guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }) else { return }
-            let cut = Flag()
-            cluster.didArrive = { [weak cluster] arrived, group in
-                guard let cluster, arrived == shard, group == 101, let leader = cluster[101].leader else { return }
-                cluster.setLinksInGroup(101, of: leader, areUp: false)
-                cut.isSet = true
+            try await cluster.passOnWhatOnlyTheLeaderKnows(values, by: client)
+            // Once more, when the group has no other shard, and no client has a reason to ask it.
+            for shard in try await cluster.shards(of: 101) {
+                try await cluster.administrator.move(shard: shard, to: 100)
             }
-            defer { cluster.didArrive = nil }
-            try await cluster.administrator.move(shard: shard, to: 101)
-            for _ in 0..<100 where !cut.isSet { try await cluster.sleep(for: .milliseconds(20)) }
-            // The answer reaches the group that had the shard.
-            try await cluster.sleep(for: .milliseconds(300))
-            cluster.didArrive = nil
-            cluster[101].leader.map { cluster.setAllLinks(of: cluster[101].numbers[$0], areUp: false) }
-            try await cluster.administrator.move(shard: shard, to: 102)
-            try await cluster.sleep(for: .seconds(2))
-            for server in cluster[101].numbers { cluster.setAllLinks(of: server, areUp: true) }
-            try await client.expect(values[key], at: "\(key)")
+            try await cluster.settle()
+            try await cluster.expect(values, by: client)
+            try await cluster.sleep(for: .seconds(1))
+            try await cluster.passOnWhatOnlyTheLeaderKnows(values, by: cluster.makeClient())
+        }
+    }
+
+    /// A leader has sent the arrival of a shard to its followers, and their answers are on the way while they elect
+    /// another leader and a client writes. A get comes to the old leader, and then the answers.
+    func testAnArrivalVouchesForNoGet() {
+        shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+            try await cluster.join(100, 101)
+            let writer = cluster.makeClient()
+            _ = try await cluster.fill(by: writer)
+            guard let own = try await cluster.keys(of: 101).first else { return }
+            let readers = (0..<2).map { _ in cluster.makeClient() }
+            let shard = try await cluster.shards(of: 100)[0]
+            guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }).map(String.init) else { return }
+            try await cluster.giveInVain(from: 100, to: 101) {
+                try await cluster.settle()
+                // So they know the new configuration, and who leads.
+                for reader in readers { try await reader.get(own) }
+            }
+            guard let leader = cluster[101].leader else { return }
+            let old = cluster[101].numbers[leader]
+            let (others, messages) = (Set(cluster[101].numbers).subtracting([old]), cluster.world.messages)
+            let answers = messages.hold(.replies(from: others, to: [old]))
+            let end = cluster.lastIndex(of: leader, in: 101)
+            try await cluster.world.wait(within: .seconds(8)) { cluster.lastIndex(of: leader, in: 101) > end }
+            try await cluster.sleep(for: .milliseconds(120))
+            messages.drop(.requests(from: [old], to: others))
+            messages.drop(.requests(from: Set(cluster.machines(of: [100, 101]) + [writer.machineNumber]), to: [old]))
+            try await writer.put(key, "new")
+            async let before = readers[0].get(key)
+            try await cluster.sleep(for: .milliseconds(30))
+            answers.end()
+            try await cluster.sleep(for: .milliseconds(10))
+            async let after = readers[1].get(key)
+            try await cluster.sleep(for: .milliseconds(100))
+            messages.endAll()
+            _ = try await (before, after)
+        }
+    }
+
+    /// In one group after the other, a few leaders follow each other while shards come and go. One group has five
+    /// servers, and the shards that move most are too large for a short message.
+    func testOneLeaderAfterAnother() {
+        shardKV(Lab4.self, extraServers: 2, maxRaftState: 1000, isTimed: true, points: 5, timeLimit: .seconds(600)) {
+            cluster in
+            try await cluster.join(100, 101)
+            let (client, value) = (cluster.makeClient(), cluster.word(1000))
+            let keys = [0, 5].flatMap { key in
+                (10..<100).filter { cluster.shard(of: $0) == cluster.shard(of: key) }.prefix(2).map(String.init)
+            }
+            for key in keys { try await client.put(key, value) }
+            try await cluster.runSuccessions(turns: 15)
+            for key in keys { try await client.expect(value, at: key) }
         }
     }
 }
 
 extension ShardCluster {
+    /// A shard of group 100 arrives at 101, whose leader alone knows that it is committed, and is cut off. It is to go
+    /// on to 102, where a client asks for it.
+    fileprivate func passOnWhatOnlyTheLeaderKnows(_ values: [String], by client: KVClient<Clerk>) async throws {
+        let shard = try await shards(of: 100)[0]
+        guard let key = (0..<10).first(where: { self.shard(of: $0) == shard }) else { return }
+        let cut = Flag()
+        didArrive = { [weak self] arrived, group in
+            guard let self, arrived == shard, group == 101, let leader = self[101].leader else { return }
+            setLinksInGroup(101, of: leader, areUp: false)
+            cut.isSet = true
+        }
+        defer { didArrive = nil }
+        try await administrator.move(shard: shard, to: 101)
+        for _ in 0..<100 where !cut.isSet { try await sleep(for: .milliseconds(20)) }
+        // The answer reaches the group that had the shard.
+        try await sleep(for: .milliseconds(300))
+        didArrive = nil
+        self[101].leader.map { setAllLinks(of: self[101].numbers[$0], areUp: false) }
+        try await administrator.move(shard: shard, to: 102)
+        try await sleep(for: .seconds(2))
+        for server in self[101].numbers { setAllLinks(of: server, areUp: true) }
+        try await client.expect(values[key], at: "\(key)")
+    }
+
     /// Of the keys `0` to `9` those whose shards a group has.
     fileprivate func keys(of group: Int) async throws -> [String] {
         let config = try await administrator.query()

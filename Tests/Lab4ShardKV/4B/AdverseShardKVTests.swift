@@ -156,6 +156,26 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
+    /// A group has put two shards aside for one that is down, when the shard between them comes from a third.
+    func testAnArrivalDeletesNothingElse() {
+        shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
+            try await cluster.join(100, 101, 102)
+            for (shard, group) in [(4, 101), (5, 100), (6, 101)] {
+                try await cluster.administrator.move(shard: shard, to: group)
+            }
+            try await cluster.settle()
+            let client = cluster.makeClient()
+            let values = try await cluster.fill(by: client)
+            cluster[102].crashAll()
+            for (shard, group) in [(4, 102), (6, 102), (5, 101)] {
+                try await cluster.administrator.move(shard: shard, to: group)
+            }
+            try await cluster.sleep(for: .milliseconds(1500))
+            cluster[102].startAll()
+            try await cluster.expect(values, by: client)
+        }
+    }
+
     /// A group comes back many configurations behind; what others had to give it they still have.
     func testSeveralConfigurationsBehind() {
         shardKV(

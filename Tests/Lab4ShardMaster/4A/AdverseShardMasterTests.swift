@@ -114,6 +114,74 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
+    /// The followers store a query, and their answers are on the way while they elect another leader and a group joins.
+    /// The old leader gets the answers, and commits the query, which says nothing about the next one.
+    func testAnEarlierQueryVouchesForNoOther() {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            for round in 0..<2 {
+                let (readers, writer) = ((0..<3).map { _ in cluster.makeAdministrator() }, cluster.makeAdministrator())
+                // From now on they ask the leader first.
+                for reader in readers { try await reader.query() }
+                try await cluster.sleep(for: .milliseconds(300))
+                guard let leader = cluster.servers.leader else { continue }
+                let (all, numbers) = (Array(0..<cluster.servers.size), cluster.servers.numbers)
+                let (old, others) = (Set([numbers[leader]]), Set(numbers).subtracting([numbers[leader]]))
+                cluster.setReach(of: writer, to: all.filter { $0 != leader })
+                let messages = cluster.world.messages
+                let answers = messages.hold(.replies(from: others, to: old))
+                async let early = readers[0].query()
+                try await cluster.sleep(for: .milliseconds(50))
+                // A second copy of the query would stand in the log where nobody else has it.
+                cluster.setReach(of: readers[0], to: [])
+                messages.drop(.requests(from: old, to: others))
+                messages.drop(.requests(from: others, to: old))
+                try await writer.join(cluster.names([round + 1]))
+                async let before = readers[1].query()
+                try await cluster.sleep(for: .milliseconds(30))
+                answers.end()
+                try await cluster.sleep(for: .milliseconds(10))
+                async let after = readers[2].query()
+                try await cluster.sleep(for: .milliseconds(100))
+                messages.endAll()
+                cluster.setReach(of: readers[0], to: all)
+                _ = try await (early, before, after)
+            }
+        }
+    }
+
+    /// One leader follows the other, each for a few round trips, while administrators ask for anything.
+    func testOneLeaderAfterAnother() {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(300)) {
+            try await $0.runSuccession(elections: 50)
+        }
+    }
+
+    /// No server answers for a long time. A clerk goes on asking, and soon notices when servers are there again.
+    func testAllServersAreDown() {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
+            let (administrator, answered) = (cluster.makeAdministrator(), Flag())
+            try await administrator.join(cluster.names([1]))
+            cluster.servers.crashAll()
+            let work = Task {
+                try await administrator.join(cluster.names([2]))
+                answered.isSet = true
+            }
+            defer { work.cancel() }
+            // Pauses that double end soon after some outages by chance.
+            let outage = 40 + cluster.world.random(below: 30)
+            try await cluster.sleep(for: .seconds(outage))
+            cluster.servers.startAll()
+            guard try await !cluster.world.wait(within: .seconds(10), until: { answered.isSet }) else { return }
+            throw LabFailure(
+                .tooSlow, nodes: [administrator.machineNumber], section: "8",
+                message: """
+                    all servers were down for \(outage) s while an administrator waited for a join; 10 s after they \
+                    started again it still has no answer.
+                    """,
+                question: "How long does a clerk wait between two rounds through the servers, after many in vain?")
+        }
+    }
+
     /// Groups have joined, and only the leader knows that when it crashes. The next one has all that in its log, and
     /// must have executed it before it answers anybody.
     func testTheNextLeaderKnowsWhatWasDone() {

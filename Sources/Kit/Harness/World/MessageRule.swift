@@ -43,6 +43,13 @@ public final class MessageRule: @unchecked Sendable {
         take(most) { $0.lose() }
     }
 
+    /// Hands over the messages that it holds, in the order in which they were sent. Who takes them releases or loses
+    /// each.
+    package func takeHeld() -> [Message] {
+        defer { held = [] }
+        return held
+    }
+
     /// Lets further messages go their way, and releases those that are held.
     public func end() {
         isOver = true

@@ -46,6 +46,34 @@ extension RaftCluster {
         }
     }
 
+    /// A leader must commit many commands that come at once without resting in between. How long they take is its own
+    /// affair: it may send a few at a time. If it leads no more, nothing is asked.
+    /// - Throws: `tooSlow`.
+    public func expectNoRests(inBurstOf count: Int, to leader: Int) async throws {
+        guard let last = (0..<count).map({ submit("burst, \($0)", to: leader) }).last ?? nil, last.isLeader else {
+            return
+        }
+        var rests = 0
+        while let before = inspect(leader), before.role == .leader, before.commitIndex < last.index {
+            // Who looks every 50 ms what there is to do is quick enough; the next heartbeat comes after 100.
+            let goesOn = try await world.wait(within: .milliseconds(80), lookingEvery: .milliseconds(2)) {
+                inspect(leader)?.commitIndex != before.commitIndex
+            }
+            if !goesOn { rests += 1 }
+            guard rests == 3 else { continue }
+            throw LabFailure(
+                .tooSlow, nodes: [leader], term: last.term, index: before.commitIndex + 1, section: "5.3",
+                message: """
+                    S\(leader) was given \(count) commands at once. Three times it has committed none of them for 80 \
+                    ms, though a message takes a few, and \(last.index - before.commitIndex) are left. \(situation)
+                    """,
+                question: """
+                    If a request carries only a part of what a follower lacks: when does the next part leave, with the \
+                    answer or with the next heartbeat?
+                    """)
+        }
+    }
+
     private func notSentAtOnce(
         _ leader: Int, _ round: Int, of count: Int, within limit: Duration, while fault: String?
     ) -> LabFailure {

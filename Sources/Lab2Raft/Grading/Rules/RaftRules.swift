@@ -80,6 +80,11 @@ package final class RaftRules: LifeObserver, StepObserver {
     /// How many entries are known to be committed, by what the servers report.
     package var commitCount: Int { monitor?.cluster.committed.count ?? 0 }
 
+    /// What a server was like after its last step, also if it has crashed since. It costs no look.
+    package func lastSeen(_ server: Int) -> RaftState {
+        (monitor?.cluster.servers[server] ?? ClusterView.Server()).state
+    }
+
     /// From now on somebody else says whose agreement decides: until then it is a majority of all.
     package func follow(_ electorate: any Electorate) { monitor?.follow(electorate) }
 

@@ -6,7 +6,7 @@ import LabKit
 extension MasterCluster {
     /// Lets one leader follow the other, each for a few round trips, while administrators ask for anything. Their
     /// requests come at the moments when a leader has just been elected, is cut off, or deposed and doesn't know it.
-    /// - Parameter elections: how many there are; each takes up to 4 s of the test's time.
+    /// - Parameter elections: how many there are; each takes up to 5 s of the test's time.
     /// - Throws: `unanswered` if an administrator still waits long after the last.
     public func runSuccession(elections: Int) async throws {
         guard let raftRules else { return }

@@ -80,6 +80,12 @@ final class AdverseElectionTests: LabTestCase {
                 question: "Its clock went on: what does a leader do whose next heartbeat was due long ago?")
             cluster.connect(leader)
             for _ in 0..<12 { try await cluster.expectHeartbeatsOfWhoLeadsAgain() }
+
+            // Nor does a follower that has stood still make up for the elections that it has missed.
+            let follower = (try await cluster.checkOneLeader() + 1) % 5
+            cluster.disconnect(follower)
+            cluster.pause(follower, for: .seconds(4))
+            try await cluster.sleep(for: .milliseconds(4200))
         }
     }
 

@@ -35,7 +35,7 @@ extension AdverseReplicationTests {
                 try await cluster.sleep(for: cluster.electionTimeout)
             }
             try await cluster.agree(on: "before a burst", servers: 3, retry: true)
-            try await cluster.expectNoRests(inBurstOf: 400, to: cluster.checkOneLeader())
+            try await cluster.expectNoRests(inBurstOf: 1100, to: cluster.checkOneLeader())
         }
     }
 

@@ -64,7 +64,11 @@ final class AdverseClerkTests: LabTestCase {
             let (answered, limit) = (Counter(), Duration.seconds(10))
             let areDone = try await cluster.world.ends(within: limit) {
                 try await cluster.each(clients) { client in
-                    try await client.append("k", " again \(client.number)")
+                    switch client.number % 3 {
+                    case 0: try await client.append("k", " again \(client.number)")
+                    case 1: try await client.put("of \(client.number)", "again")
+                    default: try await client.get("other")
+                    }
                     answered.count += 1
                 }
             }
@@ -108,6 +112,32 @@ final class AdverseClerkTests: LabTestCase {
                     question: "How long does a clerk wait between two rounds through the servers, after many in vain?")
             }
             try await client.expect("begin and more", at: "k")
+        }
+    }
+
+    /// All servers say at once that they don't lead, for none can reach another. A clerk's pauses stay short.
+    func testPausesStayShort() {
+        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
+            let client = cluster.makeClient()
+            cluster.servers.partition([])
+            let requests = cluster.world.messages.count(.requests(from: [client.machineNumber], to: [0, 1, 2]))
+            let write = Task { try await client.put("k", "at last") }
+            defer { write.cancel() }
+            let (end, limit) = (cluster.world.now + .seconds(15), Duration.seconds(4))
+            while cluster.world.now < end {
+                let before = requests.count
+                guard try await !cluster.world.wait(within: limit, until: { requests.count > before }) else { continue }
+                throw LabFailure(
+                    .tooSlow, nodes: [client.machineNumber], section: "8",
+                    message: """
+                        C\(client.number) has asked nobody for \(limit.inSeconds) s, though its put has no answer and \
+                        it reaches all servers. None of them leads.
+                        """,
+                    question: """
+                        A pause after a round in vain may grow, but not beyond a second or two: where does yours stop? \
+                        And does a server that doesn't lead say so at once?
+                        """)
+            }
         }
     }
 

@@ -302,6 +302,16 @@ final class AdverseKeyValueTests: LabTestCase {
             for key in keys { try await last.put(key, "new") }
             try await cluster.sleep(for: .seconds(3))
             for key in keys { try await last.expect("new", at: key) }
+            // Copies of two writes in a row: the older one must not make the newer one look new.
+            for more in [" one", " two"] {
+                cluster.setTravelTime(.seconds(3), of: slow)
+                async let write: Void = slow.append("k", more)
+                try await cluster.sleep(for: .milliseconds(100))
+                cluster.setTravelTime(nil, of: slow)
+                try await write
+            }
+            try await cluster.sleep(for: .seconds(3))
+            try await last.expect("new one two", at: "k")
         }
     }
 
@@ -327,7 +337,7 @@ final class AdverseKeyValueTests: LabTestCase {
     /// One leader follows the other, each for a few round trips. Requests come to who has just been elected, to who is
     /// cut off, and to who is deposed and still commits by answers that come late.
     func testOneLeaderAfterAnother() {
-        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 5, timeLimit: .seconds(300)) {
+        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 5, timeLimit: .seconds(400)) {
             try await $0.runSuccession(elections: 60)
         }
     }

@@ -108,24 +108,27 @@ final class AdverseSnapshotTests: LabTestCase {
     }
 
     /// A leader that was cut off takes a write, and then its successor's snapshot, which stands for that index, too.
-    /// But what was committed there is another's: the write is yet to be done.
+    /// But what was committed there is another's: the write is yet to be done. Nor does the snapshot answer a
+    /// get: more was written after it.
     func testASnapshotAnswersNobody() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 200, isTimed: true, points: 4) { cluster in
             for round in 0..<8 {
-                let (client, other) = (cluster.makeClient(), cluster.makeClient())
+                let (client, reader, other) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
                 try await client.put("k", "begin \(round)")
+                try await reader.get("k")
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
                 cluster.servers.partition([[leader], others])
-                cluster.setReach(of: client, to: [leader])
+                for client in [client, reader] { cluster.setReach(of: client, to: [leader]) }
                 cluster.setReach(of: other, to: others)
                 for number in 0..<20 { try await other.put("other", "\(round).\(number)") }
                 async let write: Void = client.append("k", " and more")
+                async let read: Void = reader.expect("\(round).19", at: "other")
                 try await cluster.sleep(for: .milliseconds(30))
                 cluster.servers.heal()
                 try await cluster.sleep(for: .milliseconds(150))
-                for client in [client, other] { cluster.setReach(of: client, to: Array(0..<cluster.size)) }
-                try await write
+                for client in [client, reader, other] { cluster.setReach(of: client, to: Array(0..<cluster.size)) }
+                _ = try await (write, read)
                 try await other.expect("begin \(round) and more", at: "k")
             }
         }
@@ -180,6 +183,12 @@ final class AdverseSnapshotTests: LabTestCase {
                 try await cluster.sleep(for: .milliseconds(20))
                 try cluster.expectSizes()
             }
+            // Keys take room, too.
+            for _ in 0..<30 {
+                try await client.put(String(repeating: "k", count: 350), "")
+                try await cluster.sleep(for: .milliseconds(20))
+                try cluster.expectSizes()
+            }
         }
     }
 
@@ -197,7 +206,7 @@ final class AdverseSnapshotTests: LabTestCase {
     }
 
     /// All servers have everything when they restart. Whoever leads then keeps its snapshot to itself, also when one
-    /// comes back with wrong entries behind it.
+    /// comes back with wrong entries behind it, or when the answer to an older snapshot comes late.
     func testANewLeaderSendsNobodyItsSnapshot() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 3) { cluster in
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 2000))
@@ -219,6 +228,35 @@ final class AdverseSnapshotTests: LabTestCase {
             let purpose = "elect a leader and stay idle, when all have the same snapshot of 80,000 bytes"
             try cluster.servers.expectBytes(cluster.servers.bytesSent - before, within: 0...40_000, to: purpose)
             try await cluster.mendAConflict(behind: end, by: client)
+            try await cluster.answerASnapshotLate(by: client)
+        }
+    }
+
+    /// A snapshot with a very long value comes to a server that was cut off, over a network that repeats and reorders.
+    /// It takes the place of all that the server had, and had answered; then that one leads, and is asked.
+    func testALargeSnapshotReplacesAll() {
+        keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 20_000, isTimed: true, points: 3) { cluster in
+            let (client, part) = (cluster.makeClient(), cluster.world.randomWord(length: 7000))
+            for key in ["emptied", "replaced"] { try await client.put(key, "old") }
+            for key in ["emptied", "replaced"] { try await client.get(key) }
+            try await cluster.sleep(for: .milliseconds(200))
+            let behind = (try await cluster.servers.checkOneLeader() + 1) % cluster.size
+            cluster.servers.disconnect(behind)
+            try await client.put("emptied", "")
+            try await client.put("replaced", "new")
+            for _ in 0..<14 { try await client.append("long", part) }
+            let usual = cluster.servers.conditions
+            cluster.servers.conditions.duplication = 0.5
+            cluster.servers.conditions.requestDelay = .zero ... .milliseconds(20)
+            cluster.servers.connect(behind)
+            try await cluster.world.wait(within: .seconds(5)) {
+                cluster.servers.inspect(behind)?.commitIndex == cluster.servers.commitCount
+            }
+            cluster.servers.conditions = usual
+            try await cluster.prefer(behind)
+            try await client.expect("", at: "emptied")
+            try await client.expect("new", at: "replaced")
+            try await client.expect(String(repeating: part, count: 14), at: "long")
         }
     }
 
@@ -240,7 +278,7 @@ final class AdverseSnapshotTests: LabTestCase {
     /// One leader follows the other, each for a few round trips, and there is a snapshot after every few entries: it
     /// meets logs that are longer, shorter, and of newer terms.
     func testSnapshotsOfOneLeaderAfterAnother() {
-        raft(Raft.self, servers: 3, points: 4, timeLimit: .seconds(700)) { cluster in
+        raft(Raft.self, servers: 3, points: 4, timeLimit: .seconds(800)) { cluster in
             cluster.snapshotInterval = 2 + cluster.random(below: 3)
             try await cluster.runSuccession(elections: 150, crashes: true)
         }
@@ -249,7 +287,7 @@ final class AdverseSnapshotTests: LabTestCase {
     /// The same with the store and its clients.
     func testClientsOfOneLeaderAfterAnother() {
         keyValue(
-            KVServer.self, Clerk.self, servers: 3, maxRaftState: 200, isTimed: true, points: 3, timeLimit: .seconds(300)
+            KVServer.self, Clerk.self, servers: 3, maxRaftState: 200, isTimed: true, points: 3, timeLimit: .seconds(400)
         ) {
             try await $0.runSuccession(elections: 50)
         }
@@ -269,6 +307,47 @@ final class AdverseSnapshotTests: LabTestCase {
 }
 
 extension KVCluster {
+    /// A follower's first answers are held up until it has long caught up, and its leader has newer snapshots.
+    fileprivate func answerASnapshotLate(by client: KVClient<Clerk>) async throws {
+        setReach(of: client, to: Array(0..<size))
+        let leader = try await servers.checkOneLeader()
+        let (behind, value) = ((leader + 1) % size, String(repeating: "w", count: 2000))
+        servers.crash(behind)
+        for number in 0..<3 { try await client.put("\(number)", value) }
+        let answers = MessageMatch.replies(from: [behind], to: [leader])
+        let late = world.messages.hold(answers)
+        servers.start(behind)
+        try await sleep(for: .milliseconds(250))
+        // The newer rule decides.
+        world.messages.delay(answers, by: .zero)
+        for number in 0..<3 {
+            try await sleep(for: .milliseconds(300))
+            try await client.put("\(number)", value)
+        }
+        let haveAll = try await world.wait(within: .seconds(1)) {
+            Set((0..<size).map { servers.inspect($0)?.commitIndex }).count == 1
+        }
+        guard haveAll else { return }
+        try await sleep(for: .milliseconds(300))
+        let before = servers.bytesSent
+        late.end()
+        try await sleep(for: .seconds(1))
+        try servers.expectBytes(
+            servers.bytesSent - before, within: 0...40_000,
+            to: "stay idle when old answers of S\(behind) arrive, which has since confirmed all of the 80,000 bytes")
+    }
+
+    /// Restarts the others with clocks that nearly stand still, so that a server is the first whose timer runs out.
+    fileprivate func prefer(_ heir: Int) async throws {
+        let others = (0..<size).filter { $0 != heir }
+        for server in others {
+            servers.setClockRate(0.05, of: server)
+            servers.restart(server)
+        }
+        try await world.wait(within: .seconds(3)) { servers.status(of: heir)?.isLeader == true }
+        for server in others { servers.setClockRate(1, of: server) }
+    }
+
     /// A leader comes back with wrong entries, to a leader that has all from the beginning of their term.
     /// - Parameter end: where the logs ended before that term.
     fileprivate func mendAConflict(behind end: Int, by client: KVClient<Clerk>) async throws {

@@ -117,6 +117,58 @@ extension AdverseShardKVTests {
         }
     }
 
+    /// A write and a get come to a deposed leader, a moment before its successor's snapshot, which stands for their
+    /// indexes, too. But what was committed there is another's.
+    func testASnapshotAnswersNobody() {
+        shardKV(Lab4.self, maxRaftState: 300, isTimed: true, points: 3) { cluster in
+            try await cluster.join(100)
+            for round in 0..<4 {
+                let (client, reader, other) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+                // From now on they ask the leader first.
+                try await client.put("k", "begin \(round)")
+                try await reader.get("k")
+                guard let leader = cluster[100].leader else { continue }
+                cluster.setLinksInGroup(100, of: leader, areUp: false)
+                cluster.setLinksBetween([other.machineNumber], [cluster[100].numbers[leader]], areUp: false)
+                for number in 0..<15 { try await other.put("other", "\(round).\(number)") }
+                async let write: Void = client.append("k", " and more")
+                async let read: Void = reader.expect("\(round).14", at: "other")
+                try await cluster.sleep(for: .milliseconds(20))
+                cluster.setLinksInGroup(100, of: leader, areUp: true)
+                _ = try await (write, read)
+                try await client.expect("begin \(round) and more", at: "k")
+                try await cluster.sleep(for: .milliseconds(500))
+            }
+        }
+    }
+
+    /// A shard comes to a deposed leader, and waits at the index where its successor's first command stands. That one
+    /// is executed there, and the shard has not arrived.
+    func testAnotherEntryIsNoArrival() {
+        shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
+            try await cluster.join(100, 101)
+            let client = cluster.makeClient()
+            let values = try await cluster.fill(by: client)
+            for _ in 0..<2 {
+                try await cluster.giveInVain(from: 100, to: 101) {
+                    try await cluster.settle()
+                    try await cluster.sleep(for: .milliseconds(200))
+                    guard let leader = cluster[101].leader else { return }
+                    cluster.setLinksInGroup(101, of: leader, areUp: false)
+                    try await cluster.sleep(for: .milliseconds(1200))
+                    let end = cluster.lastIndex(of: leader, in: 101)
+                    cluster.setLinksBetween(cluster.machines(of: [100]), [cluster[101].numbers[leader]], areUp: true)
+                    try await cluster.world.wait(within: .seconds(8), lookingEvery: .milliseconds(5)) {
+                        cluster.lastIndex(of: leader, in: 101) > end
+                    }
+                    cluster.setLinksInGroup(101, of: leader, areUp: true)
+                    try await cluster.sleep(for: .milliseconds(400))
+                }
+                try await cluster.expect(values, by: client)
+            }
+        }
+    }
+
     /// A leader has sent the arrival of a shard to its followers, and their answers are on the way while they elect
     /// another leader and a client writes. A get comes to the old leader, and then the answers.
     func testAnArrivalVouchesForNoGet() {

@@ -274,6 +274,44 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
+    /// What all disks may hold of ten values of 3,000 bytes. As in challenge 1: two servers have all keys, which are
+    /// letters and digits, five bits each; and all three have them in snapshots, two in the log or on its way, and some
+    /// more.
+    private static let oneCopy = 2 * 10 * 3000 * 5 / 8...3 * (10 * 3000 + 2 * 3000 + 6000)
+
+    /// A group that has left deletes what it had, though no configuration names it any more. The second time it hears
+    /// nothing from the first arrival on, and all servers restart from their snapshots before it does.
+    func testWhoHasLeftDeletesAll() {
+        shardKV(Lab4.self, maxRaftState: 1, isTimed: true, points: 3) { cluster in
+            try await cluster.join(100)
+            let client = cluster.makeClient()
+            let values = try await cluster.fill(10, by: client, length: 3000)
+            defer { cluster.didArrive = nil }
+            for (giver, taker) in [(100, 101), (101, 102)] {
+                let (givers, takers) = (cluster.machines(of: [giver]), cluster.machines(of: [taker]))
+                let (messages, isInterrupted) = (cluster.world.messages, giver == 101)
+                cluster.didArrive = { _, group in
+                    if isInterrupted, group == taker { messages.drop(.requests(from: Set(takers), to: Set(givers))) }
+                }
+                try await cluster.join(taker)
+                try await cluster.leave(giver)
+                try await cluster.sleep(for: .seconds(1))
+                cluster.didArrive = nil
+                if isInterrupted { cluster.restartAll() }
+                messages.endAll()
+                try await cluster.expect(values, by: client)
+                try await cluster.shortenLastAnswers(to: client)
+                try await cluster.sleep(for: .seconds(3))
+                try cluster.expectTotalSize(
+                    within: Self.oneCopy,
+                    question: """
+                        Group \(giver) has left: who tells it that its shards have arrived, and where do the names of \
+                        its servers come from then? Is what remains to be told in the snapshot?
+                        """)
+            }
+        }
+    }
+
     /// What was handed over is deleted, also if the answers were lost and the other group has gone on since. The second
     /// time it has given the shards away and got them again, from another group. At last it is the entry for the
     /// deletion that is lost.
@@ -284,9 +322,6 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.join(100)
             let client = cluster.makeClient()
             let values = try await cluster.fill(10, by: client, length: 3000)
-            // As in challenge 1: two servers have all keys, which are letters and digits, five bits each; and all three
-            // have them in snapshots, two in the log or on its way, and some more.
-            let bounds = 2 * 10 * 3000 * 5 / 8...3 * (10 * 3000 + 2 * 3000 + 6000)
             defer { cluster.didArrive = nil }
             for comeBack in [false, true] {
                 // From the first arrival on, neither an answer of group 101 nor a word of its own reaches group 100.
@@ -308,7 +343,7 @@ final class AdverseShardKVTests: LabTestCase {
                 try await cluster.expect(values, by: client)
                 try await cluster.shortenLastAnswers(to: client)
                 try await cluster.sleep(for: .seconds(2))
-                try cluster.expectTotalSize(within: bounds)
+                try cluster.expectTotalSize(within: Self.oneCopy)
                 try await cluster.leave(101, 102)
                 try await cluster.settle()
             }
@@ -318,7 +353,7 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.shortenLastAnswers(to: client)
             try await cluster.sleep(for: .seconds(3))
             try cluster.expectTotalSize(
-                within: bounds,
+                within: Self.oneCopy,
                 question: """
                     Group 100's leader heard that shards had arrived when it could commit nothing, and later led \
                     again: does it, or the group that got them, take a deletion for done that was never executed?

@@ -114,6 +114,27 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
+    /// A join comes to a deposed leader, a moment before that hears what its successor has committed at the same index.
+    func testAnotherEntryIsNoAnswer() {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            for round in 0..<4 {
+                let (joiner, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+                // From now on it asks the leader first.
+                try await joiner.query()
+                guard let leader = cluster.servers.leader else { continue }
+                cluster.setLinks(of: leader, areUp: false)
+                cluster.setReach(of: writer, to: (0..<cluster.servers.size).filter { $0 != leader })
+                try await writer.join(cluster.names([1]))
+                for shard in 0..<4 { try await writer.move(shard: shard, to: 1) }
+                async let join: Void = joiner.join(cluster.names([10 + round]))
+                try await cluster.sleep(for: .milliseconds(20))
+                cluster.setLinks(of: leader, areUp: true)
+                try await join
+                try await cluster.sleep(for: .seconds(1))
+            }
+        }
+    }
+
     /// The followers store a query, and their answers are on the way while they elect another leader and a group joins.
     /// The old leader gets the answers, and commits the query, which says nothing about the next one.
     func testAnEarlierQueryVouchesForNoOther() {
@@ -151,8 +172,33 @@ final class AdverseShardMasterTests: LabTestCase {
 
     /// One leader follows the other, each for a few round trips, while administrators ask for anything.
     func testOneLeaderAfterAnother() {
-        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(300)) {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(400)) {
             try await $0.runSuccession(elections: 50)
+        }
+    }
+
+    /// A leader is cut off from the other servers, but not from administrators. They must come to the next one.
+    func testClerksLeaveALeaderThatIsCutOff() {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
+            let (reader, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+            // From now on they ask the leader first.
+            for administrator in [reader, writer] { try await administrator.query() }
+            guard let leader = cluster.servers.leader else { return }
+            cluster.setLinks(of: leader, areUp: false)
+            let areDone = try await cluster.world.ends(within: .seconds(10)) {
+                async let query = reader.query()
+                try await writer.join(cluster.names([1]))
+                _ = try await query
+            }
+            if areDone { return }
+            let number = cluster.servers.numbers[leader]
+            throw LabFailure(
+                .tooSlow, nodes: [number, reader.machineNumber, writer.machineNumber], section: "8",
+                message: """
+                    a query and a join have not both been answered in 10 s, though their administrators reach all \
+                    servers. \(cluster.world.names[number]), which led, is cut off from the other two.
+                    """,
+                question: "When a server has no answer in time, or says so: whom does the clerk ask next?")
         }
     }
 

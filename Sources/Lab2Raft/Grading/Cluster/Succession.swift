@@ -56,6 +56,7 @@ package final class Succession: @unchecked Sendable {
             restartSome()
             network.review { _ in chance(0.2) ? .lost : .held }
             outcast = size > 2 && chance(0.3) ? leader : nil
+            if chance(0.2) { try await standInVain(chooseHeir(after: leader)) }
             let heir = chooseHeir(after: leader)
             guard try await elect(heir) else { continue }
             leader = heir
@@ -90,8 +91,6 @@ package final class Succession: @unchecked Sendable {
         }
     }
 
-    /// Lets a server's election timer run out first: the others' clocks nearly stand still. Whoever takes itself for a
-    /// leader keeps its clock, so that nothing lasts longer there than elsewhere that it may rely on.
     /// - Returns: whether it has won. Its first messages as a leader have not arrived yet.
     private func elect(_ heir: Int) async throws -> Bool {
         let canWin = canWin(heir)
@@ -99,19 +98,42 @@ package final class Succession: @unchecked Sendable {
         let needed =
             canWin ? Array(supporters(of: heir).shuffled(using: &world.random).prefix(size / 2)) : Array(servers)
         let audience = announce(drawAudience(of: heir, including: needed), "is to stand for election")
-        let waiting = servers.filter { $0 != heir && state(of: $0).role != .leader }
-        for server in waiting { world.setClockRate(0.02, of: numbers[server]) }
+        let newest = servers.filter { state(of: $0).role == .leader }.map { state(of: $0).term }.max() ?? 0
+        let leads = { (its: RaftState) in its.role == .leader && its.term >= newest }
         // It may have to hear of the newest term first, and to stand twice.
-        let hasWon = try await campaign(before: audience, for: .milliseconds(canWin ? 1600 : 900))
-        for server in waiting { world.setClockRate(1, of: numbers[server]) }
+        let hasWon = try await withOthersWaiting(for: heir) {
+            try await campaign(before: audience, for: .milliseconds(canWin ? 1600 : 900), until: leads)
+        }
         if hasWon || !canWin { return hasWon }
         // With PreVote, voters may want to have heard of no leader for a while, by their own clocks.
-        return try await campaign(before: audience, for: .milliseconds(1200))
+        return try await campaign(before: audience, for: .milliseconds(1200), until: leads)
     }
 
-    private func campaign(before audience: Audience, for duration: Duration) async throws -> Bool {
+    /// A candidate asks one other for its vote, and doesn't hear the answer in time. So the next one may win the same
+    /// term, with a voter that has voted for another.
+    private func standInVain(_ candidate: Int) async throws {
+        guard let voter = servers.filter({ $0 != candidate }).randomElement(using: &world.random) else { return }
+        let audience = announce(Audience(speaker: candidate, hearing: [voter], heard: []), "is to stand in vain")
+        let term = state(of: candidate).term
+        _ = try await withOthersWaiting(for: candidate) {
+            try await campaign(before: audience, for: .milliseconds(800)) { $0.term > term }
+        }
+        try await network.pass { fate(of: $0, audience) }
+    }
+
+    /// Lets a server's election timer run out first: the others' clocks nearly stand still. Whoever takes itself for a
+    /// leader keeps its clock, so that nothing lasts longer there than elsewhere that it may rely on.
+    private func withOthersWaiting(for candidate: Int, _ body: () async throws -> Bool) async throws -> Bool {
+        let waiting = servers.filter { $0 != candidate && state(of: $0).role != .leader }
+        for server in waiting { world.setClockRate(0.02, of: numbers[server]) }
+        defer { for server in waiting { world.setClockRate(1, of: numbers[server]) } }
+        return try await body()
+    }
+
+    private func campaign(before audience: Audience, for duration: Duration, until isOver: (RaftState) -> Bool)
+        async throws -> Bool
+    {
         let (heir, end) = (audience.speaker, world.now + duration)
-        let newest = servers.filter { state(of: $0).role == .leader }.map { state(of: $0).term }.max() ?? 0
         while world.now < end {
             if state(of: heir).role == .candidate { letLateOnesArrive(at: heir) }
             try await network.pass { message in
@@ -120,7 +142,7 @@ package final class Succession: @unchecked Sendable {
                 let isRivals = !message.isReply && receiver == heir && state(of: sender).role == .leader
                 return isRivals ? .lost : fate(of: message, audience)
             }
-            if state(of: heir).role == .leader, state(of: heir).term >= newest { return true }
+            if isOver(state(of: heir)) { return true }
         }
         return false
     }
@@ -135,11 +157,13 @@ package final class Succession: @unchecked Sendable {
         for deposed in servers where deposed != leader && state(of: deposed).role == .leader {
             if deposed == outcast || chance(0.3) { try await mislead(deposed, work: work) }
         }
-        // Others have its last entries, and it doesn't hear that before it is deposed.
-        if chance(0.3) {
-            let all = servers.filter { $0 != leader }
-            try await lead(Audience(speaker: leader, hearing: all, heard: []), rounds: 3, work: work)
+        let all = servers.filter { $0 != leader }
+        // What waits at the outcast meets the entries of its successor.
+        if outcast != nil, chance(0.5) {
+            try await lead(Audience(speaker: leader, hearing: all, heard: all), rounds: 12, work: work)
         }
+        // Others have its last entries, and it doesn't hear that before it is deposed.
+        if chance(0.3) { try await lead(Audience(speaker: leader, hearing: all, heard: []), rounds: 3, work: work) }
     }
 
     private func lead(_ audience: Audience, rounds: Int, work: (Int) -> Void) async throws {
@@ -215,7 +239,7 @@ extension RaftCluster {
     /// Lets one leader follow the other, each for a few round trips in which it takes some commands. The seed chooses
     /// who stands next, who hears it, whom it hears, and which messages come terms later.
     /// - Parameters:
-    ///   - elections: how many there are; each takes up to 4 s of the test's time.
+    ///   - elections: how many there are; each takes up to 5 s of the test's time.
     ///   - crashes: whether servers restart now and then.
     public func runSuccession(elections: Int, crashes: Bool) async throws {
         var number = 0

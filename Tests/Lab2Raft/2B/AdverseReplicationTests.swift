@@ -280,6 +280,16 @@ final class AdverseReplicationTests: LabTestCase {
             try await cluster.sleep(for: .milliseconds(150))
             _ = cluster.submit("committed meanwhile", to: leader)
             try await cluster.expectAllApplied("the service was busy with the one before when it was committed")
+
+            // What a server knows to be committed it applies, also while it stands for election in vain.
+            let away = (try await cluster.checkOneLeader() + 1) % 3
+            let last = (0..<6).map { cluster.submit("one of six, \($0)", to: leader) }.last ?? nil
+            guard let last, last.isLeader,
+                try await cluster.world.wait(
+                    within: .seconds(1), until: { cluster.inspect(away)?.commitIndex ?? 0 >= last.index })
+            else { return }
+            cluster.disconnect(away)
+            try await cluster.expectAllApplied("S\(away) knew that it was committed before it was cut off")
         }
     }
 

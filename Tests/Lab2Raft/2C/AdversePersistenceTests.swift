@@ -116,6 +116,32 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
+    /// A follower restarts, and nobody has a new command. Heartbeats tell it how far it may apply its log again.
+    func testAFollowerRestartsInAQuietCluster() {
+        raft(Raft.self, servers: 3, points: 2) { cluster in
+            for number in 1...3 { try await cluster.agree(on: "number \(number)", servers: 3, retry: true) }
+            let leader = try await cluster.checkOneLeader()
+            let (follower, last, term) = ((leader + 1) % 3, cluster.lastApplied, cluster.status(of: leader)?.term)
+            try await cluster.sleep(for: .milliseconds(500))
+            cluster.restart(follower)
+            // Another leader may not know what is committed before it has a command of its own.
+            let isSettled = try await cluster.world.wait(within: .seconds(3)) {
+                cluster.lastApplied(on: follower) >= last || cluster.status(of: leader)?.term != term
+            }
+            if isSettled { return }
+            throw LabFailure(
+                .noAgreement, nodes: [follower, leader], term: term, index: last, section: "5.3",
+                message: """
+                    S\(follower) restarted 3 s ago, and has applied \(cluster.lastApplied(on: follower)) of the \
+                    \(last) committed entries since, though S\(leader) leads as before. \(cluster.situation)
+                    """,
+                question: """
+                    A server that restarts has forgotten its commit index, and its leader doesn't notice. Does every \
+                    request carry leaderCommit, and does a heartbeat without entries raise the follower's?
+                    """)
+        }
+    }
+
     /// A server without others restarts after each command. It sends nothing, and yet all that it has committed is on
     /// its disk.
     func testAClusterOfOneRestarts() {

@@ -3,30 +3,19 @@ import Lab3KVRaftSolution
 
 /// Lab 3A: whom a clerk asks, in which order, and for how long.
 final class AdverseClerkTests: LabTestCase {
-    /// With two of five servers down, a clerk that knows the leader doesn't ask the dead again and again.
+    /// With two of five servers down, a clerk that knows the leader doesn't ask the dead again and again; nor when
+    /// another one leads.
     func testClerksRememberTheLeader() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let leader = try await cluster.servers.checkOneLeader()
-            for server in (0..<cluster.size).filter({ $0 != leader }).prefix(2) { cluster.servers.crash(server) }
-            let operations = 20
-            for _ in 0..<6 {
-                let client = cluster.makeClient()
-                try await client.put("k", "first of \(client.number)")
-                let start = cluster.world.now
-                for number in 0..<operations { try await client.append("k", " \(number)") }
-                let duration = cluster.world.now - start
-                guard duration > .seconds(1), cluster.servers.status(of: leader)?.isLeader == true else { continue }
-                throw LabFailure(
-                    .tooSlow, nodes: [client.machineNumber], section: "8",
-                    message: """
-                        \(operations) appends by C\(client.number) took \(duration.inSeconds) s, though S\(leader) \
-                        leads and had answered it before; 1 s is allowed. Two other servers are down.
-                        """,
-                    question: """
-                        Whom does the clerk ask first: the server that answered last, or always the same one? And does \
-                        the leader send it away if a second copy of its request comes?
-                        """)
-            }
+            let dead = (0..<cluster.size).filter { $0 != leader }.prefix(2)
+            for server in dead { cluster.servers.crash(server) }
+            let clients = (0..<6).map { _ in cluster.makeClient() }
+            for client in clients { try await cluster.expectToRemember(leader, client) }
+            cluster.servers.start(dead[0])
+            cluster.servers.crash(leader)
+            let next = try await cluster.servers.checkOneLeader()
+            for client in clients { try await cluster.expectToRemember(next, client) }
         }
     }
 
@@ -173,5 +162,26 @@ final class AdverseClerkTests: LabTestCase {
                     some had no answer?
                     """)
         }
+    }
+}
+
+extension KVCluster {
+    /// Once a client has had an answer of the leader, its next appends must be quick.
+    fileprivate func expectToRemember(_ leader: Int, _ client: KVClient<Clerk>) async throws {
+        try await client.put("k", "first of \(client.number)")
+        let (start, operations) = (world.now, 20)
+        for number in 0..<operations { try await client.append("k", " \(number)") }
+        let duration = world.now - start
+        guard duration > .seconds(1), servers.status(of: leader)?.isLeader == true else { return }
+        throw LabFailure(
+            .tooSlow, nodes: [client.machineNumber], section: "8",
+            message: """
+                \(operations) appends by C\(client.number) took \(duration.inSeconds) s, though S\(leader) leads and \
+                had answered it before; 1 s is allowed. Two other servers are down.
+                """,
+            question: """
+                Whom does the clerk ask first: the server that answered last, or always the same one? And does the \
+                leader send it away if a second copy of its request comes?
+                """)
     }
 }

@@ -206,7 +206,7 @@ final class AdverseSnapshotTests: LabTestCase {
     }
 
     /// All servers have everything when they restart. Whoever leads then keeps its snapshot to itself, also when one
-    /// comes back with wrong entries behind it, or when the answer to an older snapshot comes late.
+    /// comes back with too few entries behind it, or wrong ones, or when the answer to an older snapshot comes late.
     func testANewLeaderSendsNobodyItsSnapshot() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 3) { cluster in
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 2000))
@@ -227,7 +227,9 @@ final class AdverseSnapshotTests: LabTestCase {
             try await cluster.sleep(for: .seconds(1))
             let purpose = "elect a leader and stay idle, when all have the same snapshot of 80,000 bytes"
             try cluster.servers.expectBytes(cluster.servers.bytesSent - before, within: 0...40_000, to: purpose)
-            try await cluster.mendAConflict(behind: end, by: client)
+            for isWrong in [false, true] {
+                try await cluster.bringBack(withWrongEntries: isWrong, behind: end, by: client)
+            }
             try await cluster.answerASnapshotLate(by: client)
         }
     }
@@ -348,14 +350,14 @@ extension KVCluster {
         for server in others { servers.setClockRate(1, of: server) }
     }
 
-    /// A leader comes back with wrong entries, to a leader that has all from the beginning of their term.
-    /// - Parameter end: where the logs ended before that term.
-    fileprivate func mendAConflict(behind end: Int, by client: KVClient<Clerk>) async throws {
+    /// A leader comes back without the last entry, and perhaps with wrong ones, to a leader that has all it needs.
+    /// - Parameter end: where the logs ended when the servers last restarted all.
+    fileprivate func bringBack(withWrongEntries: Bool, behind end: Int, by client: KVClient<Clerk>) async throws {
         let stranded = makeClient()
         try await stranded.put("k", "with all")
         let leader = try await servers.checkOneLeader()
         let others = (0..<size).filter { $0 != leader }
-        setReach(of: stranded, to: [leader])
+        setReach(of: stranded, to: withWrongEntries ? [leader] : [])
         setReach(of: client, to: others)
         servers.disconnect(leader)
         let write = Task { try await stranded.put("k", "given up") }

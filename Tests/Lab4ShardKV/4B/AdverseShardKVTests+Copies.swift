@@ -34,6 +34,30 @@ extension AdverseShardKVTests {
         }
     }
 
+    /// A client doesn't hear that its append is done, and is cut off for half a minute, while its shard goes to and fro.
+    func testAClientIsAwayForLong() {
+        shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
+            cluster[102].crashAll()
+            try await cluster.join(100, 101)
+            let (away, other) = (cluster.makeClient(), cluster.makeClient())
+            try await away.put("0", "begin")
+            let servers = Set(cluster.machines(of: [100, 101]) + cluster.master.servers.numbers)
+            let messages = cluster.world.messages
+            messages.drop(.replies(from: servers, to: [away.machineNumber]))
+            async let write: Void = away.append("0", " and more")
+            try await cluster.sleep(for: .milliseconds(100))
+            messages.drop(.requests(from: [away.machineNumber], to: servers))
+            for number in 0..<6 {
+                try await cluster.sleep(for: .seconds(5))
+                try await cluster.administrator.move(shard: cluster.shard(of: 0), to: 100 + number % 2)
+                try await other.put("1", "\(number)")
+            }
+            messages.endAll()
+            try await write
+            try await other.expect("begin and more", at: "0")
+        }
+    }
+
     /// A client asks the group that has a shard, but the shard moves before the request arrives, and the write is done
     /// elsewhere. The copies of that request arrive when the shard is back, and its client has written to others since.
     func testACopyComesWhenTheShardIsBack() {

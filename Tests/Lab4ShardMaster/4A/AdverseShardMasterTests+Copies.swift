@@ -19,6 +19,26 @@ extension AdverseShardMasterTests {
         }
     }
 
+    /// An administrator doesn't hear that its move is done, and is cut off for a minute, while another moves the shard.
+    func testAnAdministratorIsAwayForLong() {
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
+            let (away, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+            try await away.join(cluster.names([1, 2, 3]))
+            let (messages, servers) = (cluster.world.messages, Set(cluster.servers.numbers))
+            messages.drop(.replies(from: servers, to: [away.machineNumber]))
+            async let move: Void = away.move(shard: 0, to: 3)
+            try await cluster.sleep(for: .milliseconds(100))
+            messages.drop(.requests(from: [away.machineNumber], to: servers))
+            for number in 0..<12 {
+                try await cluster.sleep(for: .seconds(5))
+                try await other.move(shard: 0, to: 1 + number % 2)
+            }
+            messages.endAll()
+            try await move
+            try await other.query()
+        }
+    }
+
     /// Three administrators hear that all is done, though there was nothing to do for them. Then things change, and
     /// copies of what they asked arrive, which would find something to do.
     func testACopyFindsThingsChanged() {

@@ -34,7 +34,7 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A client doesn't hear that its append is done, and is cut off for half a minute, while its shard goes to and fro.
+    /// A client doesn't hear that its append is done, and is cut off for half a minute, while its shard moves.
     func testAClientIsAwayForLong() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             cluster[102].crashAll()

@@ -82,7 +82,13 @@ final class AdverseReplicationTests: LabTestCase {
     func testASlowNetwork() {
         raft(Raft.self, servers: 3, points: 2, stage: .replication) { cluster in
             cluster.world.setLatency(.milliseconds(30) ... .milliseconds(30))
-            for number in 1...5 { try await cluster.agree(on: "slowly, \(number)", servers: 3, retry: true) }
+            do {
+                for number in 1...5 { try await cluster.agree(on: "slowly, \(number)", servers: 3, retry: true) }
+            } catch let failure as LabFailure where failure.kind == .noAgreement {
+                throw LabFailure(
+                    .noAgreement, nodes: failure.nodes, section: "5.3", message: failure.message,
+                    question: "Here each answer takes 60 ms: if your calls have time-outs, are they 100 ms or longer?")
+            }
         }
     }
 

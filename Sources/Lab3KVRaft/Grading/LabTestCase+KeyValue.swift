@@ -59,7 +59,7 @@ extension KVCluster: Cluster {
     package func start() { servers.startAll() }
 
     /// Somebody waited for ever, and that is why the test took so long.
-    package var whatWasWaitedFor: LabFailure? { unanswered }
+    package var whatWasWaitedFor: LabFailure? { unanswered(when: "the time of the test is up") }
 
     package var verdict: LabFailure? { clients.failure }
 

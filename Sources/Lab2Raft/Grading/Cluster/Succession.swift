@@ -8,7 +8,7 @@ import Simulation
 ///
 /// Chaos leaves it to timers who leads, and seldom interrupts a leader between two messages. But Figure 8, and most of
 /// what goes wrong in a service when leaders change, takes several leaders in a row that each get a part of their work
-/// done. A succession has hundreds of them. It demands nothing by itself: the rules watch, as always.
+/// done. A succession has dozens of them. It demands nothing by itself: the rules watch, as always.
 ///
 /// Choosing leaders and partitions round by round is from Bano et al., "Twins: BFT systems made robust" (OPODIS 2021).
 package final class Succession: @unchecked Sendable {

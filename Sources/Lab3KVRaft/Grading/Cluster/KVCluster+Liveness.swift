@@ -10,8 +10,9 @@ extension KVCluster {
     /// How long a client may wait: no fault of a scenario lasts as long.
     private static var patience: Duration { .seconds(20) }
 
-    /// What is wrong if the time is up and a client has waited too long; nil if that isn't why.
-    var unanswered: LabFailure? {
+    /// What is wrong if a client has waited too long; nil if none has.
+    /// - Parameter occasion: why that is asked now; it begins the message.
+    func unanswered(when occasion: String) -> LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > Self.patience else { return nil }
         let leaders = (0..<size).filter { servers.status(of: $0)?.isLeader == true }
         let holders = (0..<size).compactMap { server in inspect(server).map { (server, $0.waitingRequests) } }
@@ -22,7 +23,7 @@ extension KVCluster {
             nodes: [waiting.machineNumber] + (holders.isEmpty ? leaders : holders.map(\.0)),
             since: waiting.since, section: "8",
             message: """
-                the time of the test is up, and \(world.names[waiting.machineNumber]) has waited since \
+                \(occasion), and \(world.names[waiting.machineNumber]) has waited since \
                 \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for an answer to \
                 \(KeyValueModel().describe(waiting.input, nil)). \(servers.situation) \
                 \(holders.isEmpty ? "No request waits in any server." : "Requests wait in \(places).")

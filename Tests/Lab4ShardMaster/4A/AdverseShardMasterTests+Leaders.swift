@@ -38,6 +38,7 @@ extension AdverseShardMasterTests {
     /// A join comes to a deposed leader, a moment before that hears what its successor has committed at the same index.
     func testAnotherEntryIsNoAnswer() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<4 {
                 let (joiner, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
                 // From now on it asks the leader first.
@@ -60,6 +61,7 @@ extension AdverseShardMasterTests {
     /// The old leader gets the answers, and commits the query, which says nothing about the next one.
     func testAnEarlierQueryVouchesForNoOther() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<2 {
                 let (readers, writer) = ((0..<3).map { _ in cluster.makeAdministrator() }, cluster.makeAdministrator())
                 // From now on they ask the leader first.
@@ -93,14 +95,17 @@ extension AdverseShardMasterTests {
 
     /// One leader follows the other, each for a few round trips, while administrators ask for anything.
     func testOneLeaderAfterAnother() {
-        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(400)) {
-            try await $0.runSuccession(elections: 50)
+        shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(400)) { cluster in
+            try await cluster.runSuccession(elections: 50)
+            // Who elects nobody has had no work so far.
+            try await cluster.makeAdministrator().join(cluster.names([999]))
         }
     }
 
     /// A leader is cut off from the other servers, but not from administrators. They must come to the next one.
     func testClerksLeaveALeaderThatIsCutOff() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
+            try await cluster.makeAdministrator().join(cluster.names([999]))
             let (reader, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
             // From now on they ask the leader first.
             for administrator in [reader, writer] { try await administrator.query() }

@@ -59,7 +59,8 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String, at key: String) async throws {
         let value = try await get(key)
-        guard value != expected else { return }
+        // Bytes, because `==` treats composed and decomposed accents as equal.
+        guard !value.utf8.elementsEqual(expected.utf8) else { return }
         throw LabFailure(
             .wrongValue, nodes: [machineNumber],
             message: """
@@ -70,6 +71,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
     }
 
     private func difference(_ value: String, _ expected: String) -> String {
+        if value == expected { return "They look the same, but their bytes differ." }
         let common = zip(value, expected).prefix { $0 == $1 }.count
         guard common > 0 else { return value.isEmpty ? "Nothing of that is there." : "It begins differently." }
         let rest = { (text: String) in

@@ -1,4 +1,5 @@
 /// A map from strings to strings, empty at first: the object of Lab 3. Keys don't touch each other.
+/// Keys and values are compared as UTF-8 bytes.
 public struct KeyValueModel: Model {
     /// What a client asks of one key.
     public enum Input: Hashable, Sendable {
@@ -15,6 +16,17 @@ public struct KeyValueModel: Model {
             case .get(let key), .append(let key, _), .put(let key, _): key
             }
         }
+
+        /// Whether both ask the same with the same bytes.
+        public static func == (a: Self, b: Self) -> Bool {
+            guard ByteString(a.key) == ByteString(b.key) else { return false }
+            return switch (a, b) {
+            case (.get, .get): true
+            case (.put(_, let x), .put(_, let y)), (.append(_, let x), .append(_, let y)):
+                ByteString(x) == ByteString(y)
+            default: false
+            }
+        }
     }
 
     /// What it hears.
@@ -23,6 +35,15 @@ public struct KeyValueModel: Model {
         case value(String)
         /// `put` and `append` have been done.
         case done
+
+        /// Whether both are the same answer with the same bytes.
+        public static func == (a: Self, b: Self) -> Bool {
+            switch (a, b) {
+            case (.value(let x), .value(let y)): ByteString(x) == ByteString(y)
+            case (.done, .done): true
+            default: false
+            }
+        }
     }
 
     /// Creates the model.
@@ -35,15 +56,20 @@ public struct KeyValueModel: Model {
     public func step(_ state: String, _ input: Input, _ output: Output?) -> String? {
         switch (input, output) {
         case (.get, nil): state
-        case (.get, .value(let value)): value == state ? state : nil
+        case (.get, .value(let value)): ByteString(value) == ByteString(state) ? state : nil
         case (.put(_, let value), nil), (.put(_, let value), .done): value
         case (.append(_, let value), nil), (.append(_, let value), .done): state + value
         default: nil
         }
     }
 
+    /// Tells states apart by their bytes, which the default, with `String` equality, would not.
+    public func numberedStep(_ effects: [(input: Input, output: Output?)]) -> (_ state: Int, _ effect: Int) -> Int? {
+        ByteStates().numberedStep(effects)
+    }
+
     /// Each key is a partition.
-    public func partition(of input: Input) -> String { input.key }
+    public func partition(of input: Input) -> String { ByteString(input.key).distinctName }
 
     /// Gets are.
     public func isReadOnly(_ input: Input, _ output: Output?) -> Bool {
@@ -72,6 +98,9 @@ public struct KeyValueModel: Model {
 
     /// For example `x is "ab"`; of long values where they begin to differ.
     public func objection(in state: String, to input: Input, _ output: Output?) -> String {
+        if case .value(let answer) = output, answer == state, ByteString(answer) != ByteString(state) {
+            return "\(input.key) is \(spelledOut(state)) (the answer, \(spelledOut(answer)), has different bytes)"
+        }
         let isLong = state.utf8.count > 60
         guard isLong, case .value(let answer) = output else {
             return "\(input.key) is \(shortened(state.debugDescription))"
@@ -82,6 +111,10 @@ public struct KeyValueModel: Model {
             + "then \(input.key) \(rest(of: state, common)) and the answer \(rest(of: answer, common))"
     }
 
+    private func spelledOut(_ value: String) -> String {
+        shortened("\"" + value.unicodeScalars.map { $0.escaped(asASCII: true) }.joined() + "\"")
+    }
+
     private func rest(of value: String, _ start: Int) -> String {
         let rest = value.dropFirst(start)
         return rest.isEmpty ? "ends" : "goes on with \(shortened(String(rest.prefix(40)).debugDescription, to: 30))"
@@ -89,4 +122,13 @@ public struct KeyValueModel: Model {
 
     /// The value in quotes.
     public func describe(state: String) -> String { state.debugDescription }
+}
+
+/// `KeyValueModel` with states that are equal only if their bytes are.
+private struct ByteStates: Model {
+    var initialState: ByteString { ByteString("") }
+
+    func step(_ state: ByteString, _ input: KeyValueModel.Input, _ output: KeyValueModel.Output?) -> ByteString? {
+        KeyValueModel().step(state.text, input, output).map(ByteString.init)
+    }
 }

@@ -102,15 +102,6 @@ final class UniqueTokenTests: XCTestCase {
         guard case .linearizable = try check(history, KeyValueModel()) else { return XCTFail("\"aa\" can be read") }
     }
 
-    func testEqualTextsOfOtherBytes() throws {
-        // Swift holds these equal: an e with an accent, and an e followed by one.
-        let history: [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>] = [
-            .init(client: 1, input: .put(key: "x", value: "\u{e9}"), output: .done, call: 0, end: 1),
-            .init(client: 1, input: .get(key: "x"), output: .value("e\u{301}"), call: 2, end: 3),
-        ]
-        guard case .linearizable = try check(history, KeyValueModel()) else { return XCTFail("both are the same text") }
-    }
-
     func testTheEndsOfTime() throws {
         let history: [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>] = [
             .init(client: 1, input: .put(key: "x", value: "a"), output: .done, call: .min, end: .min),

@@ -57,10 +57,10 @@ struct Epochs {
         let longest = epochs[number].value
         let length = value.utf8.count
         if length > longest.utf8.count {
-            guard value.hasPrefix(longest) else { return [read] + others(number) }
+            guard ByteString(value).hasPrefix(ByteString(longest)) else { return [read] + others(number) }
             if let reads = extend(number, to: value, by: read) { return reads }
         } else {
-            guard longest.hasPrefix(value) else { return [read] + others(number) }
+            guard ByteString(longest).hasPrefix(ByteString(value)) else { return [read] + others(number) }
         }
         guard let updates = epochs[number].updates(within: length) else {
             return [read] + others(number)

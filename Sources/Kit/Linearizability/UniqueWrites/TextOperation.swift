@@ -2,6 +2,7 @@
 ///
 /// A model that is no more than such a text says so in `Model.textOperation`. Where every text that is written is
 /// another one, as in the labs, histories of any length and concurrency are then decided in nearly linear time.
+/// Texts are compared as UTF-8 bytes.
 public enum TextOperation: Hashable, Sendable {
     /// Makes the text another one.
     case write(String)
@@ -9,20 +10,19 @@ public enum TextOperation: Hashable, Sendable {
     case append(String)
     /// Finds it, as a whole.
     case read(String)
-}
 
-extension TextOperation {
-    /// What it writes or finds.
-    var text: String {
-        switch self {
-        case .write(let text), .append(let text), .read(let text): text
+    /// Whether both do the same with the same bytes.
+    public static func == (a: Self, b: Self) -> Bool {
+        switch (a, b) {
+        case (.write(let x), .write(let y)), (.append(let x), .append(let y)), (.read(let x), .read(let y)):
+            ByteString(x) == ByteString(y)
+        default: false
         }
     }
 }
 
 /// Operations of any model as ones on a text.
-/// - Returns: nil if one of them does anything else, or if a text isn't ASCII: equal texts might then be different
-///   bytes.
+/// - Returns: nil if one of them does anything else.
 @specialized(where Object == KeyValueModel)
 @specialized(where Object == CompareAndSetRegister)
 func textOperations<Object: Model>(
@@ -33,22 +33,11 @@ func textOperations<Object: Model>(
     for entry in history {
         // What a read that never returned would have found doesn't matter.
         let isLost = entry.end == nil && model.isReadOnly(entry.input, entry.output)
-        guard let operation = isLost ? .read("") : model.textOperation(entry.input, entry.output),
-            operation.text.isASCII
-        else { return nil }
+        guard let operation = isLost ? .read("") : model.textOperation(entry.input, entry.output) else { return nil }
         operations.append(
             ClientOperation(client: entry.client, input: operation, output: nil, call: entry.call, end: entry.end))
     }
     return operations
-}
-
-extension String {
-    /// Whether each byte is a character of its own, so that equal texts have equal bytes.
-    fileprivate var isASCII: Bool {
-        var text = self
-        // All bytes are looked at, because that is faster than to stop at the first that isn't.
-        return text.withUTF8 { bytes in bytes.reduce(0) { $0 | $1 } < 0x80 }
-    }
 }
 
 /// A text of which only those states are told apart that lead to a value that somebody read.
@@ -57,22 +46,22 @@ extension String {
 /// orders of appends that nobody saw, of which there are very many, come down to one state.
 struct ReadText: Model {
     /// All values that were read, sorted.
-    private let values: [String]
+    private let values: [ByteString]
 
     init(_ history: [ClientOperation<TextOperation, Never>]) {
         values = history.compactMap { entry in
-            if case .read(let value) = entry.input, entry.end != nil { value } else { nil }
+            if case .read(let value) = entry.input, entry.end != nil { ByteString(value) } else { nil }
         }.sorted()
     }
 
-    var initialState: String? { readable("") }
+    var initialState: ByteString? { readable("") }
 
     /// One operation; nil stands for all states that nobody read.
-    func step(_ state: String?, _ input: TextOperation, _ output: Never?) -> String?? {
+    func step(_ state: ByteString?, _ input: TextOperation, _ output: Never?) -> ByteString?? {
         switch input {
         case .write(let text): .some(readable(text))
-        case .append(let text): .some(state.flatMap { readable($0 + text) })
-        case .read(let value): value == state ? .some(state) : nil
+        case .append(let text): .some(state.flatMap { readable($0.text + text) })
+        case .read(let value): ByteString(value) == state ? .some(state) : nil
         }
     }
 
@@ -81,7 +70,8 @@ struct ReadText: Model {
     }
 
     /// The text, if it is the beginning of a value that was read.
-    private func readable(_ text: String) -> String? {
+    private func readable(_ string: String) -> ByteString? {
+        let text = ByteString(string)
         var (low, high) = (0, values.count)
         while low < high {
             let middle = (low + high) / 2

@@ -14,7 +14,7 @@ struct TokenTable {
     private let areJoined: Bool
 
     /// - Parameters:
-    ///   - tokens: each is ASCII.
+    ///   - tokens: the texts that updates write.
     ///   - areJoined: whether values are made of several tokens; if not, a value is one token.
     /// - Returns: nil if some value could be understood in two ways: two tokens are equal, or one is the beginning of
     ///   another and values are made of several.

@@ -37,7 +37,7 @@ extension KVCluster {
         let reader = makeClient()
         for (key, value) in zip(texts, values) {
             let found = try await reader.get(key)
-            guard found != value else { continue }
+            guard !found.utf8.elementsEqual(value.utf8) else { continue }
             throw LabFailure(
                 .wrongValue, nodes: [reader.machineNumber],
                 message: """

@@ -26,7 +26,15 @@ public struct TimeUnit: Sendable, Equatable {
     public func describe(_ time: Int) -> String { prefix + number(time) + suffix }
 
     /// Only the number.
-    func number(_ time: Int) -> String { size == 1 ? "\(time)" : "\(Double(time) / Double(size))" }
+    func number(_ time: Int) -> String {
+        if size == 1 { return "\(time)" }
+        // A Double keeps 15 digits; longer times get their decimal point without one.
+        let zeros = String(size).dropFirst()
+        let isDecimal = String(size).first == "1" && zeros.allSatisfy { $0 == "0" }
+        guard isDecimal, time.magnitude >= 1_000_000_000_000_000 else { return "\(Double(time) / Double(size))" }
+        let fraction = String(time.magnitude % UInt(size) + UInt(size)).dropFirst()
+        return "\(time < 0 ? "-" : "")\(time.magnitude / UInt(size)).\(fraction)"
+    }
 }
 
 /// Something that happened beside the operations and may explain them: a crash, a cut of the network.

@@ -110,11 +110,12 @@ private struct TextScale {
             return
         }
         let gap = min(gap, (width - 1) / (times.count - 1))
-        // Floating point, for the ends of time may be too far apart for a number.
-        let columnsPerUnit = Double(width - 1) / (Double(last) - Double(first))
+        // Subtract first: a Double cannot tell neighbouring epoch nanoseconds apart, and a span may exceed Int.max.
+        func distance(to time: Int) -> Double { Double(UInt(bitPattern: time &- first)) }
+        let columnsPerUnit = Double(width - 1) / distance(to: last)
         var column = -gap
         for (position, time) in times.enumerated() {
-            let ideal = Int(((Double(time) - Double(first)) * columnsPerUnit).rounded())
+            let ideal = Int((distance(to: time) * columnsPerUnit).rounded())
             let latest = width - 1 - gap * (times.count - 1 - position)
             column = min(max(ideal, column + gap), latest)
             columns[time] = column

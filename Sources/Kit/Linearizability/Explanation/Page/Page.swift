@@ -107,6 +107,8 @@ private struct PageData: Encodable {
     let marks: [Mark]
     let unit: [String]
     let unitSize: Int
+    /// What was subtracted from every time, as text, if the times are too large for JavaScript's numbers.
+    let origin: String?
 
     init<Object: Model>(_ explanation: Explanation<Object>) {
         let (history, model) = (explanation.history, explanation.model)
@@ -114,10 +116,13 @@ private struct PageData: Encodable {
         let keys = Set(partitions).sorted()
         let numbers = Dictionary(uniqueKeysWithValues: keys.enumerated().map { ($1, $0) })
         self.keys = keys
+        let origin = Self.origin(of: history.flatMap { [$0.call, $0.end ?? $0.call] } + explanation.marks.map(\.time))
+        self.origin = origin == 0 ? nil : String(origin)
         operations = history.indices.map { place in
             Row(
-                client: history[place].client, call: history[place].call, end: history[place].end,
-                key: numbers[partitions[place]]!, text: explanation.what(place, limit: 2000))
+                client: history[place].client, call: history[place].call - origin,
+                end: history[place].end.map { $0 - origin }, key: numbers[partitions[place]]!,
+                text: explanation.what(place, limit: 2000))
         }
         switch explanation.verdict {
         case .linearizable(let found):
@@ -138,8 +143,14 @@ private struct PageData: Encodable {
                 return After(place: place, text: shortened(model.describe(state: state), to: 500))
             }
         }
-        marks = explanation.marks.map { Mark(time: $0.time, text: $0.text) }
+        marks = explanation.marks.map { Mark(time: $0.time - origin, text: $0.text) }
         unit = [explanation.unit.prefix, explanation.unit.suffix]
         unitSize = explanation.unit.size
+    }
+
+    /// A round time near the first one if all times are far from zero on the same side, as epoch times are; else zero.
+    private static func origin(of times: [Int]) -> Int {
+        let nearest = max(times.min() ?? 0, 0) + min(times.max() ?? 0, 0)
+        return nearest - nearest % 1_000_000_000_000
     }
 }

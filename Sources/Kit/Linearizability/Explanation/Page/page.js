@@ -31,7 +31,14 @@ for (const order of orders) {
 }
 
 const number = time => String(+(time / data.unitSize).toPrecision(12));
-const time = value => data.unit[0] + number(value) + data.unit[1];
+// Epoch times have more digits than a Number keeps, so they arrive as offsets from an origin.
+function fromOrigin(offset) {
+  const ticks = BigInt(data.origin) + BigInt(Math.round(offset)), size = BigInt(data.unitSize);
+  const magnitude = ticks < 0n ? -ticks : ticks, digits = String(size - 1n).length;
+  const fraction = String(magnitude % size * 10n ** BigInt(digits) / size).padStart(digits, '0').replace(/0+$/, '');
+  return (ticks < 0n ? '-' : '') + magnitude / size + (fraction && '.' + fraction);
+}
+const time = value => data.unit[0] + (data.origin ? fromOrigin(value) : number(value)) + data.unit[1];
 const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 
 // What is shown: rows of clients, and a window of time.
@@ -148,8 +155,10 @@ function drawChart() {
 }
 
 function drawAxis(pen) {
-  const rough = (to - from) / Math.max(2, (width - margin) / 110), power = 10 ** Math.floor(Math.log10(rough));
-  const step = Math.max([1, 2, 5, 10].find(f => f * power >= rough) * power, data.unitSize === 1 ? 1 : 0);
+  const labels = Math.max(2, (width - margin) / (data.origin ? 190 : 110));
+  const rough = (to - from) / labels, power = 10 ** Math.floor(Math.log10(rough));
+  const smallest = data.unitSize === 1 || data.origin ? 1 : 0;
+  const step = Math.max([1, 2, 5, 10].find(f => f * power >= rough) * power, smallest);
   pen.fillStyle = '#fff'; pen.fillRect(0, 0, width, axisHeight);
   pen.strokeStyle = '#e6eaee'; pen.fillStyle = '#5c6b7a'; pen.textAlign = 'center';
   for (let t = Math.ceil(Math.max(from, first) / step) * step, n = 0; t <= to && n < 500; t += step, n++) {

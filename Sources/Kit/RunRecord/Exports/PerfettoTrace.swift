@@ -2,20 +2,19 @@ import Wire
 
 /// A run in the Trace Event Format of Chrome, which Perfetto (https://ui.perfetto.dev) opens.
 ///
-/// Each machine is a thread. A server's role and term are an async slice; what happens to it, messages included, are
-/// short slices, and an arrow, which the format calls a flow, leads from each sending to each arrival.
+/// Each machine is a thread. What happens to it, messages included, are short slices, and an arrow, which the format
+/// calls a flow, leads from each sending to each arrival. A server has a second thread for its role and term.
 package struct PerfettoTrace {
     private static let process = 1
-    /// How long an event is shown at most, in nanoseconds: arrows begin and end in slices.
-    private static let longest: UInt64 = 20_000
 
     private let run: RecordedRun
+    private let slices: PerfettoSlices
     private let text = JSONText(capacity: 1 << 16)
+    /// The number of each machine's thread. The thread of its roles has the next number, and so is shown below it.
     private var threads: [String: Int] = [:]
-    /// The slice that is open for each server: its name, and the slice's number.
-    private var open: [String: (name: String, id: Int)] = [:]
-    private var roles: [String: (role: String?, term: Int?)] = [:]
-    private var slices = 0
+    /// The role and term that each server has had since a time.
+    private var roles: [String: (role: String?, term: Int?, since: UInt64)] = [:]
+    private var roleThreads: Set<Int> = []
     private var flows = 0
     private var isFirst = true
 
@@ -26,47 +25,37 @@ package struct PerfettoTrace {
         trace.text.raw("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[\n")
         trace.add(
             "M", "process_name", thread: 0, at: 0, [("args", .fields([("name", run.header["test"] ?? .text("run"))]))])
-        for (event, length) in zip(run.events, lengths(of: run.events)) { trace.add(event, lasting: length) }
-        for (machine, _) in trace.open.sorted(by: { $0.key < $1.key }) {
-            trace.end(machine, at: run.events.last?.time ?? 0)
-        }
+        for index in run.events.indices { trace.addEvent(index) }
+        let end = (trace.slices.starts.max() ?? 0) + PerfettoSlices.step
+        for machine in trace.roles.keys.sorted() { trace.endRole(of: machine, at: end) }
         trace.text.raw("\n]}\n")
         return trace.text.bytes
     }
 
-    private init(run: RecordedRun) { self.run = run }
-
-    /// How long each event is shown: until the next one on its machine at most, for slices of a thread may not overlap.
-    private static func lengths(of events: [RecordEvent]) -> [UInt64] {
-        var next: [String?: (time: UInt64, length: UInt64)] = [:]
-        let lengths = events.reversed().map { event in
-            let later = next[event.machine]
-            let length = later.map { $0.time > event.time ? min(longest, $0.time - event.time) : $0.length } ?? longest
-            next[event.machine] = (event.time, length)
-            return length
-        }
-        return lengths.reversed()
+    private init(run: RecordedRun) {
+        self.run = run
+        slices = PerfettoSlices(of: run)
     }
 
     // MARK: - Events
 
-    private mutating func add(_ event: RecordEvent, lasting length: UInt64) {
+    private mutating func addEvent(_ index: Int) {
+        let (event, start) = (run.events[index], slices.starts[index])
         let machine = event.machine ?? "the network"
         let thread = thread(of: machine)
         guard let name = name(of: event) else { return }
         add(
-            "X", name, thread: thread, at: event.time,
+            "X", name, thread: thread, at: start,
             [("cat", .text(event.kind?.rawValue ?? "")), ("args", event.message(in: run) ?? event.fields)],
-            lasts: length)
-        if event.kind == .receive, let id = event["id"]?.number, let message = run.messages[id] {
+            lasts: slices.lengths[index])
+        if event.kind == .receive, let message = run.message(of: event) {
             // One arrow for each copy that arrives: a flow has one end.
             flows += 1
             let arrow: [(String, RecordValue)] = [("cat", .text("message")), ("id", .number(flows))]
-            let sending = run.events[message.sending]
-            add("s", message.rpc, thread: self.thread(of: message.from), at: sending.time, arrow)
-            add("f", message.rpc, thread: thread, at: event.time, arrow + [("bp", .text("e"))])
+            add("s", message.rpc, thread: self.thread(of: message.from), at: slices.starts[message.sending], arrow)
+            add("f", message.rpc, thread: thread, at: start, arrow + [("bp", .text("e"))])
         }
-        follow(event, machine)
+        followRole(event, of: machine, at: start)
     }
 
     private func name(of event: RecordEvent) -> String? {
@@ -76,37 +65,36 @@ package struct PerfettoTrace {
         return EventWords(event, in: run)?.text
     }
 
-    /// Begins and ends the slices of roles and terms.
-    private mutating func follow(_ event: RecordEvent, _ machine: String) {
-        if event.kind == .crash {
-            end(machine, at: event.time)
-            roles[machine] = nil
-        }
+    private mutating func followRole(_ event: RecordEvent, of machine: String, at time: UInt64) {
+        if event.kind == .crash { endRole(of: machine, at: time) }
         guard let state = event["state"], state["role"] != nil || state["term"] != nil else { return }
-        let (role, term) = roles[machine] ?? (nil, nil)
-        roles[machine] = (state["role"]?.text ?? role, state["term"]?.number ?? term)
-        let name = "\(machine) \(roles[machine]!.role ?? "") term \(roles[machine]!.term ?? 0)"
-        end(machine, at: event.time)
-        slices += 1
-        open[machine] = (name, slices)
-        add("b", name, thread: thread(of: machine), at: event.time, slice(slices))
+        let before = roles[machine]
+        endRole(of: machine, at: time)
+        roles[machine] = (state["role"]?.text ?? before?.role, state["term"]?.number ?? before?.term, time)
     }
 
-    private mutating func end(_ machine: String, at time: UInt64) {
-        guard let slice = open.removeValue(forKey: machine) else { return }
-        add("e", slice.name, thread: thread(of: machine), at: time, self.slice(slice.id))
+    private mutating func endRole(of machine: String, at time: UInt64) {
+        guard let (role, term, since) = roles.removeValue(forKey: machine) else { return }
+        let thread = thread(of: machine) + 1
+        if roleThreads.insert(thread).inserted { name(thread: thread, "\(machine) role") }
+        add(
+            "X", "\(machine) \(role ?? "") term \(term ?? 0)", thread: thread, at: since, [("cat", .text("role"))],
+            lasts: PerfettoSlices.length(from: since, to: time))
     }
-
-    private func slice(_ id: Int) -> [(String, RecordValue)] { [("cat", .text("role")), ("id", .number(id))] }
 
     // MARK: - Lines
 
     private mutating func thread(of machine: String) -> Int {
         if let known = threads[machine] { return known }
-        let number = threads.count + 1
+        // Perfetto takes the thread that has the number of its process for the main one.
+        let number = Self.process + 1 + 2 * threads.count
         threads[machine] = number
-        add("M", "thread_name", thread: number, at: 0, [("args", .fields([("name", .text(machine))]))])
+        name(thread: number, machine)
         return number
+    }
+
+    private mutating func name(thread: Int, _ name: String) {
+        add("M", "thread_name", thread: thread, at: 0, [("args", .fields([("name", .text(name))]))])
     }
 
     private mutating func add(

@@ -1,8 +1,12 @@
 /// A run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/), which draws it by vector clocks.
 ///
-/// Each event is two lines, which ShiViz's usual expression `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})` reads: what
-/// happened, and the machine with its clock. Times between events are lost; what could have caused what is exact.
+/// Each event is two lines: what happened, and the machine with its clock. Times between events are lost; what could
+/// have caused what is exact.
 package enum ShiVizLog {
+    /// ShiViz takes an uploaded file's first line as the expression for an event, and its second as the delimiter
+    /// between executions. It anchors an expression given here, unlike its default, so text can't pass for a clock.
+    private static let header: String = #"(?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})"# + "\n\n"
+
     /// - Parameter run: the run.
     /// - Returns: the log, with a line end after each line.
     package static func text(of run: RecordedRun) -> String {
@@ -10,11 +14,11 @@ package enum ShiVizLog {
         var clocks: [String: [String: Int]] = [:]
         /// The clock with which each message left.
         var carried: [Int: [String: Int]] = [:]
-        var text = ""
+        var text = header
         for event in run.events {
             // Where a message is lost nothing happens on any machine.
             guard let machine = event.machine, event.kind != .lost else { continue }
-            let host = machine.replacing(" ", with: "-")
+            let host = replacing(in: machine, with: "-") { $0.properties.isWhitespace || $0 == "\"" || $0 == "\\" }
             var clock = clocks[host] ?? [:]
             if event.kind == .receive, let id = event["id"]?.number, let sender = carried[id] {
                 clock.merge(sender) { max($0, $1) }
@@ -23,7 +27,10 @@ package enum ShiVizLog {
             clocks[host] = clock
             if event.kind == .send, let id = event["id"]?.number { carried[id] = clock }
             let entries = clock.sorted { $0.key < $1.key }.map { "\"\($0.key)\": \($0.value)" }
-            text += "\(sentence(event, in: run))\n\(host) {\(entries.joined(separator: ", "))}\n"
+            // These are the characters at which JavaScript's expressions end a line.
+            let line = replacing(
+                in: sentence(event, in: run), with: " ", "\n\r\u{2028}\u{2029}".unicodeScalars.contains)
+            text += "\(line)\n\(host) {\(entries.joined(separator: ", "))}\n"
         }
         return text
     }
@@ -32,7 +39,14 @@ package enum ShiVizLog {
         if event.kind == .send, let message = run.message(of: event) {
             return "->\(message.to) \(message.rpc)\(message.isReply ? " reply" : "") \(message.body.brief)"
         }
-        let words = EventWords(event, in: run)?.text ?? event.kind?.rawValue ?? ""
-        return words.replacing("\n", with: " ")
+        // ShiViz trims the log, so a blank first event would be lost.
+        let words = EventWords(event, in: run)?.text ?? ""
+        return words.allSatisfy(\.isWhitespace) ? event.kind?.rawValue ?? "event" : words
+    }
+
+    private static func replacing(
+        in text: String, with replacement: Unicode.Scalar, _ isReplaced: (Unicode.Scalar) -> Bool
+    ) -> String {
+        String(String.UnicodeScalarView(text.unicodeScalars.map { isReplaced($0) ? replacement : $0 }))
     }
 }

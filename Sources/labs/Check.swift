@@ -19,14 +19,14 @@ struct CheckOptions {
     enum Format: String, CaseIterable { case text, json }
 
     let files: [String]
-    let model: FileModel?
+    let reading: ReadingOptions
     let format: Format
     let budget: Int
     /// For each file, where its page is written.
     let pages: [String: URL]
 
     init(_ arguments: inout Arguments) throws {
-        model = try arguments.choice("--model")
+        reading = try Self.reading(&arguments)
         format = try arguments.choice("--format") ?? .text
         let budgetText = try arguments.option("--budget") ?? "10000000"
         guard let budget = Int(budgetText), budget > 0 else {
@@ -38,6 +38,19 @@ struct CheckOptions {
         files = try arguments.rest()
         guard !files.isEmpty else { throw CommandError("a file to check is missing; labs --help says how.", status: 2) }
         pages = try html.map { [files] in try Self.pages(at: $0, for: files) } ?? [:]
+    }
+
+    private static func reading(_ arguments: inout Arguments) throws -> ReadingOptions {
+        var reading = ReadingOptions(model: try arguments.choice("--model"))
+        reading.keys = try arguments.choice("--keys")
+        reading.nilReads = try arguments.choice("--nil-reads") ?? .value
+        guard let initial = try arguments.option("--initial") else { return reading }
+        do {
+            try reading.setInitialValue(initial)
+        } catch {
+            throw CommandError("--initial takes one EDN value, such as 0: \(error.reason)", status: 2)
+        }
+        return reading
     }
 
     /// One file's page is OUT itself, unless that is a folder; in a folder a page is called after its file.

@@ -34,6 +34,10 @@ struct CheckedFile: Encodable {
     /// The most that it ever held, where the operating system does not tell the other.
     private(set) var processPeakBytes: Int?
     private(set) var evidence: Reasons?
+    /// What the times in `evidence` must be divided by, if the file has fractional times.
+    private(set) var timeScale: Int?
+    private(set) var skipped: ParsedHistory.Skipped?
+    private(set) var warnings: [String]?
     /// What is wrong with a malformed file, and in which line, if it is a matter of a line.
     private(set) var line: Int?
     private(set) var reason: String?
@@ -44,16 +48,21 @@ struct CheckedFile: Encodable {
         do {
             let page = options.pages[file]
             let hasOwnPeak = Memory.forgetPeak()
-            let content = try HistoryFile(try Self.content(of: file), model: options.model)
-            model = content.model?.rawValue
-            switch content {
+            let parsed = try ParsedHistory(try Self.content(of: file, options.reading.limits), options: options.reading)
+            model = parsed.model?.rawValue
+            timeScale = parsed.times.size == 1 ? nil : parsed.times.size
+            (skipped, warnings) = (parsed.skipped, parsed.warnings)
+            switch parsed.content {
             case .empty:
                 // Any model will do.
                 try check([], KeyValueModel(), .plain, options.budget, page)
-            case .register(let history, let times):
-                try check(history, CompareAndSetRegister(), times, options.budget, page)
-            case .keyValue(let history, let times):
-                try check(history, KeyValueModel(), times, options.budget, page)
+            case .registers(let history, let registers):
+                try check(history, registers, parsed.times, options.budget, page)
+                if let evidence, let hint = registers.hint(forCore: evidence.core.map(\.place), of: history) {
+                    warnings?.append(hint)
+                }
+            case .keyValue(let history):
+                try check(history, KeyValueModel(), parsed.times, options.budget, page)
             }
             if hasOwnPeak { peakBytes = Memory.peak } else { processPeakBytes = Memory.peak }
         } catch let error as HistoryFileError {
@@ -74,16 +83,24 @@ struct CheckedFile: Encodable {
         }
     }
 
-    private static func content(of file: String) throws -> Data {
+    private static func content(of file: String, _ limits: HistoryLimits) throws -> [UInt8] {
         var isDirectory: ObjCBool = false
         guard FileManager.default.fileExists(atPath: file, isDirectory: &isDirectory) else {
             throw CommandError("there is no such file.", status: 2)
         }
         if isDirectory.boolValue { throw CommandError("this is a folder; name the files in it.", status: 2) }
-        guard let data = FileManager.default.contents(atPath: file) else {
+        guard let handle = FileHandle(forReadingAtPath: file) else {
             throw CommandError("the file can't be read; look at its permissions.", status: 2)
         }
-        return data
+        // A pipe has no size, so the limit is also checked while reading.
+        let size = (try? FileManager.default.attributesOfItem(atPath: file)[.size] as? Int) ?? 0
+        var bytes: [UInt8] = []
+        while true {
+            if let reason = limits.objection(toFileOf: max(size, bytes.count)) { throw CommandError(reason, status: 2) }
+            bytes.reserveCapacity(size)
+            guard let chunk = try handle.read(upToCount: 1 << 20), !chunk.isEmpty else { return bytes }
+            chunk.withUnsafeBytes { bytes += $0 }
+        }
     }
 
     private mutating func check<Object: Model>(
@@ -139,12 +156,20 @@ struct CheckedFile: Encodable {
             FileHandle.standardError.write(Data("error: \(place): \(reason ?? "")\n".utf8))
         case .text:
             Swift.print("\(file): \(verdict) (\(figures))")
+            for remark in remarks { Swift.print("    \(remark)") }
             guard let evidence else { return }
             let block = evidence.words + "\n\n" + evidence.timeline + "\n"
             Swift.print(
                 block.split(separator: "\n", omittingEmptySubsequences: false).map { "    \($0)" }
                     .map { $0.allSatisfy { $0 == " " } ? "" : $0 }.joined(separator: "\n"))
         }
+    }
+
+    /// What was skipped, and the warnings.
+    private var remarks: [String] {
+        let counts = [(skipped?.nemesisOperations ?? 0, "nemesis operation"), (skipped?.lines ?? 0, "unrelated line")]
+        let parts = counts.filter { $0.0 > 0 }.map { "\($0) \($1)\($0 == 1 ? "" : "s")" }
+        return (parts.isEmpty ? [] : ["Skipped \(parts.joined(separator: " and "))."]) + (warnings ?? [])
     }
 
     private var figures: String {

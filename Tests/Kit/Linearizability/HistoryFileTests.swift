@@ -68,33 +68,35 @@ final class HistoryFileTests: XCTestCase {
     func testWhatIsWrongIsSaidWithItsLine() {
         let good = #"{"client":1,"op":"get","key":"x","output":"","call":1,"end":2}"#
         let cases: [(text: String, line: Int, reason: String)] = [
-            ("\n\nhello", 3, "this is no history"),
+            ("\n\nhello", 3, "this is not a history"),
             (good + "\n" + good.dropLast(9), 2, "no complete JSON object"),
             (good + "\n[1]", 2, "no complete JSON object"),
             (good + "\n" + String(repeating: "[", count: 100_000), 2, "no complete JSON object"),
             ("{}", 1, "'client' is missing"),
             (good.replacing("\"call\":1", with: "\"call\":1e99"), 1, "'call'"),
             (good.replacing("\"call\":1", with: "\"call\":9223372036854775808"), 1, "'call'"),
-            (good.replacing("\"call\":1", with: "\"call\":1.5"), 1, "'call'"),
-            (good.replacing("\"call\":1", with: "\"call\":\"1\""), 1, "'call' must be a whole number"),
+            (good.replacing("\"call\":1", with: "\"call\":\"1\""), 1, "without quotes"),
             (good.replacing("\"call\":1", with: "\"call\":{}"), 1, "'call'"),
-            (good.replacing("\"end\"", with: "\"ende\""), 1, "'ende' has no meaning with get"),
+            (good.replacing("\"end\"", with: "\"ende\""), 1, "there is 'ende', but no 'end'"),
             (good.replacing(",\"end\":2", with: "").replacing("\"\"", with: "\"a\""), 1, "but no 'end'"),
             (good.replacing("\"output\":\"\",", with: ""), 1, "'output' is missing"),
-            (good.replacing("\"get\"", with: "\"cat\""), 1, "'cat' is no operation"),
-            (good + "\n" + #"{"client":2,"op":"read","output":1,"call":1,"end":2}"#, 2, "'read' is no operation"),
-            (good.replacing("\"end\":2", with: "\"end\":0"), 1, "ends at 0, before its call"),
+            (good.replacing("\"get\"", with: "\"cat\""), 1, "'cat' is not an operation"),
+            (
+                good + "\n" + #"{"client":2,"op":"read","output":1,"call":1,"end":2}"#, 2,
+                "the earlier ones are of key-value"
+            ),
+            (good.replacing("\"end\":2", with: "\"end\":0"), 1, "ends before its call"),
             (good + "\n\n" + good, 3, "while an earlier one of its own is open"),
-            ("{:process 1, :type :ok, :f :get, :key \"x\", :value \"\"}", 1, "has not asked anything"),
+            ("{:process 1, :type :ok, :f :get, :key \"x\", :value \"\"}", 1, "has not invoked"),
             (
                 """
                 INFO jepsen.util - 1 :invoke :read nil
                 INFO jepsen.util - 1 :ok :write 3
-                """, 2, "hears an answer to :write, but has asked :read"
+                """, 2, "completes write, but invoked read on line 1"
             ),
         ]
         for (text, line, reason) in cases { assertRefused(Data(text.utf8), line, reason) }
-        assertRefused(Data(good.utf8) + [10, 0xff, 0xfe, 10], 2, "no text in UTF-8")
+        assertRefused(Data(good.utf8) + [10, 0xff, 0xfe, 10], 2, "not valid UTF-8")
         assertRefused(Data(good.utf8), 1, "a history of key-value, not of cas-register", model: .compareAndSetRegister)
     }
 
@@ -116,11 +118,13 @@ final class HistoryFileTests: XCTestCase {
             "{:process 1, :type :invoke, :f :put, :key \"x\", :value \"a\"}\n"
                 + "{:process 1, :type :ok, :f :put, :key \"x\", :value \"a\"}",
             "INFO  jepsen.util - 1 :invoke :cas [1 2]\nINFO  jepsen.util - 1 :fail :cas [1 2]",
+            ##"[#a.Op{:process 1 :type :invoke :f :write :value #{1.5 \a "\u00e9" #_ 2}} ; why"## + "\n]",
+            #"[{"process":1,"type":"invoke","f":"cas","value":[0,[null,2.5e3]]}]"#,
         ].map { Array($0.utf8) }
         let bytes = Array("\"{}[]:,\\0-9e.\n\r\t \u{0}é".utf8)
         var dice = Dice(seed: 1)
         for file in files {
-            for length in file.indices { _ = try? HistoryFile(Data(file[..<length])) }
+            for length in file.indices { assertReadOrRefused(Array(file[..<length])) }
             for _ in 0..<5_000 {
                 var damaged = file
                 for _ in 0..<Int.random(in: 1...3, using: &dice) {
@@ -131,8 +135,24 @@ final class HistoryFileTests: XCTestCase {
                     default: damaged.remove(at: place)
                     }
                 }
-                _ = try? HistoryFile(Data(damaged))
+                assertReadOrRefused(damaged)
             }
+        }
+    }
+
+    func testRegistersBeyondOneOfIntegersNeedParsedHistory() {
+        for value in ["[0 1]\n0 :ok :write [0 1]\n0 :invoke :read [0 nil]", "\"a\"", "nil"] {
+            assertRefused(Data("0 :invoke :write \(value)".utf8), 1, "ParsedHistory")
+        }
+    }
+
+    private func assertReadOrRefused(_ bytes: [UInt8]) {
+        do {
+            _ = try HistoryFile(Data(bytes))
+        } catch {
+            let lines = 1 + bytes.count { $0 == 10 || $0 == 13 }
+            XCTAssertTrue((1...lines).contains(error.line), "\(error)")
+            XCTAssertFalse(error.reason.utf8.contains { $0 < 0x20 }, "\(error)")
         }
     }
 

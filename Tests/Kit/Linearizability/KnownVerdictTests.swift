@@ -2,7 +2,7 @@ import Foundation
 import Linearizability
 import XCTest
 
-/// Real histories with known verdicts, where they are at hand: `../shared/data` beside the package.
+/// Real histories with known verdicts, where they are at hand: `../shared` beside the package.
 final class KnownVerdictTests: XCTestCase {
     private struct Known: Decodable {
         let model: String
@@ -10,11 +10,8 @@ final class KnownVerdictTests: XCTestCase {
     }
 
     func testVerdictsOfRealHistories() throws {
-        let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-            .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("shared/data")
-        guard let verdicts = try? Data(contentsOf: folder.appendingPathComponent("verdicts.json")) else {
-            throw XCTSkip("there is no \(folder.path)")
-        }
+        let folder = try shared("data")
+        let verdicts = try Data(contentsOf: folder.appendingPathComponent("verdicts.json"))
         let known = try JSONDecoder().decode([String: Known].self, from: verdicts)
         XCTAssertGreaterThan(known.count, 0)
         for (name, expected) in known.sorted(by: { $0.key < $1.key }) {
@@ -25,6 +22,35 @@ final class KnownVerdictTests: XCTestCase {
                 try check(JepsenRegisterLog.read(text), CompareAndSetRegister(), name, expected.linearizable)
             }
         }
+    }
+
+    func testVerdictsOfKnossos() throws {
+        for (name, expected) in [("good", true), ("bad", false)] {
+            try expectVerdicts(in: try shared("data/knossos/\(name)")) { _ in expected }
+        }
+    }
+
+    func testVerdictsOfSmallCases() throws {
+        try expectVerdicts(in: try shared("cases/histories")) { $0.contains("-ok.") }
+    }
+
+    private func expectVerdicts(in folder: URL, _ expected: (_ name: String) -> Bool) throws {
+        let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()
+        XCTAssertGreaterThan(names.count, 0)
+        for name in names {
+            let parsed = try ParsedHistory(Array(try Data(contentsOf: folder.appendingPathComponent(name))))
+            XCTAssertEqual(try parsed.isLinearizable(), expected(name), name)
+        }
+    }
+
+    private func shared(_ path: String) throws -> URL {
+        var folder = URL(fileURLWithPath: #filePath).resolvingSymlinksInPath()
+        for _ in 0..<5 { folder.deleteLastPathComponent() }
+        folder.append(path: "shared/\(path)")
+        guard FileManager.default.fileExists(atPath: folder.path) else {
+            throw XCTSkip("skipped because there is no \(folder.path)")
+        }
+        return folder
     }
 
     private func check<Object: Model>(

@@ -190,7 +190,7 @@ func shortened(_ text: String, to limit: Int = 72) -> String {
 }
 
 /// Keys are the clients': one with a new line or a terminal's command in it must not break the picture.
-private func printable(_ text: String) -> String {
+func printable(_ text: String) -> String {
     text.unicodeScalars.reduce(into: "") { result, scalar in
         let isControl = scalar.properties.generalCategory == .control
         result += isControl ? scalar.escaped(asASCII: true) : String(scalar)

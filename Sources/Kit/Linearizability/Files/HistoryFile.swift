@@ -2,13 +2,14 @@ import Foundation
 
 /// The models of which histories can be kept in files.
 public enum FileModel: String, CaseIterable, Sendable {
-    /// `CompareAndSetRegister`.
+    /// `CompareAndSetRegister` or `RegisterMap`.
     case compareAndSetRegister = "cas-register"
     /// `KeyValueModel`.
     case keyValue = "key-value"
 }
 
-/// A history that was read from a file of any format known here; the content tells which one it is.
+/// A history file of a key/value store or of one register of integers. `ParsedHistory` reads any registers, takes
+/// options, and says what it skipped.
 public enum HistoryFile: Sendable {
     /// A history without operations, of whatever model.
     case empty
@@ -17,33 +18,25 @@ public enum HistoryFile: Sendable {
     /// A history of a key/value store.
     case keyValue([ClientOperation<KeyValueModel.Input, KeyValueModel.Output>], times: TimeUnit)
 
-    /// Reads a `JepsenRegisterLog`, a `JepsenKeyValueLog` or `HistoryLines`.
     /// - Parameters:
     ///   - data: the bytes of the file.
     ///   - model: what the history must be about; nil if the content tells.
     /// - Throws: `HistoryFileError` with the line that can't be understood, also if it is about another model.
     public init(_ data: Data, model: FileModel? = nil) throws(HistoryFileError) {
-        let text = try decoded(data)
-        let content = lines(of: text).enumerated().filter { !$0.element.allSatisfy(\.isWhitespace) }
-        guard let first = content.first else {
-            self = .empty
-            return
-        }
-        let start = first.element.drop(while: \.isWhitespace)
-        if start.hasPrefix("{:") {
-            self = .keyValue(try JepsenKeyValueLog.read(text), times: .lines)
-        } else if start.hasPrefix("{") {
-            self = try HistoryLines.read(text)
-        } else if content.contains(where: { $0.element.contains(JepsenRegisterLog.mark) }) {
-            self = .register(try JepsenRegisterLog.read(text), times: .lines)
-        } else {
-            throw HistoryFileError(
-                line: first.offset + 1,
-                reason: "this is no history: neither a line of Jepsen's logs nor a JSON object on a line.")
-        }
-        if let model, let found = self.model, model != found {
-            throw HistoryFileError(
-                line: first.offset + 1, reason: "this is a history of \(found.rawValue), not of \(model.rawValue).")
+        let file = try FileOperations(reading: Array(data), ReadingOptions(model: model))
+        switch try file.content() {
+        case .empty: self = .empty
+        case .keyValue(let history): self = .keyValue(history, times: file.times)
+        case .registers(let history, let registers):
+            let integers = registers.values.map { Int($0) }
+            let narrowed = try history.indices.map { index throws(HistoryFileError) in
+                guard let operation = Self.narrowed(history[index], integers) else {
+                    throw file.operations[index].error(
+                        "this is not an operation on one register of integers; read the file with ParsedHistory.")
+                }
+                return operation
+            }
+            self = .register(narrowed, times: file.times)
         }
     }
 
@@ -55,17 +48,29 @@ public enum HistoryFile: Sendable {
         case .keyValue: .keyValue
         }
     }
-}
 
-/// - Throws: `HistoryFileError` with the first line that is no text.
-private func decoded(_ data: Data) throws(HistoryFileError) -> String {
-    if let text = String(data: data, encoding: .utf8) { return text }
-    let lines = data.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    let line = lines.firstIndex { String(data: $0, encoding: .utf8) == nil } ?? 0
-    throw HistoryFileError(line: line + 1, reason: "this is no text in UTF-8.")
-}
-
-/// The lines of a text, whether they end as on Unix or as on Windows.
-func lines(of text: String) -> [Substring] {
-    text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
+    /// - Parameters:
+    ///   - operation: an operation of a `RegisterMap` whose initial value is nil.
+    ///   - integers: the values of that map, where they are integers.
+    /// - Returns: nil if the operation has a key, or a value that `CompareAndSetRegister` cannot hold.
+    private static func narrowed(
+        _ operation: ClientOperation<RegisterMap.Input, RegisterMap.Output>, _ integers: [Int?]
+    ) -> JepsenRegisterLog.Entry? {
+        guard operation.input.key == nil else { return nil }
+        var (input, output) = (operation.input.request, operation.output)
+        switch input {
+        case .read:
+            guard case .value(let index?) = output else { break }
+            guard index == 0 || integers[index] != nil else { return nil }
+            output = .value(integers[index])
+        case .write(let index):
+            guard let value = integers[index] else { return nil }
+            input = .write(value)
+        case .compareAndSet(let old, let new):
+            guard let old = integers[old], let new = integers[new] else { return nil }
+            input = .compareAndSet(old: old, new: new)
+        }
+        return ClientOperation(
+            client: operation.client, input: input, output: output, call: operation.call, end: operation.end)
+    }
 }

@@ -7,46 +7,13 @@ import Foundation
 /// {"client":1,"op":"get","key":"x","output":"a","call":12,"end":30}
 /// {"client":2,"op":"put","key":"x","value":"b","call":14}
 /// ```
-/// * `client`, `call` and `end` are whole numbers: who asked, when, and when it heard the answer. Without `end`, or
-///   if it is null, it never heard one; then there is no `output` either, and the client asks nothing more.
-/// * Key/value: `op` is `get` (with `key`, and `output`, a string), `put` or `append` (with `key` and `value`,
-///   strings).
-/// * One register: `op` is `read` (with `output`, a whole number or null), `write` (with `value`, a whole number) or
-///   `cas` (with `old` and `new`, whole numbers, and `output`, whether it matched).
-///
-/// A file is about one of the two. Other names are refused, for they are mistakes; empty lines say nothing.
+/// Sources/Docs/histories.md describes the fields.
 public enum HistoryLines {
     /// Reads a whole history.
     /// - Throws: `HistoryFileError` with the line that can't be understood, or that can't have happened.
     public static func read(_ text: String) throws(HistoryFileError) -> HistoryFile {
-        let content = lines(of: text).enumerated().filter { !$0.element.allSatisfy(\.isWhitespace) }
-        var objects: [LineObject] = []
-        for (number, line) in content { objects.append(try LineObject(line, number: number + 1)) }
-        if let first = objects.first, ["read", "write", "cas"].contains(first.operation) {
-            return .register(
-                try history(objects) { (object) throws(HistoryFileError) in try object.register() }, times: .plain)
-        }
-        return .keyValue(
-            try history(objects) { (object) throws(HistoryFileError) in try object.keyValue() }, times: .plain)
-    }
-
-    private static func history<Input, Output>(
-        _ objects: [LineObject],
-        _ entry: (LineObject) throws(HistoryFileError) -> (input: Input, output: Output?)
-    ) throws(HistoryFileError) -> [ClientOperation<Input, Output>] {
-        var history: [ClientOperation<Input, Output>] = []
-        for object in objects {
-            let (input, output) = try entry(object)
-            history.append(
-                ClientOperation(
-                    client: object.client, input: input, output: output, call: object.call, end: object.end))
-        }
-        do {
-            try validate(history)
-        } catch {
-            throw HistoryFileError(line: objects[error.place].line, reason: error.description)
-        }
-        return history
+        let file = try HistoryFile(Data(text.utf8))
+        return file.model == nil ? .keyValue([], times: .plain) : file
     }
 
     /// Writes a history of a key/value store; `read` gives it back.
@@ -99,5 +66,23 @@ public enum HistoryLines {
             // Strings and whole numbers can always be written.
             return String(decoding: try! encoder.encode(object), as: UTF8.self) + "\n"
         }.joined()
+    }
+}
+
+/// A value that `HistoryLines` writes.
+private enum JSONScalar: Encodable {
+    case string(String)
+    case int(Int)
+    case bool(Bool)
+    case null
+
+    func encode(to encoder: any Encoder) throws {
+        var container = encoder.singleValueContainer()
+        switch self {
+        case .string(let value): try container.encode(value)
+        case .int(let value): try container.encode(value)
+        case .bool(let value): try container.encode(value)
+        case .null: try container.encodeNil()
+        }
     }
 }

@@ -1,0 +1,62 @@
+extension FileOperations {
+    /// Reads a file with the reader that its content calls for.
+    init(reading content: [UInt8], _ options: ReadingOptions) throws(HistoryFileError) {
+        if let reason = options.limits.objection(toFileOf: content.count) {
+            throw HistoryFileError(line: 1, reason: reason)
+        }
+        let bytes = try normalizedText(content)
+        let scanner = ByteScanner(bytes, limits: options.limits)
+        switch Notation(bytes) {
+        case .json: self = try Self.json(scanner, options)
+        case .edn:
+            var (parser, history) = (EDNParser(scanner), JepsenHistory(options))
+            try parser.forEachRecord { record throws(HistoryFileError) in try history.add(try JepsenEvent(record)) }
+            self = try history.finish()
+        case .text:
+            var history = JepsenHistory(options)
+            guard try history.addLog(withoutColors(bytes)) else {
+                throw Self.notAHistory(line: bytes.prefix(while: \.isSpace).count { $0 == .ascii("\n") } + 1)
+            }
+            self = try history.finish()
+        }
+        if model == .keyValue, !options.initialValue.isNull || options.nilReads != .value {
+            warnings.append("--initial and --nil-reads apply only to registers, and were ignored.")
+        }
+    }
+
+    private enum JSONFormat { case operations, events, log }
+
+    private static func json(_ scanner: ByteScanner, _ options: ReadingOptions) throws(HistoryFileError) -> Self {
+        var (parser, operations, history) = (JSONParser(scanner), OperationLines(options), JepsenHistory(options))
+        var format: JSONFormat?
+        try parser.forEachRecord { record throws(HistoryFileError) in
+            switch format ?? Self.format(of: record) {
+            case .operations:
+                format = .operations
+                try operations.add(record)
+            case .events:
+                format = .events
+                try history.add(try JepsenEvent(record))
+            case .log:
+                format = .log
+                try history.addLogEntry(record)
+            }
+        }
+        let file = try format == .operations ? operations.finish() : history.finish()
+        if format == .log, file.model == nil, file.skipped.nemesisOperations == 0 { throw notAHistory(line: 1) }
+        return file
+    }
+
+    private static func format(of record: Record) -> JSONFormat {
+        if record.has("call") { return .operations }
+        if record.has("logger_name") { return .log }
+        return record.has("f") || record.has("process") ? .events : .operations
+    }
+
+    private static func notAHistory(line: Int) -> HistoryFileError {
+        HistoryFileError(
+            line: line,
+            reason: "this is not a history: it neither begins with an EDN map or a JSON object, nor has a line such as "
+                + "'0 :invoke :read nil'. Pass an uncompressed history.edn, history.txt, jepsen.log or JSON file.")
+    }
+}

@@ -1,0 +1,21 @@
+/// How much the readers accept. Each limit is far above real histories; beyond it, reading stops with an error.
+public struct HistoryLimits: Sendable {
+    /// The size of a file, in bytes.
+    public var fileBytes: Int = 1 << 30
+    /// The size of one operation in a file, in bytes.
+    public var operationBytes: Int = 64 << 20
+    /// The number of operations.
+    public var operations: Int = 10_000_000
+    /// How deeply collections and tags may nest. The parsers are recursive, so this one is fixed.
+    public static let depth: Int = 128
+    /// The length of a number, in characters.
+    public static let numberLength: Int = 1_000
+
+    /// The standard limits.
+    public init() {}
+
+    /// Why a file of this size is refused; nil if it is not.
+    public func objection(toFileOf size: Int) -> String? {
+        size <= fileBytes ? nil : "the file is larger than the limit of \(fileBytes) bytes; split the history by key."
+    }
+}

@@ -1,0 +1,50 @@
+/// One entry of a Jepsen history: a process invokes an operation, or learns how it ended.
+struct JepsenEvent {
+    /// Jepsen's `:type`.
+    enum Kind: String {
+        case invoke
+        /// The operation took effect.
+        case ok
+        /// The operation did not take effect.
+        case fail
+        /// The operation may take effect at any later time, or never.
+        case info
+    }
+
+    let line: Int
+    let process: Int
+    let kind: Kind
+    let function: Datum
+    var value: Datum = .null
+    var key: Datum?
+    var time: Int?
+
+    /// - Returns: nil for an event of the nemesis, the process that injects faults.
+    init?(line: Int, process: Datum, type: Datum, function: Datum) throws(HistoryFileError) {
+        guard case .integer(let number) = process else {
+            // Only clients have numbers, and Jepsen's other processes write nothing but :info.
+            if process.name == "nemesis" || type.name == "info" { return nil }
+            throw HistoryFileError(
+                line: line, reason: "the process \(quoted(process.edn)) is not an integer; number the clients.")
+        }
+        guard let kind = type.name.flatMap(Kind.init(rawValue:)) else {
+            throw HistoryFileError(
+                line: line, reason: "the type \(quoted(type.edn)) is unknown; use invoke, ok, fail or info.")
+        }
+        (self.line, self.process, self.kind, self.function) = (line, number, kind, function)
+    }
+
+    /// - Returns: nil for an event of the nemesis.
+    init?(_ record: Record) throws(HistoryFileError) {
+        try self.init(
+            line: record.line, process: try record.required("process"), type: try record.required("type"),
+            function: try record.required("f"))
+        // Clojure reads a missing field as nil, but where the value matters, its absence is more likely a mistake.
+        let needsValue = function.name.flatMap(FileOperation.Function.init).map { kind == ($0.isRead ? .ok : .invoke) }
+        value = try needsValue == true ? record.required("value") : record.field("value") ?? .null
+        key = try record.field("key").flatMap { $0.isNull ? nil : $0 }
+        if case .integer(let time) = try record.field("time") { self.time = time }
+    }
+
+    func error(_ reason: String) -> HistoryFileError { HistoryFileError(line: line, reason: reason) }
+}

@@ -1,0 +1,167 @@
+/// Pairs the invocations of a Jepsen history with their completions. The order of the events is their time.
+struct JepsenHistory {
+    private struct Process {
+        /// The operation that it has invoked and not completed.
+        var open: Int?
+        /// If it has lost track of an operation: how many processes had done so before.
+        var crash: Int?
+    }
+
+    private var file: FileOperations
+    private var processes: [Int: Process] = [:]
+    /// For each operation, what Jepsen says of it, and the `crash` of its process when it was invoked.
+    private var outcomes: [(hasFailed: Bool, crash: Int?)] = []
+    private var crashes: Int = 0
+    /// The line of each event.
+    private var lines: [Int] = []
+    private var latestCompletion: (time: Int, line: Int)?
+
+    init(_ options: ReadingOptions) { file = FileOperations(options) }
+
+    /// - Parameter event: nil for an event of the nemesis.
+    mutating func add(_ event: JepsenEvent?) throws(HistoryFileError) {
+        var process = event.flatMap { processes[$0.process] } ?? Process()
+        // Some converters give the nemesis a number; its events are still :info without an invocation.
+        guard let event,
+            event.kind != .info || process.open != nil
+                || event.function.name.flatMap(FileOperation.Function.init) != nil
+        else {
+            file.skipped.nemesisOperations += 1
+            return
+        }
+        let function = try FileOperation.Function(event.function, line: event.line)
+        lines.append(event.line)
+        compareTimes(event)
+        if event.kind == .invoke {
+            try invoke(function, event, &process)
+        } else {
+            try complete(function, event, &process)
+        }
+        processes[event.process] = process
+    }
+
+    /// Reads `history.txt` or `jepsen.log`.
+    /// - Returns: whether any line holds an event.
+    mutating func addLog(_ bytes: [UInt8]) throws(HistoryFileError) -> Bool {
+        let limits = file.options.limits
+        var number = 0
+        var start = 0
+        let lines = AnyIterator<ByteScanner> {
+            while start < bytes.count {
+                let range = start..<(bytes[start...].firstIndex(of: .ascii("\n")) ?? bytes.count)
+                (start, number) = (range.upperBound + 1, number + 1)
+                if bytes[range].allSatisfy(\.isSpace) { continue }
+                return ByteScanner(bytes, range: range, line: number, limits: limits)
+            }
+            return nil
+        }
+        // The analysis at the end of a log repeats operations, without a logger's name.
+        let isLog = lines.contains { JepsenLogLine($0)?.isLogged == true }
+        (start, number) = (0, 0)
+        var hasEvents = false
+        for scanner in lines {
+            if let line = JepsenLogLine(scanner), line.isLogged == isLog {
+                hasEvents = true
+                try add(try line.event())
+            } else {
+                file.skipped.lines += 1
+            }
+        }
+        return hasEvents
+    }
+
+    /// Reads one entry of a `jepsen.log` that was written with `--logging-json`.
+    mutating func addLogEntry(_ record: Record) throws(HistoryFileError) {
+        guard let logger = try record.field("logger_name")?.name, JepsenLogLine.loggers.contains(logger),
+            case .string(let message) = try record.required("message"),
+            let line = JepsenLogLine(ByteScanner(Array(message.utf8), line: record.line))
+        else {
+            file.skipped.lines += 1
+            return
+        }
+        try add(try line.event())
+    }
+
+    private mutating func invoke(
+        _ function: FileOperation.Function, _ event: JepsenEvent, _ process: inout Process
+    ) throws(HistoryFileError) {
+        if let open = process.open {
+            throw event.error(
+                "process \(event.process) invokes an operation while the one on line \(file.operations[open].line) is "
+                    + "still open; complete that one with ok, fail or info.")
+        }
+        process.open = file.operations.count
+        try file.append(
+            FileOperation(
+                line: event.line, client: event.process, function: function, key: event.key, argument: event.value,
+                call: lines.count))
+        outcomes.append((false, process.crash))
+    }
+
+    private mutating func complete(
+        _ function: FileOperation.Function, _ event: JepsenEvent, _ process: inout Process
+    ) throws(HistoryFileError) {
+        guard let open = process.open.take() else {
+            throw event.error(
+                "process \(event.process) completes an operation that it has not invoked; "
+                    + "check the whole history, not an excerpt.")
+        }
+        let invocation = file.operations[open]
+        func mismatch(_ found: String, _ invoked: String) -> HistoryFileError {
+            event.error(
+                "process \(event.process) completes \(found), but invoked \(invoked) on line \(invocation.line); "
+                    + "make the two agree.")
+        }
+        guard function == invocation.function else { throw mismatch("\(function)", "\(invocation.function)") }
+        if let key = event.key, let invoked = invocation.key, !key.isSame(as: invoked) {
+            throw mismatch("key \(quoted(key.edn))", "key \(quoted(invoked.edn))")
+        }
+        file.operations[open].key = invocation.key ?? event.key
+        switch event.kind {
+        case .ok:
+            // Knossos would believe the completion and Porcupine the invocation, so neither is safe to assume.
+            if function == .write || function == .cas, !event.value.isNull, !event.value.isSame(as: invocation.argument)
+            {
+                throw mismatch(
+                    "\(function) \(quoted(event.value.edn))", "\(function) \(quoted(invocation.argument.edn))")
+            }
+            file.operations[open].result = function.isRead ? event.value : .bool(true)
+            file.operations[open].end = lines.count
+        case .fail: outcomes[open].hasFailed = true
+        case .info:
+            process.crash = crashes
+            crashes += 1
+        case .invoke: break
+        }
+    }
+
+    /// Warns once if the order of the file puts an operation after one that its `:time` says it overlaps or precedes.
+    private mutating func compareTimes(_ event: JepsenEvent) {
+        guard let time = event.time, file.warnings.isEmpty else { return }
+        if event.kind == .ok, time > latestCompletion?.time ?? .min { latestCompletion = (time, event.line) }
+        guard event.kind == .invoke, let latestCompletion, time < latestCompletion.time else { return }
+        file.warnings.append(
+            "The time on line \(event.line) is earlier than the time on line \(latestCompletion.line). "
+                + "As in Jepsen, the order of the file was used; sort the file if that order is wrong.")
+    }
+
+    /// The operations that took effect or may have.
+    consuming func finish() throws(HistoryFileError) -> FileOperations {
+        try separateKeys(&file.operations, as: file.options.keys)
+        // An operation of unknown outcome stays open for ever, so its process continues as a client with a new number.
+        let newNumbers = Array((0...).lazy.filter { [processes] in processes[$0] == nil }.prefix(crashes))
+        // Lines are the best times for people, but a whole history may be on one line.
+        let hasOwnLines = zip(lines, lines.dropFirst()).allSatisfy { $0 < $1 }
+        file.times = hasOwnLines ? .lines : TimeUnit(prefix: "event ")
+        var kept = 0
+        for (index, outcome) in outcomes.enumerated() where !outcome.hasFailed {
+            var operation = file.operations[index]
+            if let crash = outcome.crash { operation.client = newNumbers[crash] }
+            if hasOwnLines { (operation.call, operation.end) = (operation.line, operation.end.map { lines[$0 - 1] }) }
+            file.operations[kept] = operation
+            kept += 1
+        }
+        file.operations.removeLast(file.operations.count - kept)
+        return file
+    }
+}

@@ -1,0 +1,47 @@
+/// A history that was read from a file of any supported format: Jepsen's and Maelstrom's histories and logs in EDN,
+/// JSON or text, or `HistoryLines`. The content shows which one it is.
+///
+/// ```swift
+/// let parsed = try ParsedHistory(bytes)
+/// if case .registers(let history, let model) = parsed.content { print(try check(history, model)) }
+/// ```
+public struct ParsedHistory: Sendable {
+    /// The operations, by model.
+    public enum Content: Sendable {
+        /// No client did anything.
+        case empty
+        /// A history of one register, or of one for each key.
+        case registers([ClientOperation<RegisterMap.Input, RegisterMap.Output>], RegisterMap)
+        /// A history of a key/value store.
+        case keyValue([ClientOperation<KeyValueModel.Input, KeyValueModel.Output>])
+    }
+
+    /// What a file holds besides the operations of clients.
+    public struct Skipped: Sendable, Equatable, Encodable {
+        /// Events of the nemesis, Jepsen's process that injects faults.
+        public internal(set) var nemesisOperations: Int = 0
+        /// Lines of a log that are neither events nor blank.
+        public internal(set) var lines: Int = 0
+    }
+
+    /// The operations that took effect or may have.
+    public let content: Content
+    /// What the history is about; nil if it is empty.
+    public let model: FileModel?
+    /// What the times of the operations mean.
+    public let times: TimeUnit
+    /// What was skipped.
+    public let skipped: Skipped
+    /// What the user should know about how the file was read, a sentence each.
+    public let warnings: [String]
+
+    /// - Parameters:
+    ///   - bytes: the content of the file.
+    ///   - options: what the file cannot say about itself.
+    /// - Throws: `HistoryFileError` with the line that is malformed, ambiguous or beyond a limit.
+    public init(_ bytes: [UInt8], options: ReadingOptions = ReadingOptions()) throws(HistoryFileError) {
+        let file = try FileOperations(reading: bytes, options)
+        content = try file.content()
+        (model, times, skipped, warnings) = (file.model, file.times, file.skipped, file.warnings)
+    }
+}

@@ -1,0 +1,43 @@
+/// What a history file cannot say about itself.
+public struct ReadingOptions: Sendable {
+    /// What a Jepsen value of the form `[a b]` means.
+    public enum Keys: String, CaseIterable, Sendable {
+        /// It is `[key value]`, as written by `jepsen.independent`.
+        case independent
+        /// It is one value.
+        case single
+    }
+
+    /// What a successful read of nil says about a register.
+    public enum NilReads: String, CaseIterable, Sendable {
+        /// The register held nil.
+        case value
+        /// Nothing, as in Knossos.
+        case unknown
+    }
+
+    /// The model that the history must be about; nil if the content decides.
+    public var model: FileModel?
+    /// The meaning of `[a b]`; nil if the content decides.
+    public var keys: Keys?
+    /// The meaning of a read of nil.
+    public var nilReads: NilReads = .value
+    /// How much is accepted.
+    public var limits: HistoryLimits = HistoryLimits()
+    /// What every register holds before its first write.
+    private(set) var initialValue: Datum = .null
+
+    /// - Parameter model: the model that the history must be about; nil if the content decides.
+    public init(model: FileModel? = nil) { self.model = model }
+
+    /// Sets what every register holds before its first write, instead of nil.
+    /// - Parameter edn: one value in EDN, such as `0`.
+    /// - Throws: `HistoryFileError` if it is anything else.
+    public mutating func setInitialValue(_ edn: String) throws(HistoryFileError) {
+        var parser = EDNParser(ByteScanner(Array(edn.utf8)))
+        let value = try parser.element()
+        try parser.skipTrivia()
+        guard parser.scanner.isAtEnd else { throw parser.scanner.unexpected("the end of the value") }
+        initialValue = value
+    }
+}

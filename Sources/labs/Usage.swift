@@ -17,6 +17,7 @@ let usage = """
            labs compare TEST --seed S [--with reference | --with DIR] [--html OUT] [--graders BUNDLE]
            labs watch LAB [--seeds N] [--graders BUNDLE]
            labs check FILE... [--model cas-register|key-value] [--format FORMAT] [--html OUT] [--budget N]
+                      [--keys independent|single] [--initial VALUE] [--nil-reads value|unknown]
            labs bench [--graders BUNDLE] [--lab Lab5|Lab6|Lab7|Lab8 | --floor] [--html FILE] [--json FILE]
            labs determinism --graders BUNDLE [--lab LAB] [--pairs N]
            labs instructions --graders BUNDLE [--lab LAB] [--write]
@@ -92,8 +93,11 @@ let usage = """
                   N seeds (10). It shows one screen: the points so far, and what fails. Ctrl-C ends it.
                   Status: 0 all tests passed when it ended, 1 they didn't, 2 wrong usage.
     check         says of each history in a file whether it is linearizable, and why not: in words, and as a timeline.
-                  The content tells the format: Jepsen's etcd log, a key/value history in Clojure's notation, or JSON
-                  lines (below). An empty file is an empty history.
+                  It reads Jepsen's and Maelstrom's history.edn, history.txt and jepsen.log, the same events as JSON,
+                  and JSON lines (below); see Sources/Docs/histories.md. An empty file is an empty history.
+                  --keys says whether a value [a b] is [key value] (independent) or one value (single), if the file
+                  does not show it. --initial VALUE is what registers hold at first (nil). --nil-reads unknown ignores
+                  reads of nil, as Knossos does.
                   --format json prints one JSON object a file. --html OUT writes a page for each: to OUT for one file,
                   into the folder OUT, called FILE.html, for several. --budget N gives up after N steps (10000000).
                   Status: 0 all are linearizable, 1 one is not, 2 wrong usage or a malformed file, 4 undecided; of
@@ -128,14 +132,15 @@ let usage = """
     BUNDLE is the built test bundle, such as .build/debug/QuorumPackageTests.xctest; LAB is Lab2, Lab3A and so on, all
     labs if it is left out.
 
-    A history in JSON lines has one operation a line, in any order, with whole numbers as times and clients:
+    A history in JSON lines has one operation a line, in any order, with numbers as times and integers as clients:
       {"client":3,"op":"append","key":"x","value":"a","call":10,"end":25}      put alike
       {"client":1,"op":"get","key":"x","output":"ab","call":3,"end":7}
       {"client":1,"op":"read","output":3,"call":3,"end":7}                     output null: nothing was written yet
       {"client":2,"op":"write","value":3,"call":4,"end":9}
       {"client":4,"op":"cas","old":1,"new":2,"output":true,"call":5,"end":8}   output: whether it matched
     An operation without "end" never returned: it has no "output", and its client asks nothing more. get, put and append
-    are about a key/value store; read, write and cas about one register. A file is about one of the two.
+    are about a key/value store; read, write and cas about a register, or one for each "key". A file is about one
+    of the two.
     """
 
 /// What `usage` says of one command: how it is called, and what it does.

@@ -1,6 +1,6 @@
 # Everything a person types, besides `swift test`. `make` alone lists it.
 
-# One seed of a Dictionary's order for every process; see README, "How determinism is kept".
+# One seed of a Dictionary's order for every process; see Sources/Docs/determinism.md.
 export SWIFT_DETERMINISTIC_HASHING = 1
 
 # Tests/<Lab>/2A holds the graders of the part Lab2A; Lab2 is all its parts.
@@ -14,20 +14,29 @@ SOLUTION ?=
 SEEDS ?=
 # A file for the table as data.
 JSON ?=
+# BENCH_JSON and ZOO_JSON are deprecated forms of JSON. Make exports them, and labs reads them.
 
 # A scratch path for each solution, so that changing between them rebuilds nothing.
 SCRATCH = .build$(if $(SOLUTION),/$(SOLUTION))
 # Without the cache of manifests, so that a new folder of hidden tests is a target of its own at once.
 SWIFT_TEST = swift test --disable-swift-testing --manifest-cache none
 REFERENCE = LAB_ONLY= LAB_SOLUTION=reference
+# The recipes below expect the native build system's layout. LAB_ONLY=Lab leaves out the kit's own tests.
+BUILD = LAB_ONLY=Lab LAB_SOLUTION=reference swift build --build-system native
+BUILD_GRADERS = $(BUILD) --build-tests --scratch-path .build/reference
+BUILD_LABS = $(REFERENCE) swift build --build-system native --product labs --scratch-path .build/reference
+# Where make install puts labs. DESTDIR is put in front of it, for packagers.
+PREFIX ?= /usr/local
 # Release builds of tests need this to see what @testable imports.
 RELEASE = -c release -Xswiftc -enable-testing
 
 .PHONY: help
 help:
-	@echo "make reference [LAB=Lab2A]             grade the reference solution (default: all labs)"
+	@echo "make reference [LAB=Lab2A] [VERBOSE=1] grade the reference solution (default: all labs); VERBOSE shows the whole log"
 	@echo "make grade [LAB=Lab2A] [SOLUTION=DIR] [SEEDS=N]   grade a solution (default: Labs/, all labs)"
 	@echo "make test                              all tests of the project"
+	@echo "make install [PREFIX=/usr/local]       install labs, with a copy of the kit without the solutions"
+	@echo "make dist                              pack the same into a tarball, in .build/dist"
 	@echo "make bench [JSON=FILE] [HTML=FILE]     measure speed and memory; HTML gets a plot of how speed grows"
 	@echo "make instructions [LAB=Lab2] [WRITE=1] count the instructions of fixed runs: none may take 5 % more than on file"
 	@echo "make soak [LAB=Lab2] [SEEDS=2000]      the reference over many seeds (default: all labs)"
@@ -44,18 +53,38 @@ help:
 
 # --- Grading
 
-.PHONY: grade
-grade:
+.PHONY: check-lab
+check-lab:
 ifneq ($(filter-out $(LABS),$(LAB))$(word 2,$(LAB)),)
 	$(error there is no lab '$(LAB)': write LAB= with one of $(LABS))
-else
-	$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') $(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)') \
-	    $(SWIFT_TEST) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),Lab[0-9])'
 endif
 
+.PHONY: grade
+grade: check-lab
+	$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') $(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)') \
+	    $(SWIFT_TEST) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),Lab[0-9])'
+
 .PHONY: reference
-reference:
-	@$(MAKE) --no-print-directory grade SOLUTION=reference
+reference: check-lab
+	@$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') LAB_ONLY=$(or $(LAB),$${LAB_ONLY:-Lab}) LAB_SOLUTION=reference \
+	    $(if $(VERBOSE),,Sources/Scripts/summarize.sh .build/reference.log) \
+	    $(SWIFT_TEST) --build-system native --scratch-path .build/reference --filter '$(or $(LAB),Lab[0-9])'
+
+# --- Installation
+
+.PHONY: install
+install:
+	@Sources/Scripts/install.sh '$(DESTDIR)$(PREFIX)'
+
+VERSION = $(shell sed -n 's/^let version.*"\(.*\)"/\1/p' Sources/labs/Launcher/Version.swift)
+DIST = quorum-$(VERSION)-linux-$(shell uname -m)
+
+.PHONY: dist
+dist:
+	@rm -rf .build/dist/$(DIST)
+	@Sources/Scripts/install.sh .build/dist/$(DIST) >/dev/null
+	@tar --create --gzip --owner=0 --group=0 --file .build/dist/$(DIST).tar.gz --directory .build/dist $(DIST)
+	@echo ".build/dist/$(DIST).tar.gz is ready: unpack it anywhere, and run bin/labs."
 
 # --- The project's own tests
 
@@ -66,6 +95,7 @@ test:
 .PHONY: lint
 lint:
 	swift format lint --strict --recursive --parallel Package.swift Sources Labs Tests
+	@Tests/Project/lint.sh
 
 .PHONY: format
 format:
@@ -75,8 +105,8 @@ format:
 
 .PHONY: bench
 bench:
-	$(REFERENCE) swift build --build-tests --scratch-path .build/reference
-	$(REFERENCE) swift build -c release --product labs --scratch-path .build/reference
+	$(BUILD_GRADERS)
+	$(BUILD_LABS) -c release
 	.build/reference/release/labs bench --graders .build/reference/debug/QuorumPackageTests.xctest $(JSON:%=--json '%') $(HTML:%=--html '%')
 	@if command -v valgrind >/dev/null; then $(MAKE) --no-print-directory instructions; \
 	    else echo "note: there is no valgrind, so no instructions are counted."; fi
@@ -84,22 +114,22 @@ bench:
 # What seconds can't tell on a busy machine: whether somebody has made a lab slower.
 .PHONY: instructions
 instructions:
-	$(REFERENCE) swift build --build-tests --scratch-path .build/reference
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD_GRADERS)
+	$(BUILD_LABS)
 	.build/reference/debug/labs instructions --graders .build/reference/debug/QuorumPackageTests.xctest $(LAB:%=--lab %) $(if $(WRITE),--write)
 
 .PHONY: soak
 soak:
-	$(REFERENCE) swift build $(RELEASE) --build-tests --scratch-path .build/soak
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD) $(RELEASE) --build-tests --scratch-path .build/soak
+	$(BUILD_LABS)
 	.build/reference/debug/labs soak $(LAB) --seeds $(or $(SEEDS),2000) \
 	    --graders .build/soak/release/QuorumPackageTests.xctest
 
 .PHONY: determinism
 determinism:
-	$(REFERENCE) swift build --build-tests --scratch-path .build/reference
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
-	$(REFERENCE) swift build $(RELEASE) --build-tests --scratch-path .build/soak
+	$(BUILD_GRADERS)
+	$(BUILD_LABS)
+	$(BUILD) $(RELEASE) --build-tests --scratch-path .build/soak
 	@echo "debug:" && .build/reference/debug/labs determinism $(LAB:%=--lab %) --pairs $(or $(PAIRS),200) \
 	    --graders .build/reference/debug/QuorumPackageTests.xctest
 	@echo "release:" && .build/reference/debug/labs determinism $(LAB:%=--lab %) --pairs $(or $(PAIRS),200) \
@@ -110,7 +140,7 @@ ZOO ?= $(FOLDERS:%=Sources/%/BugZoo)
 
 .PHONY: zoo
 zoo:
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD_LABS)
 	.build/reference/debug/labs zoo $(ZOO) $(if $(QUICK),--quick) $(if $(SHRINK),--shrink) $(if $(AFRESH),--afresh) \
 	    $(JSON:%=--json '%')
 
@@ -119,24 +149,23 @@ RIGHT ?= $(FOLDERS:%=Sources/%/RightSolutions)
 
 .PHONY: right
 right:
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD_LABS)
 	LAB_SEEDS='$(or $(SEEDS),500)' .build/reference/debug/labs zoo $(RIGHT) --release $(if $(AFRESH),--afresh)
 
 # Every small change to the reference's rules of a lab, all in one build.
 .PHONY: mutants
 mutants:
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD_LABS)
 	.build/reference/debug/labs mutants $(or $(LAB),Lab2) $(JSON:%=--json '%')
 
-# It builds the kit twice more, which takes longer than all other checks of the command line together.
 .PHONY: scores
 scores:
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD_LABS)
 	Tests/Project/grade.sh
 
 .PHONY: shards
 shards:
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD_LABS)
 	Tests/Project/shards.sh
 
 # Hostile submissions, and honest ones.
@@ -144,13 +173,13 @@ CHEATS ?= Tests/Project/Cheats
 
 .PHONY: cheats
 cheats:
-	$(REFERENCE) swift build --product labs --scratch-path .build/reference
+	$(BUILD_LABS)
 	.build/reference/debug/labs cheats $(CHEATS)
 
 # What labs compare says of Rafts that are right, but poor.
 .PHONY: poor
 poor:
-	$(REFERENCE) swift build --build-tests --scratch-path .build/reference
+	$(BUILD_GRADERS)
 	Tests/Project/poor.sh
 
 # A run of the reference with a bug, as the page of labs replay shows it.

@@ -1,24 +1,19 @@
 // swift-tools-version: 6.2
 //
-// Quorum: the MIT 6.824 labs in Swift. See README.md for the layout and HANDOUT.md for the labs.
+// Quorum: the MIT 6.824 labs in Swift. Sources/Docs/layout.md describes the modules.
 //
-// No lab is named here. A folder of Sources that holds a lab.json is a lab; the file names the earlier labs that it
-// uses.
-//   * Sources/<Lab>/Contract: what a solution conforms to, a part of LabKit
-//   * Sources/<Lab>/Grading: clusters, rules and checks, the module <Lab>Grading
-//   * Sources/<Lab>/Solution: the types of a solution that graders name, the module <Lab>Solution
-//   * Sources/<Lab>/Reference: the reference solution
-//   * Tests/<Lab>/<Part>: the graders of a part; Tests/Lab2Raft/2A is the target Lab2ATests
-//   * Tests/<Lab>/Grading: tests of its rules and checks
-//   * Tests/<Lab>/Reference: tests of the reference's insides
+// No lab is named here. A folder of Sources that holds a lab.json is a lab, and that file names the labs it uses.
 //
-// Three things more are decided when the manifest loads:
-//   * LAB_SOLUTION picks the directory whose code the graders import (README, "A solution is a directory").
-//   * LAB_ONLY leaves out the graders of other labs, and the labs that only they need (README, the same chapter).
-//   * Every folder in Tests/Hidden/ becomes a test target (HANDOUT, "Hidden tests").
+// The environment decides what is built:
+//   * LAB_SOLUTION picks the directory whose code the graders import.
+//   * LAB_ONLY leaves out the graders of other labs, and the labs that only they need.
+//   * LAB_TOOL replaces the graders with one program of the command line. The launcher, `labs`, sets it.
+//   * LAB_GUEST adds the program that holds a lab's servers, for `labs grade --isolate`.
 
 import Foundation
 import PackageDescription
+
+// MARK: - Files
 
 let root = URL(fileURLWithPath: Context.packageDirectory)
 
@@ -37,285 +32,303 @@ func subdirectories(of directory: String) -> [String] {
     contents(of: directory).filter { isDirectory("\(directory)/\($0)") }
 }
 
+/// The paths of everything below a directory, relative to it.
+func descendants(of directory: String) -> [String] {
+    (FileManager.default.subpaths(atPath: root.appendingPathComponent(directory).path) ?? []).sorted()
+}
+
+/// Everything in a directory except `kept`. SwiftPM warns about files that a target neither compiles nor excludes.
+func everything(in directory: String, but kept: [String]) -> [String] {
+    contents(of: directory).flatMap { name in
+        kept.contains { $0.hasPrefix(name + "/") }
+            ? contents(of: "\(directory)/\(name)").map { "\(name)/\($0)" } : [name]
+    }
+    .filter { !kept.contains($0) }
+}
+
+/// The value of a variable. A checkout that SwiftPM made for another package ignores them all.
+func variable(_ name: String) -> String {
+    root.deletingLastPathComponent().lastPathComponent == "checkouts" ? "" : Context.environment[name] ?? ""
+}
+
 // MARK: - Labs
 
 struct Lab {
-    /// What its lab.json says.
+    /// The contents of its lab.json.
     struct File: Decodable {
-        /// The labs that it builds on, without those that these build on.
+        /// The labs that it builds on directly.
         let uses: [String]
-        /// Whether clients use its servers, whose histories the checker judges. Who is at a lab that says no need not
-        /// wait for its compilation.
+        /// Whether its graders check client histories. If not, they are built without the checker.
         let hasClients: Bool?
+        /// Whether its Grading folder is optimised. The run that a seed makes can depend on that.
+        let optimisesGrading: Bool?
     }
 
     /// The name of its folders, and of the module that a student writes.
     let name: String
     let uses: [String]
     let hasClients: Bool
+    let optimisesGrading: Bool
     /// The parts that have graders, such as `2A`.
     let parts: [String]
 }
 
-let allLabs = subdirectories(of: "Sources").compactMap { name -> Lab? in
+/// Empty while SwiftPM resolves this package as a dependency, because it then reads the manifest without the files.
+let allLabs: [Lab] = subdirectories(of: "Sources").compactMap { name -> Lab? in
     let file = root.appendingPathComponent("Sources/\(name)/lab.json")
     guard let data = try? Data(contentsOf: file) else { return nil }
     guard let lab = try? JSONDecoder().decode(Lab.File.self, from: data) else {
-        fatalError(#"\(file.path) is not of the form { "uses": ["Lab2Raft"] }."#)
+        fatalError(#"\#(file.path) is not of the form { "uses": ["Lab2Raft"] }."#)
     }
     let parts = subdirectories(of: "Tests/\(name)").filter { $0.first?.isNumber == true }
-    return Lab(name: name, uses: lab.uses, hasClients: lab.hasClients ?? true, parts: parts)
+    return Lab(
+        name: name, uses: lab.uses, hasClients: lab.hasClients ?? true, optimisesGrading: lab.optimisesGrading ?? false,
+        parts: parts)
 }
 
-/// A lab and those that it builds on, the first of all first.
+/// A lab and those that it builds on, the earliest first.
 func closure(of name: String) -> [String] {
     let uses = allLabs.first { $0.name == name }?.uses ?? []
     return (uses.flatMap(closure) + [name]).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
 }
 
+func hasClients(_ lab: String) -> Bool { allLabs.contains { $0.name == lab && $0.hasClients } }
+
 // MARK: - The solution under test
 
-let solutionName = Context.environment["LAB_SOLUTION"] ?? ""
-let isReference = solutionName == "reference"
-/// Whether servers get processes of their own, which are other programs. Then the solution is what stands in for them.
-let isIsolated = solutionName == "isolated"
-let solutionDirectory = solutionName.isEmpty ? "Labs" : solutionName
-/// The folder of a lab's own that holds the solution; nil if the solution has a directory of its own.
+let solutionName: String = variable("LAB_SOLUTION")
+let isReference: Bool = solutionName == "reference"
+/// Whether servers run in processes of their own. The graders then import a stand-in for them.
+let isIsolated: Bool = solutionName == "isolated"
+let solutionDirectory: String = solutionName.isEmpty ? "Labs" : solutionName
+/// The folder of each lab that holds the solution; nil if the solution has a directory of its own.
 let ownFolder: String? = isReference ? "Reference" : isIsolated ? "StandIn" : nil
-let solutionLabs =
+let solutionLabs: [String] =
     ownFolder.map { folder in allLabs.map(\.name).filter { isDirectory("Sources/\($0)/\(folder)") } }
     ?? subdirectories(of: solutionDirectory)
 
-/// Where a lab's code is. Who hands in Lab 2 alone has no folder for Lab 3; then the skeleton stands in, so that all
-/// builds.
+/// Where a lab's code is. The skeleton stands in for a lab that the solution lacks, so that everything builds.
 func directory(of lab: String) -> String {
     if !solutionLabs.contains(lab) { return "Labs/\(lab)" }
     return ownFolder.map { "Sources/\(lab)/\($0)" } ?? "\(solutionDirectory)/\(lab)"
 }
 
-// MARK: - The graders that are asked for
+// MARK: - What is asked for
 
-let only = Context.environment["LAB_ONLY"] ?? ""
-let isLimited = !only.isEmpty
-/// Whether the kit and the insides of the reference are tested too. A student would wait for the compilation.
-let isProject = isReference && !isLimited
-/// The graders, and the last lab that each imports.
-let graders = allLabs.flatMap { lab in
+let toolName: String = variable("LAB_TOOL")
+/// Labs and parts, such as `Lab2` and `Lab5A`; empty for all.
+let only: [String] = variable("LAB_ONLY").split(separator: ",").map(String.init)
+/// Whether the kit and the reference's internals are tested too.
+let isProject: Bool = isReference && only.isEmpty
+
+func isAsked(_ name: String) -> Bool { only.isEmpty || only.contains { name.hasPrefix($0) } }
+
+let allGraders: [(name: String, path: String, lab: String)] = allLabs.flatMap { lab in
     lab.parts.map { (name: "Lab\($0)Tests", path: "Tests/\(lab.name)/\($0)", lab: lab.name) }
 }
-.filter { $0.name.hasPrefix(only) }
-/// The labs that these need.
-let labs = allLabs.map(\.name).filter { lab in graders.contains { closure(of: $0.lab).contains(lab) } }
+let graders: [(name: String, path: String, lab: String)] = allGraders.filter { isAsked($0.name) }
 
-/// What to tell somebody whose solution isn't there, or who asks for a lab that isn't.
+/// A folder of Tests/Hidden, or the files that lie directly in it.
+struct HiddenTests {
+    let name: String
+    /// The identifiers and keywords of its sources, in order.
+    let words: [String]
+
+    init(_ name: String, files: [String]) {
+        self.name = name
+        words = files.filter { $0.hasSuffix(".swift") }.flatMap { file -> [String] in
+            let text = try? String(contentsOf: root.appendingPathComponent("Tests/Hidden/\(file)"), encoding: .utf8)
+            return (text ?? "").components(separatedBy: CharacterSet.alphanumerics.inverted).filter { !$0.isEmpty }
+        }
+    }
+
+    /// A hidden test belongs to the lab that its folder's or its class's name begins with.
+    var isWanted: Bool { isAsked(name) || zip(words, words.dropFirst()).contains { $0 == "class" && isAsked($1) } }
+    var importedLabs: [String] { allLabs.map(\.name).filter { lab in words.contains { $0.hasPrefix(lab) } } }
+}
+
+let hiddenFolders: [String] = subdirectories(of: "Tests/Hidden")
+let hiddenTests: [HiddenTests] =
+    (hiddenFolders.map { folder in
+        HiddenTests(folder, files: descendants(of: "Tests/Hidden/\(folder)").map { "\(folder)/\($0)" })
+    } + [HiddenTests("HiddenTests", files: contents(of: "Tests/Hidden"))])
+    .filter { $0.isWanted && !allLabs.isEmpty }
+
+/// The labs that the graders and the hidden tests need.
+let labs: [String] = allLabs.map(\.name).filter { lab in
+    (graders.map(\.lab) + hiddenTests.flatMap(\.importedLabs)).contains { closure(of: $0).contains(lab) }
+}
+
+/// What is wrong with the variables, if anything.
 let complaint: String? =
-    if !allLabs.contains(where: { solutionLabs.contains($0.name) }) {
-        "LAB_SOLUTION=\(solutionName) names no solution: there is no directory "
-            + "\(solutionDirectory)/\(allLabs[0].name) in "
+    if let first = allLabs.first, !allLabs.contains(where: { solutionLabs.contains($0.name) }) {
+        "LAB_SOLUTION=\(solutionName) names no solution: there is no directory \(solutionDirectory)/\(first.name) in "
             + "this package. Unset it to grade Labs/, or name a directory here that holds one or more of "
             + allLabs.map(\.name).joined(separator: ", ") + "."
-    } else if graders.isEmpty {
-        "LAB_ONLY=\(only) names no lab: unset it for all labs, or write Lab2 and so on, or a part such as Lab2A."
+    } else if let name = only.first(where: { name in
+        !allLabs.isEmpty && !(graders.map(\.name) + hiddenTests.map(\.name)).contains { $0.hasPrefix(name) }
+    }) {
+        "LAB_ONLY=\(name) names no lab: unset it for all labs, or write Lab2 and so on, or a part such as Lab2A."
     } else {
         nil
     }
 
 // MARK: - Settings
 
-/// Everywhere: nonisolated async functions stay on their caller's executor, so work stays on the node that caused it.
-let everywhere: [SwiftSetting] = [.enableUpcomingFeature("NonisolatedNonsendingByDefault")]
-/// Optimised in debug builds too. Whole-module optimisation inlines across files; it excludes batch mode, which debug
-/// builds ask for.
-let optimised = ["-O", "-wmo", "-num-threads", "1", "-disable-batch-mode"]
-/// So is the kit, so that `swift test` is fast without a release build. It runs on one thread and holds no access while
-/// code of others runs; the checks for that took a tenth.
-let kit = everywhere + [.unsafeFlags(optimised + ["-enforce-exclusivity=unchecked"])]
+/// Nonisolated async functions stay on their caller's executor, so work stays on the node that caused it. Indexing the
+/// toolchain's own modules would delay the first build, and no test needs it.
+let everywhere: [SwiftSetting] = [
+    .enableUpcomingFeature("NonisolatedNonsendingByDefault"), .unsafeFlags(["-index-ignore-system-modules"]),
+]
+/// The kit runs on one thread and holds no access while other code runs, so it needs no exclusivity checks. Debug
+/// information would slow down its build and every link.
+let kit: [SwiftSetting] =
+    everywhere + [.unsafeFlags(["-enforce-exclusivity=unchecked", "-Xfrontend", "-gnone"])]
+/// Optimised in debug builds too, so that `swift test` is fast. File by file: the swiftbuild build system fails on
+/// `-wmo` among a target's flags, and whole modules would leave cores idle.
+let optimised: [SwiftSetting] = [.unsafeFlags(["-O"])]
+/// Graders see no members of modules that they don't import, because a solution can add members to any type.
+let strictly: [SwiftSetting] = everywhere + [.enableUpcomingFeature("MemberImportVisibility")]
 
-// MARK: - Targets
+/// The modules in which the time is spent. Optimising the others would only make the build longer.
+///
+/// The optimiser removes some switches between tasks, so this choice can change the run that a seed makes.
+/// Tests/Project/compatibility.sh would notice.
+let hotModules: [String] =
+    ["", "bench"].contains(toolName)
+    ? ["KeyValueClients", "LabKit", "LabRPC", "LinearizabilityCore", "SimulatedWorld", "Simulation", "Wire"]
+    : ["Experiments", "Grading", "Linearizability", "LinearizabilityCore", "RunRecord"]
 
-func tests(_ name: String, path: String, imports: [String], settings: [SwiftSetting] = everywhere) -> Target {
-    .testTarget(name: name, dependencies: imports.map { .byName(name: $0) }, path: path, swiftSettings: settings)
+// MARK: - The kit
+
+func dependencies(_ names: [String]) -> [Target.Dependency] { names.map { .byName(name: $0) } }
+
+func cTarget(_ name: String, _ settings: [CSetting]? = nil) -> Target {
+    .target(name: name, path: "Sources/Kit/\(name)", cSettings: settings)
 }
 
-/// A target of the kit. What it needs of the labs lies with them, in a folder of that name.
-func kitTarget(_ name: String, imports: [String] = [], and folder: String? = nil) -> Target {
-    let folders = folder.map { folder in allLabs.map { "\($0.name)/\(folder)" }.filter { isDirectory("Sources/\($0)") }
+/// A module of the kit.
+/// - Parameter folder: each lab's folder of this name is part of the module too.
+func kitTarget(_ name: String, imports: [String] = [], and folder: String? = nil, settings: [SwiftSetting] = kit)
+    -> Target
+{
+    let settings = settings + (hotModules.contains(name) ? optimised : [])
+    guard let folder else {
+        // Documents, and the parts of web pages, which CPages embeds.
+        let pages = descendants(of: "Sources/Kit/\(name)").filter { file in
+            ["Pictures", "Examples", ".md", ".js", ".css", ".html"].contains { file.hasSuffix($0) }
+        }
+        return .target(
+            name: name, dependencies: dependencies(imports), path: "Sources/Kit/\(name)", exclude: pages,
+            swiftSettings: settings)
     }
+    let sources = allLabs.map { "\($0.name)/\(folder)" }.filter { isDirectory("Sources/\($0)") } + ["Kit/\(name)"]
     return .target(
-        name: name, dependencies: imports.map { .byName(name: $0) },
-        path: folders == nil ? "Sources/Kit/\(name)" : "Sources",
-        exclude: folders.map { everything(but: $0 + ["Kit/\(name)"]) } ?? pages(in: "Sources/Kit/\(name)"),
-        sources: folders.map { $0 + ["Kit/\(name)"] },
-        swiftSettings: kit)
+        name: name, dependencies: dependencies(imports), path: "Sources",
+        exclude: everything(in: "Sources", but: sources), sources: sources, swiftSettings: settings)
 }
 
-/// What is written for people in a target's folder, its pictures, and the parts of web pages, which CPages embeds.
-func pages(in folder: String) -> [String] {
-    let files = FileManager.default.subpaths(atPath: root.appendingPathComponent(folder).path) ?? []
-    return files.filter { file in
-        ["Pictures", ".md", ".js", ".css", ".html"].contains { file.hasSuffix($0) }
-    }.sorted()
-}
+/// The labs that have a module `<Lab>Grading`.
+let gradings: [String] = labs.filter { isDirectory("Sources/\($0)/Grading") }
 
-/// What SwiftPM would warn of in Sources: all that is in none of these folders.
-func everything(but folders: [String]) -> [String] {
-    contents(of: "Sources").flatMap { name in
-        folders.contains { $0.hasPrefix(name + "/") } ? contents(of: "Sources/\(name)").map { "\(name)/\($0)" } : [name]
-    }
-    .filter { !folders.contains($0) }
-}
-
-let hiddenFolders = subdirectories(of: "Tests/Hidden").filter { $0.hasPrefix(only) }
-/// Hidden tests, and the command line, import the grading of all labs.
-let needsAllLabs = !isLimited || !hiddenFolders.isEmpty
-/// The labs whose solutions are graded.
-let gradings = (needsAllLabs ? allLabs.map(\.name) : labs).filter { isDirectory("Sources/\($0)/Grading") }
-
-func hasClients(_ lab: String) -> Bool { allLabs.contains { $0.name == lab && $0.hasClients } }
-
-let kitTargets: [Target] =
-    [
-        .target(name: "CDeterministicHashing", path: "Sources/Kit/CDeterministicHashing"),
-        .target(name: "CRunOrder", path: "Sources/Kit/CRunOrder"),
-        .target(name: "CPages", path: "Sources/Kit/CPages"),
-        .target(
-            name: "CStaticVariables", path: "Sources/Kit/CStaticVariables", cSettings: [.unsafeFlags(["-O2"])]),
-        kitTarget("Simulation", imports: ["CDeterministicHashing", "CStaticVariables"]),
-        kitTarget("Experiments", imports: ["Simulation"]),
-        kitTarget("Wire"),
-        kitTarget("RunRecord", imports: ["CPages", "Wire"]),
-        kitTarget("LabRPC", imports: ["Simulation"]),
-        kitTarget("LabKit", imports: ["Wire"], and: "Contract"),
-        kitTarget(
-            "Harness",
-            imports: [
-                "CDeterministicHashing", "CRunOrder", "Experiments", "LabKit", "LabRPC", "RunRecord", "Simulation",
-                "Wire",
-            ]),
-    ]
-    + (gradings.contains(where: hasClients)
-        ? [
-            kitTarget("Linearizability", imports: ["CPages"]),
-            kitTarget("KeyValueClients", imports: ["Harness", "LabKit", "Linearizability", "RunRecord", "Simulation"]),
-        ] : [])
-    + (needsAllLabs ? [kitTarget("LabHarness", imports: gradings.map { "\($0)Grading" })] : [])
-    // It grades submissions, and is no part of what grades them: it waits for other programs, and nobody for it.
-    + (isLimited && !isIsolated ? [] : [.target(name: "CSpawn", path: "Sources/Kit/CSpawn")])
-    + (isLimited
-        ? []
-        : [
-            .target(
-                name: "Grading", dependencies: ["CSpawn"], path: "Sources/Kit/Grading",
-                exclude: ["README.md", "Examples"],
-                swiftSettings: everywhere + [.unsafeFlags(optimised)])
-        ])
-
-/// What any lab's grading may use of the kit, and what those may that have clients.
-let gradingImports = ["Experiments", "Harness", "LabKit", "LabRPC", "RunRecord", "Simulation", "Wire"]
-let clientImports = ["KeyValueClients", "Linearizability"]
-
-/// The lab whose servers' program is built; none if it is empty. `LAB_GUEST=Lab2Raft` builds Lab2RaftGuest.
-let guestLab = Context.environment["LAB_GUEST"] ?? ""
-/// What servers need to have processes of their own: on their side, and on the graders'.
-let isolationTargets: [Target] =
-    (isProject || isIsolated || !guestLab.isEmpty
-        ? [kitTarget("IsolationGuest", imports: ["LabKit", "Simulation"], and: "Isolation")] : [])
-    + (isProject || isIsolated
-        ? [
-            kitTarget(
-                "IsolationHost",
-                imports: ["CSpawn", "Harness", "IsolationGuest", "LabKit", "LabRPC", "Simulation", "Wire"])
-        ] : [])
-    + (guestLab.isEmpty
-        ? []
-        : [
-            .target(name: "CGuest", path: "Sources/Kit/CGuest"),
-            .executableTarget(
-                name: "\(guestLab)Guest",
-                dependencies: ["CGuest", "IsolationGuest", "LabKit", .byName(name: "\(guestLab)Solution")],
-                path: "Sources/\(guestLab)/Guest", swiftSettings: everywhere),
-        ])
-
-/// How solutions to a lab are graded.
-let gradingTargets: [Target] = gradings.map { lab in
-    let earlier = closure(of: lab).dropLast().filter(gradings.contains).map { "\($0)Grading" }
-    return .target(
-        name: "\(lab)Grading",
-        dependencies: (gradingImports + (hasClients(lab) ? clientImports : []) + earlier).map { .byName(name: $0) },
-        path: "Sources/\(lab)/Grading", swiftSettings: kit)
-}
-
-/// If there is something to complain of, one target whose path is the complaint: SwiftPM stops at a path that does not
-/// exist and shows it. What a manifest prints it shows only the first time.
-let solutionTargets: [Target] =
-    complaint.map { [.target(name: allLabs[0].name, path: $0)] }
-    ?? labs.map { name in
-        // Without package access a lab sees what a student in a package of their own would see, and no more. It isn't
-        // optimised, also where submissions are graded: it would take other steps, and a seed that failed there would
-        // be another run for its student.
-        .target(
-            name: name,
-            dependencies: ["LabKit"] + (isIsolated ? ["IsolationGuest", "IsolationHost"] : [])
-                + closure(of: name).dropLast().map { .byName(name: $0) },
-            path: directory(of: name),
-            packageAccess: isIsolated,
-            swiftSettings: everywhere)
-    }
-
-/// What graders import of a solution.
-let namedTypes: [Target] =
-    complaint != nil
-    ? []
-    : labs.map {
-        .target(
-            name: "\($0)Solution", dependencies: [.byName(name: $0)], path: "Sources/\($0)/Solution",
-            swiftSettings: everywhere)
-    }
-
-/// What of the command line is not about all labs.
-let commandsForOne = [
-    "main.swift", "Usage.swift", "Arguments.swift", "Compare", "CourseLab.swift", "Experiments", "Fingerprint.swift",
-    "Folder.swift", "Grader.swift", "Interruption.swift", "JSONFile.swift", "Memory.swift", "Replay", "Shell.swift",
-    "Soak", "Watch",
+let kitTargets: [Target] = [
+    cTarget("CDeterministicHashing"),
+    cTarget("CPages"),
+    cTarget("CRunOrder"),
+    cTarget("CSpawn"),
+    cTarget("CStaticVariables", [.unsafeFlags(["-O2"])]),
+    kitTarget("Simulation", imports: ["CDeterministicHashing", "CStaticVariables"]),
+    kitTarget("Experiments", imports: ["Simulation"]),
+    kitTarget("BuildLayout"),
+    kitTarget("Wire"),
+    kitTarget("RunRecord", imports: ["CPages", "Wire"]),
+    kitTarget("LabRPC", imports: ["Simulation"]),
+    kitTarget("LabKit", imports: ["Wire"], and: "Contract"),
+    kitTarget("SimulatedWorld", imports: ["LabKit", "LabRPC", "RunRecord", "Simulation", "Wire"]),
+    kitTarget("Harness", imports: ["BuildLayout", "CRunOrder", "Experiments", "SimulatedWorld"]),
+    kitTarget("LinearizabilityCore"),
+    kitTarget("Linearizability", imports: ["CPages", "LinearizabilityCore"]),
+    kitTarget("KeyValueClients", imports: ["Harness", "Linearizability"]),
+    kitTarget("LabHarness", imports: gradings.map { "\($0)Grading" }, settings: kit + gradings.map { .define($0) }),
+    kitTarget("Grading", imports: ["CSpawn"], settings: everywhere),
+    kitTarget("IsolationGuest", imports: ["LabKit", "Simulation"], and: "Isolation"),
+    kitTarget("IsolationHost", imports: ["CSpawn", "Harness", "IsolationGuest"]),
 ]
 
-/// The command line. Who limits the package to one lab gets what helps there.
-let commandLine: Target =
-    isLimited
-    ? .executableTarget(
-        name: "labs", dependencies: ["Experiments", "Harness", "RunRecord", "Simulation"],
-        exclude: contents(of: "Sources/labs").filter { !commandsForOne.contains($0) },
-        swiftSettings: everywhere)
-    : .executableTarget(
-        name: "labs",
-        dependencies: ["Experiments", "Grading", "Harness", "LabHarness", "Linearizability", "RunRecord", "Simulation"]
-            + (["LabRPC", "Wire"] + labs).map { .byName(name: $0) },
-        swiftSettings: everywhere + [.define("ALL_LABS")])
+// MARK: - The labs
 
-/// Graders see members of no module that they don't import: a solution may add some to anybody's types.
-let strictly = everywhere + [.enableUpcomingFeature("MemberImportVisibility")]
+/// A lab's invariants are checked after every step, so they are optimised if they have a folder of their own.
+let gradingTargets: [Target] = gradings.flatMap { lab -> [Target] in
+    let rules: [Target] =
+        isDirectory("Sources/\(lab)/Rules")
+        ? [
+            .target(
+                name: "\(lab)Rules", dependencies: ["SimulatedWorld"], path: "Sources/\(lab)/Rules",
+                swiftSettings: kit + optimised)
+        ] : []
+    let earlier = closure(of: lab).dropLast().filter(gradings.contains).map { "\($0)Grading" }
+    let imports = ["Harness"] + (hasClients(lab) ? ["KeyValueClients"] : []) + earlier + rules.map(\.name)
+    return rules + [
+        .target(
+            name: "\(lab)Grading", dependencies: dependencies(imports), path: "Sources/\(lab)/Grading",
+            swiftSettings: kit + (allLabs.contains { $0.name == lab && $0.optimisesGrading } ? optimised : []))
+    ]
+}
 
-let graderTargets = graders.map {
+/// A lab has no package access, so it sees what a student's own package would see. It is never optimised, even when a
+/// submission is graded: it would take other steps, and a failing seed would not replay for the student.
+let solutionTargets: [Target] = labs.flatMap { lab -> [Target] in
+    let imports = ["LabKit"] + (isIsolated ? ["IsolationGuest", "IsolationHost"] : []) + closure(of: lab).dropLast()
+    return [
+        .target(
+            name: lab, dependencies: dependencies(imports), path: directory(of: lab), packageAccess: isIsolated,
+            swiftSettings: everywhere),
+        .target(
+            name: "\(lab)Solution", dependencies: dependencies([lab]), path: "Sources/\(lab)/Solution",
+            swiftSettings: everywhere),
+    ]
+}
+
+/// `LAB_GUEST=Lab2Raft` builds Lab2RaftGuest.
+let guestTargets: [Target] = [variable("LAB_GUEST")].filter { !$0.isEmpty }.flatMap { lab -> [Target] in
+    [
+        cTarget("CGuest"),
+        .executableTarget(
+            name: "\(lab)Guest", dependencies: dependencies(["CGuest", "IsolationGuest", "LabKit", "\(lab)Solution"]),
+            path: "Sources/\(lab)/Guest", swiftSettings: everywhere),
+    ]
+}
+
+// MARK: - Tests
+
+func tests(_ name: String, path: String, imports: [String], settings: [SwiftSetting] = everywhere) -> Target {
+    .testTarget(name: name, dependencies: dependencies(imports), path: path, swiftSettings: settings)
+}
+
+let graderTargets: [Target] = graders.map {
     tests(
         $0.name, path: $0.path,
-        imports: ["\($0.lab)Grading", "Harness", "LabKit"] + closure(of: $0.lab).map { "\($0)Solution" },
+        imports: ["CTestRunner", "\($0.lab)Grading"] + closure(of: $0.lab).map { "\($0)Solution" },
         settings: strictly)
 }
 
-/// Tests of the kit itself.
-let kitTests =
-    !isProject
-    ? []
-    : subdirectories(of: "Tests/Kit").map {
-        tests("\($0)Tests", path: "Tests/Kit/\($0)", imports: (kitTargets + isolationTargets).map(\.name))
-    }
+/// A target for each folder of hidden tests. `HiddenTests` takes the folders that are added while SwiftPM caches this
+/// manifest. All share one path and differ in their sources, so that removing a folder is not an error either.
+let hiddenTargets: [Target] = hiddenTests.map {
+    let isFolder = hiddenFolders.contains($0.name)
+    return .testTarget(
+        name: $0.name, dependencies: dependencies(["CTestRunner", "LabHarness"] + solutionTargets.map(\.name)),
+        path: "Tests/Hidden", exclude: isFolder ? [] : hiddenFolders, sources: isFolder ? [$0.name] : nil,
+        swiftSettings: strictly)
+}
 
-/// Tests that no student needs: of a lab's rules and checks, and of what its reference promises beyond what the graders
-/// see. The names don't begin with the lab's, for `--filter Lab2` is for graders.
-let labTests =
-    !isProject
-    ? []
-    : labs.flatMap { lab in
+/// Tests of the kit, of each lab's checks and of its reference's internals. Their names don't begin with the lab's,
+/// so that `--filter Lab2` selects graders only.
+let projectTests: [Target] =
+    subdirectories(of: "Tests/Kit").map {
+        tests("\($0)Tests", path: "Tests/Kit/\($0)", imports: kitTargets.map(\.name))
+    }
+    + labs.flatMap { lab in
         ["Grading", "Reference"].filter { isDirectory("Tests/\(lab)/\($0)") }.map { kind in
             tests(
                 "\(kind)\(lab.drop { !$0.isNumber }.drop { $0.isNumber })Tests", path: "Tests/\(lab)/\(kind)",
@@ -323,28 +336,81 @@ let labTests =
         }
     }
 
-/// Hidden tests may import what the public graders do.
-func hiddenTests(_ name: String, sources: [String]? = nil, exclude: [String] = []) -> Target {
-    .testTarget(
-        name: name,
-        dependencies: (["LabHarness", "LabKit"] + labs + labs.map { "\($0)Solution" }).map { .byName(name: $0) },
-        path: "Tests/Hidden",
-        exclude: exclude,
-        sources: sources,
-        swiftSettings: strictly)
+// MARK: - The command line
+
+/// A program made of some folders of Sources/labs. Each folder's name is a compilation condition.
+func program(_ name: String, of folders: [String], imports: [String]) -> Target {
+    .executableTarget(
+        name: name, dependencies: dependencies(imports), path: "Sources/labs",
+        exclude: everything(in: "Sources/labs", but: folders), sources: folders,
+        swiftSettings: everywhere + folders.map { .define($0) })
 }
 
-/// A target for each folder of hidden tests that is asked for, and one for those that are added while SwiftPM remembers
-/// this manifest. All share one path and differ in their sources, so that a folder that was removed is no error either.
-let hiddenTargets =
-    hiddenFolders.map { hiddenTests($0, sources: [$0]) }
-    + (isLimited ? [] : [hiddenTests("HiddenTests", exclude: hiddenFolders)])
+let runImports: [String] = ["Experiments", "RunRecord"]
+/// What `labs` builds on first use, so that nobody compiles commands that they never type. `all` is for installation.
+let tools: [String: (folders: [String], imports: [String])] = [
+    "student": (["Graders", "Student"], runImports),
+    "check": (["Check"], ["Linearizability"]),
+    "instructor": (["Instructor"], ["Grading"]),
+    "maintainer": (["Graders", "Student", "Maintainer"], runImports),
+    "all": (["Graders", "Student", "Check", "Instructor", "Maintainer"], runImports + ["Grading", "Linearizability"]),
+    "bench": (["Graders", "Bench"], ["LabHarness", "Linearizability"] + labs),
+]
+
+let launcher: Target = program("labs", of: ["Common", "Launcher"], imports: ["BuildLayout", "CBuildSettings"])
+
+// MARK: - The package
+
+let testTargets: [Target] = graderTargets + hiddenTargets + (isProject ? projectTests : [])
+
+/// Hands a text to C as a list of bytes, which needs no quoting under any build system.
+func define(_ name: String, as text: String) -> CSetting {
+    .define(name, to: text.utf8.map { "\($0)," }.joined() + "0")
+}
+
+/// The targets that change with the variables. No module of the kit imports them, so the kit is not compiled again.
+let settingsTargets: [Target] = [
+    cTarget("CBuildSettings", [define("QUORUM_SOLUTION", as: solutionName)]),
+    cTarget(
+        "CTestRunner",
+        [define("QUORUM_TEST_TARGETS", as: (graderTargets + hiddenTargets).map(\.name).joined(separator: ","))]),
+]
+
+let libraries: [String: [String]] = [
+    "Simulation": ["Simulation", "LabRPC"], "LabKit": ["LabKit"], "Harness": ["Harness"],
+    "Linearizability": ["Linearizability"],
+]
+
+/// What must be built. Of all other targets, the package holds only those that these import.
+let wanted: [Target] =
+    if let tool = tools[toolName] {
+        [program("labs-\(toolName)", of: ["Common", "Shared"] + tool.folders, imports: tool.imports)]
+    } else if allLabs.isEmpty {
+        kitTargets.filter { libraries[$0.name] != nil }
+    } else {
+        [launcher] + testTargets + guestTargets
+    }
+
+/// The given targets with everything that they import.
+@MainActor func withImports(_ targets: [Target]) -> [Target] {
+    let imported = targets.flatMap(\.dependencies).compactMap { dependency -> String? in
+        if case .byNameItem(let name, _) = dependency { name } else { nil }
+    }
+    let missing = (kitTargets + gradingTargets + solutionTargets + settingsTargets).filter { target in
+        imported.contains(target.name) && !targets.contains { $0.name == target.name }
+    }
+    return missing.isEmpty ? targets : withImports(targets + missing)
+}
+
+/// A complaint becomes the path of the only target: SwiftPM stops at a path that does not exist and shows it, whereas
+/// it shows what a manifest prints only once.
+let targets: [Target] = complaint.map { [.target(name: "Quorum", path: $0)] } ?? withImports(wanted)
 
 let package = Package(
     name: "Quorum",
     platforms: [.macOS("26.0")],
-    targets: kitTargets + isolationTargets + gradingTargets + solutionTargets + namedTypes + [commandLine] + kitTests
-        + labTests
-        + graderTargets
-        + hiddenTargets
+    products: libraries.sorted { $0.key < $1.key }
+        .filter { library in library.value.allSatisfy(targets.map(\.name).contains) }
+        .map { .library(name: $0.key, targets: $0.value) },
+    targets: targets
 )

@@ -20,7 +20,7 @@ names() {
     grep -oE 'func test[A-Za-z0-9]+' -r Tests/Lab*/Reference Tests/Lab*/Grading |
         sed -E 's|^Tests/Lab[0-9]+([A-Za-z]+)/([A-Za-z]+)/.*:func |test \2\1/|'
     grep -oE 'func test[A-Za-z0-9]+' -r Tests/Kit | sed -E 's|^Tests/Kit/([A-Za-z]+)/.*:func |test \1/|'
-    grep -hoE 'static let [a-zA-Z]+ = (Self|Kind)\(' -r Sources/Kit Sources/*/Grading | awk '{ print "kind " $3 }'
+    grep -hoE 'static let [a-zA-Z]+ = (Self|Kind)\(' -r Sources/Kit Sources/*/Rules Sources/*/Grading | awk '{ print "kind " $3 }'
     grep -hoE '^ +case [a-zA-Z, ]+' Sources/Kit/Simulation/SimulationFailure.swift | sed -E 's/ +case //; s/, /\n/g' |
         sed 's/^/kind /'
     for patch in Sources/*/BugZoo/*.patch; do

@@ -65,25 +65,6 @@ for attempt in first second; do
 done
 graded "two labs after that" 0 "Lab5A: $points_5a of $points_5a points" Lab2A Lab5A --solution "$right" --seeds 1
 graded "what does not build" 3 "Lab2Raft/Broken.swift:1:" Lab2A --solution "$broken" --seeds 1
-# What an earlier kit has left may be why a new one doesn't build: then it is built once more without that.
-stale=$PWD/$work/stale
-mkdir -p "$stale/bin" "$stale/home/package/.build/objects"
-cat >"$stale/bin/swift" <<EOF
-#!/bin/sh
-ls "$stale/home/package/.build" >>"$stale/found" 2>/dev/null || echo nothing >>"$stale/found"
-echo "error: an undefined symbol"
-exit 1
-EOF
-chmod +x "$stale/bin/swift"
-PATH=$stale/bin:$PATH graded "a kit that does not build" 2 "the kit doesn't build: error: an undefined symbol" \
-    Lab2A --solution "$right" --home "$stale/home"
-if [ "$(paste -sd ' ' "$stale/found")" = "objects nothing" ]; then
-    passed=$((passed + 1))
-    echo "ok: it was tried afresh"
-else
-    failed=$((failed + 1))
-    echo "FAILED: it was not tried afresh: $(paste -sd ' ' "$stale/found")"
-fi
 graded "a link" 5 '"Lab2Raft/Raft.swift" is a link' Lab2A --solution "$linked" --seeds 1
 cheating=$work/cheating
 mkdir -p "$cheating"

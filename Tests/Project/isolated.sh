@@ -6,7 +6,7 @@ set -eu
 cd "$(dirname "$0")/../.."
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_SEEDS=1
 scratch=${1:-.build/reference}
-options=(--scratch-path "$scratch" "${@:2}")
+options=(--build-system native --scratch-path "$scratch" "${@:2}")
 work=.build/isolated-check
 # Elections, and servers that crash and come back at any time.
 tests=Lab2ATests.ElectionTests/testReElection,Lab2ATests.AdverseElectionTests/testElectionsInChaos

@@ -17,7 +17,7 @@ for reference in Sources/Lab*/Reference; do cp -R "$reference" "$solution/$(base
 patch=$PWD/Sources/Lab2Raft/BugZoo/no-election-restriction.patch
 (cd "$solution" && GIT_CEILING_DIRECTORIES=$(dirname "$PWD") git apply "$patch")
 
-LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-tests --scratch-path "$scratch"
+LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path "$scratch"
 run=(Lab2BTests.ReplicationTests/testFailAgree --seed 1 --graders "$scratch/debug/QuorumPackageTests.xctest")
 "$scratch/debug/labs" replay "${run[@]}" --html "$work/run.html" || [ $? -eq 1 ]
 "$scratch/debug/labs" why "${run[@]}" --html "$work/why.html"

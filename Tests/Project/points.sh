@@ -20,7 +20,7 @@ tests() {
     done
 }
 kinds() {
-    grep -rhoE 'static let [a-zA-Z]+ = (Self|Kind)\(' Sources/Kit Sources/*/Grading | awk '{ print "kind", $3 }'
+    grep -rhoE 'static let [a-zA-Z]+ = (Self|Kind)\(' Sources/Kit Sources/*/Rules Sources/*/Grading | awk '{ print "kind", $3 }'
 }
 
 { kinds; tests; } | awk '

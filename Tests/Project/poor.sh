@@ -24,7 +24,7 @@ for name; do
     for file in .build/poor/Lab2Raft/*; do
         cmp -s "$file" "$solution/Lab2Raft/${file##*/}" || cp "$file" "$solution/Lab2Raft/"
     done
-    LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-tests --scratch-path .build/zoo/build >.build/poor/build.log 2>&1 || {
+    LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path .build/zoo/build >.build/poor/build.log 2>&1 || {
         tail -n 20 .build/poor/build.log
         exit 1
     }

@@ -8,7 +8,7 @@ copy=.build/toy
 mkdir -p "$copy"
 find "$copy" -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
 now=$(git stash create)
-git archive --worktree-attributes "${now:-HEAD}" | tar -xf - -C "$copy"
+git archive "${now:-HEAD}" | tar -xf - -C "$copy"
 for file in $(cd Tests/Project/ToyLab && find . -type f); do
     if [ -e "$copy/$file" ]; then
         echo "$file is in the repository already"
@@ -16,7 +16,7 @@ for file in $(cd Tests/Project/ToyLab && find . -type f); do
     fi
 done
 cp -R Tests/Project/ToyLab/. "$copy/"
-git check-attr export-ignore Sources/Lab9Counter/Reference | grep -F ': set'
+git -c core.excludesFile=.releaseignore check-ignore --no-index Sources/Lab9Counter/Reference
 cd "$copy"
 export LAB_ONLY=Lab9
 

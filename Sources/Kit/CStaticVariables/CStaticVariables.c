@@ -1,5 +1,6 @@
 // Swift keeps no list of static variables that a program could ask for, but the linker does: the program's own table of
-// symbols, which no loader maps into memory. So the file is read again.
+// symbols, which no loader maps into memory. So the file is read again. The swiftbuild build system links the labs into a
+// library beside the program, so such libraries are read too.
 
 #define _GNU_SOURCE
 
@@ -9,19 +10,13 @@
 
 #include <elf.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <link.h>
-#include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-// The program itself comes first; libraries come after it.
-static int note_base(struct dl_phdr_info *info, size_t size, void *base) {
-    (void)size;
-    *(ElfW(Addr) *)base = info->dlpi_addr;
-    return 1;
-}
 
 // Swift's names are "$s", the length of the module's name, and that name.
 static bool is_of_module(const char *name, const char *prefix) {
@@ -46,15 +41,23 @@ static bool is_of_variable(const char *name, const Elf64_Sym *symbol, const Elf6
         && (ends_with(name, length, "vp") || ends_with(name, length, "vpZ") || ends_with(name, length, "_Wz"));
 }
 
-static void visit_symbols(const char *file, const char *prefix, quorum_symbol_visitor visit, void *context) {
+struct search {
+    const char *prefix;
+    quorum_symbol_visitor visit;
+    void *context;
+    bool is_complete;
+};
+
+// Returns whether the file has a table of symbols.
+static bool visit_symbols(const char *file, ElfW(Addr) base, const struct search *search) {
     const Elf64_Ehdr *header = (const Elf64_Ehdr *)file;
-    if (memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return;
+    if (memcmp(header->e_ident, ELFMAG, SELFMAG) != 0 || header->e_shnum == 0) return false;
     const Elf64_Shdr *sections = (const Elf64_Shdr *)(file + header->e_shoff);
     const char *places = file + sections[header->e_shstrndx].sh_offset;
-    ElfW(Addr) base = 0;
-    dl_iterate_phdr(note_base, &base);
+    bool has_table = false;
     for (size_t table = 0; table < header->e_shnum; table++) {
         if (sections[table].sh_type != SHT_SYMTAB) continue;
+        has_table = true;
         const Elf64_Sym *symbols = (const Elf64_Sym *)(file + sections[table].sh_offset);
         const char *names = file + sections[sections[table].sh_link].sh_offset;
         for (size_t i = 0; i < sections[table].sh_size / sizeof(Elf64_Sym); i++) {
@@ -64,32 +67,58 @@ static void visit_symbols(const char *file, const char *prefix, quorum_symbol_vi
             if (type != STT_OBJECT && type != STT_FUNC) continue;
             if (symbol->st_shndx == SHN_UNDEF || symbol->st_shndx >= header->e_shnum) continue;
             const Elf64_Shdr *section = &sections[symbol->st_shndx];
-            if (is_of_module(name, prefix) && is_of_variable(name, symbol, section, places + section->sh_name))
-                visit(context, name, (void *)(base + symbol->st_value), symbol->st_size);
+            if (is_of_module(name, search->prefix) && is_of_variable(name, symbol, section, places + section->sh_name))
+                search->visit(search->context, name, (void *)(base + symbol->st_value), symbol->st_size);
         }
     }
+    return has_table;
 }
 
-void quorum_visit_static_variables(const char *prefix, quorum_symbol_visitor visit, void *context) {
-    int program = open("/proc/self/exe", O_RDONLY | O_CLOEXEC);
-    if (program < 0) return;
+static bool visit_file(const char *path, ElfW(Addr) base, const struct search *search) {
+    int descriptor = open(path, O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0) return false;
     struct stat status;
-    if (fstat(program, &status) == 0) {
-        void *file = mmap(NULL, status.st_size, PROT_READ, MAP_PRIVATE, program, 0);
-        if (file != MAP_FAILED) {
-            visit_symbols(file, prefix, visit, context);
-            munmap(file, status.st_size);
-        }
+    void *file = MAP_FAILED;
+    if (fstat(descriptor, &status) == 0) file = mmap(NULL, status.st_size, PROT_READ, MAP_PRIVATE, descriptor, 0);
+    close(descriptor);
+    if (file == MAP_FAILED) return false;
+    bool has_table = visit_symbols(file, base, search);
+    munmap(file, status.st_size);
+    return has_table;
+}
+
+static bool is_beside_program(const char *library) {
+    char program[PATH_MAX], path[PATH_MAX];
+    if (realpath("/proc/self/exe", program) == NULL || realpath(library, path) == NULL) return false;
+    size_t length = strrchr(program, '/') - program + 1;
+    return strncmp(program, path, length) == 0 && strchr(path + length, '/') == NULL;
+}
+
+static int visit_object(struct dl_phdr_info *object, size_t size, void *data) {
+    (void)size;
+    struct search *search = data;
+    // The program itself has no name in this list.
+    bool is_program = object->dlpi_name[0] == '\0';
+    if (is_program || is_beside_program(object->dlpi_name)) {
+        const char *path = is_program ? "/proc/self/exe" : object->dlpi_name;
+        if (!visit_file(path, object->dlpi_addr, search)) search->is_complete = false;
     }
-    close(program);
+    return 0;
+}
+
+bool quorum_visit_static_variables(const char *prefix, quorum_symbol_visitor visit, void *context) {
+    struct search search = {prefix, visit, context, true};
+    dl_iterate_phdr(visit_object, &search);
+    return search.is_complete;
 }
 
 #else
 
-void quorum_visit_static_variables(const char *prefix, quorum_symbol_visitor visit, void *context) {
+bool quorum_visit_static_variables(const char *prefix, quorum_symbol_visitor visit, void *context) {
     (void)prefix;
     (void)visit;
     (void)context;
+    return false;
 }
 
 #endif

@@ -1,11 +1,29 @@
-// Everything that graders of any lab need, under one name: hidden tests import it, whatever lab they are of. A new lab
-// adds a line.
-@_exported import Lab2RaftGrading
-@_exported import Lab3KVRaftGrading
-@_exported import Lab4ShardKVGrading
-@_exported import Lab4ShardMasterGrading
-@_exported import Lab5MultiMasterGrading
-@_exported import Lab5PaxosKVGrading
-@_exported import Lab6ReadsGrading
-@_exported import Lab7MembershipGrading
-@_exported import Lab8CurpGrading
+// The grading modules under one name, for hidden tests. The manifest defines the name of each lab that is built. A new
+// lab adds an entry.
+#if Lab2Raft
+    @_exported import Lab2RaftGrading
+#endif
+#if Lab3KVRaft
+    @_exported import Lab3KVRaftGrading
+#endif
+#if Lab4ShardKV
+    @_exported import Lab4ShardKVGrading
+#endif
+#if Lab4ShardMaster
+    @_exported import Lab4ShardMasterGrading
+#endif
+#if Lab5MultiMaster
+    @_exported import Lab5MultiMasterGrading
+#endif
+#if Lab5PaxosKV
+    @_exported import Lab5PaxosKVGrading
+#endif
+#if Lab6Reads
+    @_exported import Lab6ReadsGrading
+#endif
+#if Lab7Membership
+    @_exported import Lab7MembershipGrading
+#endif
+#if Lab8Curp
+    @_exported import Lab8CurpGrading
+#endif

@@ -18,7 +18,7 @@ final class StaticVariables {
     /// Those of all labs; nil if they are constants, as in most labs: then nothing must be done.
     nonisolated(unsafe) static let ofLabs = StaticVariables { module in
         // As Lab2Raft is called, and neither LabKit nor the graders of a lab.
-        module.dropFirst(3).first?.isNumber == true && !module.hasSuffix("Grading") && !module.hasSuffix("Tests")
+        module.dropFirst(3).first?.isNumber == true && !["Grading", "Rules", "Tests"].contains(where: module.hasSuffix)
     }
 
     private let places: [UnsafeMutableRawBufferPointer]
@@ -30,7 +30,7 @@ final class StaticVariables {
     /// - Parameter isWanted: whether the variables of a module count.
     /// - Returns: nil if all of them are constants.
     init?(where isWanted: (_ module: String) -> Bool) {
-        let symbols = Symbol.all.filter { isWanted($0.module) }
+        let symbols = Symbol.table.symbols.filter { isWanted($0.module) }
         let setters = Set(symbols.lazy.filter(\.isSetter).map(\.name))
         let variables = symbols.filter { !$0.isSetter }
         // If one can change, all count: an initializer may be for several.
@@ -77,6 +77,11 @@ final class StaticVariables {
     }
 }
 
+extension Simulator {
+    /// Whether each server gets its own static variables. That takes the program's symbol table.
+    package static var separatesStaticVariables: Bool { Symbol.table.isComplete }
+}
+
 /// What the program has of a variable outside of functions and objects: itself, the mark that it has its first value,
 /// or its setter.
 private struct Symbol {
@@ -84,10 +89,10 @@ private struct Symbol {
     let name: String
     let place: UnsafeMutableRawBufferPointer
 
-    /// Those of all modules whose names begin like a lab's.
-    static var all: [Symbol] {
+    /// The symbols of all modules whose names begin like a lab's, and whether all of them could be found.
+    nonisolated(unsafe) static let table: (symbols: [Symbol], isComplete: Bool) = {
         var all: [Symbol] = []
-        withUnsafeMutablePointer(to: &all) { all in
+        let isComplete = withUnsafeMutablePointer(to: &all) { all in
             quorum_visit_static_variables(
                 "Lab",
                 { all, name, start, size in
@@ -97,8 +102,8 @@ private struct Symbol {
                     all!.assumingMemoryBound(to: [Symbol].self).pointee.append(symbol)
                 }, all)
         }
-        return all
-    }
+        return (all, isComplete)
+    }()
 
     /// The module's name, which comes first, after its length.
     var module: String {

@@ -4,6 +4,7 @@ import Simulation
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 
 /// LAB_SEED, LAB_SEEDS, LAB_REPLAY, LAB_RESULTS, LAB_WATCHDOG and LAB_EVENTS.
 final class EnvironmentTests: XCTestCase {

@@ -2,6 +2,7 @@ import LabRPC
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 
 /// What goes wrong in a run is one value, which begins, is told, and ends.
 final class FaultsTests: XCTestCase {

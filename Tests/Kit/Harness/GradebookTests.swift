@@ -1,6 +1,7 @@
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 
 /// The score at the end, and what is said only once.
 final class GradebookTests: XCTestCase {

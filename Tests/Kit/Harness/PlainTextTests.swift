@@ -1,3 +1,4 @@
+import RunRecord
 import XCTest
 
 @testable import Harness

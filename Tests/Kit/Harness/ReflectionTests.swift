@@ -2,6 +2,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 
 /// What lab code holds must not lead it to the rest of the run.
 final class ReflectionTests: XCTestCase {

@@ -2,6 +2,7 @@ import Foundation
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 
 final class ReportTests: XCTestCase {
     private let test = "Lab2ATests.ElectionTests/testReElection"
@@ -136,6 +137,24 @@ final class ReportTests: XCTestCase {
         XCTAssert(inside.contains(" --scratch-path .build/reference --filter"), inside)
         let outside = replay([:], executable: "/tmp/a b/x86_64-linux/debug/Tests.xctest")
         XCTAssert(outside.contains(" --scratch-path '/tmp/a b' --filter"), outside)
+    }
+
+    func testReplayNamesAnotherBuildSystem() {
+        let runner = replay([:], executable: "/tmp/b/out/Products/Debug-linux/Lab2ATests-test-runner")
+        let bundle = replay([:], executable: "/tmp/b/x86_64-linux/debug/Tests.xctest")
+        #if compiler(>=6.4)
+            let (usual, other, name) = (runner, bundle, "native")
+        #else
+            let (usual, other, name) = (bundle, runner, "swiftbuild")
+        #endif
+        XCTAssert(other.contains(" --build-system \(name) --scratch-path /tmp/b --filter"), other)
+        XCTAssertEqual(other.replacingOccurrences(of: " --build-system \(name)", with: ""), usual)
+    }
+
+    func testReplayKeepsAListOfLabs() {
+        XCTAssert(replay(["LAB_ONLY": "Lab5,Lab2"]).hasPrefix("LAB_ONLY=Lab5,Lab2 LAB_SEED=0x2a swift test"))
+        let hidden = TestCommand(filter: "Exam.Lab2AExamTests/testOne", environment: ["LAB_ONLY": "Lab2"])
+        XCTAssert(hidden.line.hasPrefix("LAB_ONLY=Lab2 swift test"), hidden.line)
     }
 
     func testReplayQuotesWhatAShellWouldSplit() {

@@ -2,6 +2,7 @@ import Foundation
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 
 final class ResultsFileTests: XCTestCase {
     private let path = temporaryPath()

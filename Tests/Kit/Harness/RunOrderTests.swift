@@ -2,6 +2,7 @@ import Foundation
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 
 final class RunOrderTests: XCTestCase {
     private let text = #"{"seeds":[7,18446744073709551615],"proofs":{"T.C/m":["one","two"],"T.C/short":["one"]}}"#

@@ -1,6 +1,7 @@
 import Foundation
 
 @testable import Harness
+@testable import SimulatedWorld
 
 /// A run for reports and results files.
 func sampleResult(seed: UInt64 = 0x2a, failure: LabFailure? = nil, hints: [String] = [], events: [String] = [])

@@ -1,6 +1,7 @@
 import XCTest
 
 @testable import Linearizability
+@testable import LinearizabilityCore
 
 /// The parsers of EDN and JSON.
 final class SyntaxTests: XCTestCase {

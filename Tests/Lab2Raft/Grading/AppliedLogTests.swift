@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The rules about what is applied, which hold in every run without a scenario asking.
 final class AppliedLogTests: XCTestCase {

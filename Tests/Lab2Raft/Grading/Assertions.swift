@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 typealias Body<Raft: RaftPeer> = @Sendable (RaftCluster<Raft>) async throws -> Void
 

@@ -4,6 +4,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// Graders as people start them: exit status, output and results file of a process of their own.
 final class ChildProcessTests: XCTestCase {

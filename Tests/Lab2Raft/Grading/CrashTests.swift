@@ -4,6 +4,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 final class CrashTests: XCTestCase {
     func testTheDiskSurvivesAndMemoryDoesNot() {

@@ -4,6 +4,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What is said when lab code takes the whole process down.
 final class FatalEndingTests: XCTestCase {

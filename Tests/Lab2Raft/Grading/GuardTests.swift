@@ -5,6 +5,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What ends a run that can't be trusted or would never end.
 final class GuardTests: XCTestCase {

@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The checks rest on `inspect`, so it is compared with what else a server says of itself.
 final class InspectTests: XCTestCase {

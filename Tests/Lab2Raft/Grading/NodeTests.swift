@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What a node gives to lab code: its clock, its randomness, its disk and its end of the network.
 final class NodeTests: XCTestCase {

@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// A server that loses its power right after a save keeps that save, and nothing later.
 final class PowerFailureTests: XCTestCase {

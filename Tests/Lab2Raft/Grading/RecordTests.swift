@@ -8,6 +8,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The record of a run: it changes nothing, and tells all.
 final class RecordTests: XCTestCase {

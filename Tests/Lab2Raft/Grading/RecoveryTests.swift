@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What must hold when a scenario is over and every fault has ended.
 final class RecoveryTests: XCTestCase {

@@ -4,6 +4,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What follows from a seed, and what must not differ.
 final class SeedTests: XCTestCase {

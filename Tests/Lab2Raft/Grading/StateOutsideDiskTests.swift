@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What outlives a crash without having been on the disk.
 final class StateOutsideDiskTests: XCTestCase {

@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The last events that a failed run shows.
 final class TraceReportTests: XCTestCase {

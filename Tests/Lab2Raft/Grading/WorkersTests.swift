@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// Seeds that other processes run: it takes less time, and nobody can tell otherwise.
 final class WorkersTests: XCTestCase {
@@ -57,6 +59,23 @@ final class WorkersTests: XCTestCase {
         let shared = try compareWithOneProcess("testIsLongAndThenFails")
         XCTAssertEqual(shared.child.status, 1)
         XCTAssertEqual(shared.seedsRun, [1, 2, 5] + (1...7))
+    }
+
+    func testDifferentTestsRunAtOnce() throws {
+        let tests = ["testIsLong", "testIsLongAndFails", "testIsLongAndThenFails", "testIsShort"]
+        let fixtures = tests.joined(separator: ",GradingRaftTests.ChildFixtures/")
+        let shared = try compareWithOneProcess(fixtures)
+        // Seven seeds each, dealt out to three processes. The failing seed 3 and a second scenario always run here.
+        XCTAssertEqual(shared.seedsRun, [1, 2, 5] + [1, 3, 4, 7] + [3, 6] + (1...7) + [2, 5])
+    }
+
+    func testWorkersFollowATestThatWasCutShort() throws {
+        let fixtures = "testIsLongAndFails,GradingRaftTests.ChildFixtures/testIsLongAndThenFails"
+        let variables = ["LAB_FAILURES": "1"]
+        let (alone, shared) = (
+            try outcome(of: fixtures, jobs: 1, variables), try outcome(of: fixtures, jobs: 3, variables)
+        )
+        XCTAssertEqual(shared.results, alone.results)
     }
 
     func testWorkersCompareTheRunsThatAreToRunTwice() throws {

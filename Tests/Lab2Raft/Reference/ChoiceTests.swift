@@ -5,6 +5,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What a run chose makes the same run again, with all that may go wrong in one.
 final class ChoiceTests: XCTestCase {

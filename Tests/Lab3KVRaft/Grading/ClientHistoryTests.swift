@@ -2,6 +2,7 @@ import Simulation
 import XCTest
 
 @testable import Harness
+@testable import SimulatedWorld
 import KeyValueClients
 
 final class ClientHistoryTests: XCTestCase {

@@ -4,6 +4,7 @@ import XCTest
 
 @testable import Harness
 @testable import Lab3KVRaftGrading
+@testable import SimulatedWorld
 
 /// Each check of Lab 3 finds what it is for, and says so.
 final class KVCheckTests: XCTestCase {

@@ -7,6 +7,7 @@ import XCTest
 @testable import Harness
 @testable import Lab4ShardKVGrading
 @testable import Lab4ShardMasterGrading
+@testable import SimulatedWorld
 
 /// Each check of Lab 4B finds what it is for, and says so.
 final class ShardCheckTests: XCTestCase {

@@ -2,8 +2,9 @@ import LabKit
 import XCTest
 
 @testable import Harness
-@testable import Lab4ShardMasterGrading
 @testable import Lab4ShardKVGrading
+@testable import Lab4ShardMasterGrading
+@testable import SimulatedWorld
 
 /// Each rule for groups fails on what it is for, and only on that.
 final class ShardRulesTests: XCTestCase {

@@ -3,6 +3,7 @@ import XCTest
 
 @testable import Harness
 @testable import Lab4ShardMasterGrading
+@testable import SimulatedWorld
 
 /// Each rule for configurations fails on what it is for, and only on that.
 final class ConfigurationLogTests: XCTestCase {

@@ -5,6 +5,7 @@ import XCTest
 
 @testable import Harness
 @testable import Lab4ShardMasterGrading
+@testable import SimulatedWorld
 
 /// Each check of Lab 4A finds what it is for, and says so.
 final class MasterCheckTests: XCTestCase {

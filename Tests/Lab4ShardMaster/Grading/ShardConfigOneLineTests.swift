@@ -3,6 +3,7 @@ import XCTest
 
 @testable import Harness
 @testable import Lab4ShardMasterGrading
+@testable import SimulatedWorld
 
 final class ShardConfigOneLineTests: XCTestCase {
     func testConfigurations() {

@@ -5,6 +5,7 @@ import XCTest
 
 @testable import Harness
 @testable import Lab5PaxosKVGrading
+@testable import SimulatedWorld
 
 /// The record of a run whose servers ask several others at once: such calls leave in another order than they begin.
 final class PaxosRecordTests: XCTestCase {

@@ -4,6 +4,7 @@ import XCTest
 
 @testable import Lab2Raft
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
 @testable import Lab6Reads
 @testable import Lab6ReadsGrading
 

@@ -1,6 +1,7 @@
 #ifndef C_STATIC_VARIABLES_H
 #define C_STATIC_VARIABLES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /// Is told of a symbol: what the linker calls it, where it is, and how many bytes it takes.
@@ -8,8 +9,8 @@ typedef void (*quorum_symbol_visitor)(void *context, const char *name, void *sta
 
 /// Visits what Swift makes of each variable outside of functions and objects, in modules whose names begin with `prefix`:
 /// the variable itself (`…vp`, `…vpZ` if it is static), the mark that it has got its first value (`…_Wz`), and its setter
-/// (`…vs`, `…vsZ`), of which members of objects have some, too. Visits nothing where programs aren't ELF files, or if
-/// this one can't be read.
-void quorum_visit_static_variables(const char *prefix, quorum_symbol_visitor visit, void *context);
+/// (`…vs`, `…vsZ`), of which members of objects have some, too.
+/// - Returns: whether every table of symbols could be read.
+bool quorum_visit_static_variables(const char *prefix, quorum_symbol_visitor visit, void *context);
 
 #endif

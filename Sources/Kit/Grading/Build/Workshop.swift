@@ -19,6 +19,8 @@ package final class Workshop {
     private let kit: String
     private let home: String
     private let labs: [String]
+    /// The labs and parts whose graders are built; empty for all.
+    private let asked: [String]
     private let hidden: [String]
     /// The lab whose servers get processes of their own; nil if submissions share a process with the graders.
     private let isolated: String?
@@ -27,6 +29,8 @@ package final class Workshop {
 
     private var package: String { "\(home)/package" }
     private var examFile: String { "\(home)/exam.json" }
+    /// Says for which labs, and with which compiler, the exam was made.
+    private var settingsFile: String { "\(home)/settings.txt" }
     /// The names that its graders use: reading them takes seconds.
     private var namesFile: String { "\(home)/names.json" }
     /// Where submissions are built.
@@ -49,11 +53,15 @@ package final class Workshop {
     ///   - kit: the repository.
     ///   - home: where the workshop is, or will be.
     ///   - labs: the names of all labs.
+    ///   - asked: the labs and parts to grade, such as `Lab2A`; empty for all.
     ///   - hidden: folders of hidden tests, besides those of the repository.
     ///   - isolated: the lab whose servers get processes of their own, and the only one then; nil if submissions share
     ///     a process with the graders.
     /// - Throws: `Problem` if there can't be one.
-    package init(kit: String, home: String, labs: [String], hidden: [String] = [], isolated: String? = nil) throws {
+    package init(
+        kit: String, home: String, labs: [String], asked: [String], hidden: [String] = [], isolated: String? = nil
+    ) throws {
+        self.asked = Set(asked).sorted()
         (self.kit, self.home, self.labs, self.hidden, self.isolated) = (kit, home, labs, hidden, isolated)
         try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
         lock = open("\(home)/lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
@@ -67,10 +75,14 @@ package final class Workshop {
     /// Copies and builds the kit, if that isn't done yet, and asks it for the exam. Who comes while somebody else works
     /// there waits: so shares of a class that one machine has use one kit.
     /// - Parameters:
+    ///   - compiler: the one that will build it.
     ///   - say: is told what takes a while.
+    ///   - watch: gets the end of the build's output now and then.
     ///   - isGivenUp: whether to stop.
     /// - Throws: `Problem` if the kit doesn't build.
-    package func prepare(say: (String) -> Void, isGivenUp: () -> Bool) throws {
+    package func prepare(
+        with compiler: Compiler, say: (String) -> Void, watch: @escaping (String) -> Void, isGivenUp: () -> Bool
+    ) throws {
         if flock(lock, LOCK_EX | LOCK_NB) != 0 {
             say("waiting for whoever grades in \(home); --home DIR would take another folder")
             while flock(lock, LOCK_EX | LOCK_NB) != 0 {
@@ -80,39 +92,43 @@ package final class Workshop {
         }
         let isChanged = try copyKit()
         if isChanged { for file in [examFile, namesFile] { try? FileManager.default.removeItem(atPath: file) } }
+        let settings = Data("\(asked.joined(separator: ",")) with \(compiler.name)".utf8)
+        if FileManager.default.contents(atPath: settingsFile) != settings {
+            try? FileManager.default.removeItem(atPath: examFile)
+            try settings.write(to: URL(fileURLWithPath: settingsFile))
+        }
         if !FileManager.default.fileExists(atPath: examFile) {
-            say("building the kit, once")
-            let objects = "\(package)/.build"
-            try buildKit(command(building: "QuorumPackageTests"), environment(of: nil), in: objects, isGivenUp)
-            if isolated != nil {
-                try buildKit(buildCommand, environment(of: "Labs"), in: "\(objects)/guest", isGivenUp)
-            }
+            say("building the graders of \(asked.isEmpty ? "all labs" : asked.joined(separator: ", ")), once")
+            try buildKit(command(building: "QuorumPackageTests"), environment(of: nil), watch, isGivenUp)
+            if isolated != nil { try buildKit(buildCommand, environment(of: "Labs"), watch, isGivenUp) }
             try? FileManager.default.removeItem(atPath: ownBundle)
             try FileManager.default.copyItem(atPath: bundle, toPath: ownBundle)
             try? FileManager.default.removeItem(atPath: "\(home)/root")
-            try JSONEncoder().encode(try askForExam()).write(to: URL(fileURLWithPath: examFile), options: .atomic)
+            let exam = try Exam(
+                surveying: ownBundle, servers: product,
+                hiddenTargets: try FileManager.default.contentsOfDirectory(atPath: "\(package)/Tests/Hidden"),
+                file: "\(home)/exam.jsonl")
+            try JSONEncoder().encode(exam).write(to: URL(fileURLWithPath: examFile), options: .atomic)
         }
         exam = try JSONDecoder().decode(Exam.self, from: Data(contentsOf: URL(fileURLWithPath: examFile)))
         sandbox = Sandbox(root: try RuntimeRoot("\(home)/root", for: ownBundle), tryingWith: ownBundle)
     }
 
-    /// - Parameter objects: where the build leaves its products.
     private func buildKit(
-        _ command: [String], _ environment: [String: String], in objects: String, _ isGivenUp: () -> Bool
+        _ command: [String], _ environment: [String: String], _ watch: @escaping (String) -> Void,
+        _ isGivenUp: () -> Bool
     ) throws {
-        func build() throws -> (ending: ChildProcess.Ending?, output: String, peakMegabytes: Int) {
-            try Tool.run(command, environment: environment, patience: .seconds(3600), isGivenUp: isGivenUp)
-        }
-        let isUpdate = FileManager.default.fileExists(atPath: objects)
-        var built = try build()
-        if isUpdate, let ending = built.ending, ending != .status(0) {
-            // Swift doesn't always notice that what another module declares has changed since the last build.
-            try FileManager.default.removeItem(atPath: objects)
-            built = try build()
-        }
-        guard built.ending == .status(0) else {
-            throw Problem(sentence: "the kit doesn't build: \(Self.errors(built.output).first ?? "see swift build")")
-        }
+        let isUpdate = FileManager.default.fileExists(atPath: ownBundle)
+        let built = try Tool.run(
+            command, environment: environment, patience: .seconds(3600), isGivenUp: isGivenUp, watch: watch)
+        if built.ending == .status(0) { return }
+        if isGivenUp() { throw Problem(sentence: "interrupted.") }
+        let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/", with: "") }
+        // Swift doesn't always notice that what another module declares has changed since the last build.
+        let remedy = isUpdate ? ["If none of this is in a file that you changed, delete \(home) and grade again."] : []
+        throw Problem(
+            sentence: "the kit doesn't build: "
+                + ((errors.isEmpty ? [String(built.output.suffix(2000))] : errors) + remedy).joined(separator: "\n"))
     }
 
     /// SwiftPM would plan the build as for the last submission, as long as that one's folders are there: of labs that
@@ -123,7 +139,7 @@ package final class Workshop {
     private func command(building product: String) -> [String] {
         [
             "swift", "build", "--package-path", package, "--product", product, "--manifest-cache", "none",
-            "--disable-build-manifest-caching", "--jobs", "2",
+            "--disable-build-manifest-caching", "--jobs", "2", "--build-system", "native",
         ]
     }
 
@@ -138,9 +154,8 @@ package final class Workshop {
     /// What the manifest reads.
     /// - Parameter solution: the directory whose code is built; nil for the graders of no submission.
     private func environment(of solution: String?) -> [String: String] {
-        guard let isolated else { return solution.map { ["LAB_SOLUTION": $0] } ?? [:] }
-        // `Lab2` of `Lab2Raft`.
-        let only = isolated.prefixMatch(of: /Lab[0-9]+/).map { String($0.output) } ?? isolated
+        let only = asked.joined(separator: ",")
+        guard let isolated else { return ["LAB_ONLY": only, "LAB_SOLUTION": solution ?? ""] }
         guard let solution else { return ["LAB_ONLY": only, "LAB_SOLUTION": "isolated"] }
         return ["LAB_ONLY": only, "LAB_SOLUTION": solution, "LAB_GUEST": isolated]
     }
@@ -177,52 +192,19 @@ package final class Workshop {
         return differs
     }
 
-    /// Runs each test once on the skeleton: what it writes says how the test is called and what it is worth.
-    private func askForExam() throws -> Exam {
-        let file = "\(home)/exam.jsonl"
-        try? FileManager.default.removeItem(atPath: file)
-        let listed = try Tool.run([ownBundle, "--list-tests"], environment: ["SWIFT_DETERMINISTIC_HASHING": "1"])
-        var missing = listed.output.split(separator: "\n").map(String.init).filter { $0.contains("/") }
-        var found: [String: Int] = [:]
-        while !missing.isEmpty {
-            _ = try Tool.run(
-                [ownBundle, missing.joined(separator: ",")],
-                environment: [
-                    "SWIFT_DETERMINISTIC_HASHING": "1", "LAB_SEEDS": "1", "LAB_RESULTS": file, "LAB_SERVERS": product,
-                ],
-                patience: .seconds(600))
-            let lines = ((try? String(contentsOfFile: file, encoding: .utf8)) ?? "").split(separator: "\n")
-            let tests = lines.compactMap { try? JSONDecoder().decode(NamedTest.self, from: Data($0.utf8)) }
-            for test in tests { found[test.test] = test.points }
-            let left = missing.filter { found[$0] == nil }
-            // A test that writes nothing is no grader, and has no points.
-            if left.count == missing.count { break }
-            missing = left
-        }
-        let names = listed.output.split(separator: "\n").map(String.init)
-        let hiddenTargets = try FileManager.default.contentsOfDirectory(atPath: "\(package)/Tests/Hidden")
-        return Exam(
-            tests: names.compactMap { name in
-                let isHidden = hiddenTargets.contains(String(name.prefix { $0 != "." }))
-                return found[name].map { Exam.Test(name: name, points: $0, isHidden: isHidden) }
-            })
-    }
-
-    private struct NamedTest: Decodable {
-        let test: String
-        let points: Int
-    }
-
     // MARK: - Submissions
 
     /// Builds the graders with a submission.
     /// - Parameters:
     ///   - submission: of a lab that it has no files of, the skeleton stands in.
     ///   - seconds: how long that may take.
+    ///   - progress: gets the end of the build's output now and then.
     ///   - isGivenUp: whether to stop.
     /// - Returns: what a run needs; it stays until the next submission is built.
     /// - Throws: `BuildFailure`.
-    package func build(_ submission: Submission, seconds: Int, isGivenUp: () -> Bool) throws -> RunProgram {
+    package func build(
+        _ submission: Submission, seconds: Int, progress: @escaping (String) -> Void, isGivenUp: () -> Bool
+    ) throws -> RunProgram {
         let files = FileManager.default
         forgetSubmission()
         try Mirror.write(submission.files, to: "\(package)/Submission")
@@ -231,7 +213,8 @@ package final class Workshop {
         let built = try Tool.run(
             sandbox.words(building: buildCommand, seconds: seconds),
             environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
-            patience: .seconds(seconds), isGivenUp: isGivenUp, isTooMuch: { watch.isExceeded(by: $0) })
+            patience: .seconds(seconds), isGivenUp: isGivenUp, isTooMuch: { watch.isExceeded(by: $0) },
+            watch: progress)
         if let excess = watch.excessAtTheEnd() {
             forgetSubmission()
             throw BuildFailure(sentence: excess, errors: [])
@@ -265,8 +248,16 @@ package final class Workshop {
     /// Removes all that was made of an earlier submission: none of it may be linked into this one.
     private func forgetSubmission() {
         let files = FileManager.default
-        // Nobody reads the index for editors, and each submission would add to it.
-        for path in [product, temporary, "\(products)/index"] { try? files.removeItem(atPath: path) }
+        for path in [product, temporary] { try? files.removeItem(atPath: path) }
+        // Each submission would add to the index. The graders' entries stay, because SwiftPM finds the tests by them.
+        func source(of path: String) -> String {
+            URL(fileURLWithPath: path).lastPathComponent.components(separatedBy: ".swift")[0]
+        }
+        let graders = Set(swiftFiles(in: "\(package)/Tests").map(source))
+        for entry in self.files(in: "\(products)/index", withSuffix: "")
+        where entry.contains(".swift") && !graders.contains(source(of: entry)) {
+            unlink(entry)
+        }
         for lab in labs {
             let folder = "\(products)/\(lab).build"
             // SwiftPM writes its plan only when it has changed.
@@ -299,13 +290,23 @@ package final class Workshop {
     }
 
     /// What a screen finds in the submission that was built last.
-    /// - Throws: `Refusal` if something can't be looked at.
+    /// - Throws: `Refusal` if something can't be looked at; `Problem` if the build left no object files.
     package func findings(in submission: Submission, by screen: Screen) throws -> [Finding] {
         let sources = submission.files.keys.map { ($0, "\(package)/Submission/\($0)") }
         let objects = submission.labs.map { lab in (lab, files(in: "\(products)/\(lab).build", withSuffix: ".o")) }
+        try Self.checkThatAllWereFound(objects, in: products)
         return try screen.findings(
             sources: Dictionary(uniqueKeysWithValues: sources), objects: Dictionary(uniqueKeysWithValues: objects),
             modules: "\(products)/Modules")
+    }
+
+    /// Without object files the static check would find nothing, and let every cheat pass.
+    /// - Throws: `Problem` if a lab has none.
+    static func checkThatAllWereFound(_ objects: [(lab: String, files: [String])], in products: String) throws {
+        guard let lab = objects.filter(\.files.isEmpty).map(\.lab).min() else { return }
+        throw Problem(
+            sentence: "the build left no object files of \(lab) in \(products), so the static check cannot run. Grade "
+                + "with Swift \(Compiler.testedVersions.joined(separator: " or ")).")
     }
 
     private func swiftFiles(in folder: String) -> [String] { files(in: folder, withSuffix: ".swift") }

@@ -17,6 +17,9 @@ enum Archive: String, CaseIterable {
         self = archive
     }
 
+    /// The outside programs that unpack it.
+    var programs: [String] { self == .zip ? ["unzip"] : ["tar", "gzip"] }
+
     /// Unpacks an archive of this kind, in place of whatever was there before.
     /// - Throws: `Refusal` if it can't be unpacked.
     func unpack(_ path: String, to place: String) throws {

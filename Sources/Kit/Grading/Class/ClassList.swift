@@ -51,6 +51,12 @@ package enum ClassList {
         }
     }
 
+    /// The outside programs that it takes to unpack these submissions.
+    package static func programs(for entries: [Entry], labs: [String]) -> [String] {
+        let archives = entries.compactMap { $0.archive ?? (try? archive(in: root(of: $0.path, labs), labs))?.1 }
+        return Set(archives.flatMap(\.programs)).sorted()
+    }
+
     /// The folder of a submission.
     /// - Parameters:
     ///   - entry: the submission.

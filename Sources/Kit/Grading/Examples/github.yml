@@ -10,7 +10,7 @@ jobs:
         share: [1, 2, 3, 4]
     runs-on: ubuntu-latest
     # Privileged, so that there can be a sandbox in the container.
-    container: { image: "swift:6.3", options: --privileged }
+    container: { image: "swift:6.3.1", options: --privileged }
     steps:
       - uses: actions/checkout@v4
       - run: apt-get update && apt-get install --yes unzip
@@ -25,7 +25,7 @@ jobs:
   merge:
     needs: grade
     runs-on: ubuntu-latest
-    container: swift:6.3
+    container: swift:6.3.1
     steps:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4

@@ -72,8 +72,9 @@ package struct ScreenPolicy: Sendable {
     private static let modules: [(name: String, reason: String)] = [
         ("XCTest", "is for graders"), ("Testing", "is for graders"), ("Harness", "is the grader itself"),
         ("LabHarness", "is the grader itself"), ("Simulation", "is the grader itself"),
-        ("LabRPC", "is the grader itself"),
-        ("Linearizability", "is the grader itself"), ("Glibc", "is C of the operating system"),
+        ("LabRPC", "is the grader itself"), ("SimulatedWorld", "is the grader itself"),
+        ("Linearizability", "is the grader itself"), ("LinearizabilityCore", "is the grader itself"),
+        ("Glibc", "is C of the operating system"),
         ("Dispatch", "brings threads of its own: use Task, and node.clock"),
         ("FoundationNetworking", "reaches the network"), ("Distributed", "reaches the network"),
         ("_Differentiation", "is nothing that a lab needs"), ("Cxx", "is no Swift"),
@@ -125,7 +126,7 @@ package struct ScreenPolicy: Sendable {
         for (name, reason) in modules where demangled.mentions(name + ".") || demangled.contains("in \(name))") {
             return (demangled.word(after: name + "."), reason)
         }
-        if let lab = demangled.firstMatch(of: /(Lab[0-9][A-Za-z]*Grading)\./) {
+        if let lab = demangled.firstMatch(of: /(Lab[0-9][A-Za-z]*(?:Grading|Rules))\./) {
             return (String(lab.output.1), "is the grader itself")
         }
         if let found = declarations.first(where: { demangled.mentions($0.text) }) { return (found.word, found.reason) }

@@ -53,6 +53,8 @@ package struct Figures: Sendable {
     let parts: [Beginning]
     /// Where something is written: what has happened that can't happen without it.
     let begun: Set<Beginning>
+    /// Whether the test is part of the course, so that its report can recommend `labs`.
+    var isOfCourse: Bool = true
 
     /// - Parameters:
     ///   - servers: how many servers there are.

@@ -6,7 +6,7 @@ import XCTest
 /// said again.
 struct Gradebook: Sendable {
     /// What came of one test.
-    package struct Entry: Sendable {
+    package struct Entry: Codable, Sendable {
         /// `Target.Class/method`.
         let test: String
         /// The part of the course that it belongs to, such as `Lab2A`.
@@ -23,13 +23,18 @@ struct Gradebook: Sendable {
     }
 
     /// That of this process.
-    package static let current = Mutex(Gradebook())
+    package static let current = Mutex(Gradebook(entries: ScoreRelay.current?.earlierEntries ?? []))
 
     /// In the order in which the tests ran.
-    package private(set) var entries: [Entry] = []
+    package private(set) var entries: [Entry]
     private var beginners: [Beginning: String] = [:]
     /// The score after so many tests. Every run has it ready, in case that it crashes the process.
     private var soFar: (tests: Int, score: String?) = (0, nil)
+
+    /// - Parameter entries: the tests that other processes have graded.
+    init(entries: [Entry] = []) {
+        self.entries = entries
+    }
 
     /// Adds a test that is over.
     package mutating func record(_ results: [RunResult], of test: String, points: Int) {
@@ -167,8 +172,14 @@ final class ScoreObserver: NSObject, XCTestObservation {
     static func install() { XCTestObservationCenter.shared.addTestObserver(ScoreObserver()) }
 
     func testBundleDidFinish(_ testBundle: Bundle) {
+        Workers.current.end()
+        if ScoreRelay.current == nil { Self.printScore(isOver: true) }
+    }
+
+    /// - Parameter isOver: whether all tests that were asked for have run.
+    static func printScore(isOver: Bool) {
         let environment = LabEnvironment.current
-        let score = Gradebook.current.withLock { $0.score(isOver: true, seeds: environment.seeds.count) }
+        let score = Gradebook.current.withLock { $0.score(isOver: isOver, seeds: environment.seeds.count) }
         if let score {
             print(score)
         } else if let replay = environment.replay {

@@ -23,10 +23,10 @@ struct LabEnvironment: Sendable {
     package let failures: Int?
     /// How many of a test's seeds run a second time, to see whether both runs go the same way.
     package let reruns: Int
-    /// How many processes may run the seeds of a test at once, this one included.
+    /// How many processes may run tests at once, this one included.
     package let jobs: Int
     /// The seeds that this process runs for another one; nil if it is no worker.
-    package let share: Workers.Share?
+    package let share: Share?
 
     /// How many events the first seed of a test shows, also if it passes; nil to show those of failures only.
     package let events: Int?
@@ -75,7 +75,7 @@ struct LabEnvironment: Sendable {
         let jobs = try read(
             "LAB_JOBS", as: "a number of processes", "1 to 1000, such as LAB_JOBS=1 for this process alone"
         ) { Self.number($0, in: 1...1000) }
-        share = try read(Workers.Share.variable, as: "a share", "1 to n - 1, a slash, and n", Self.share)
+        share = try read(Share.variable, as: "a share", "1 to n - 1, a slash, and n", Self.share)
         self.reruns = Int(reruns ?? 1)
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
         self.order = order
@@ -90,8 +90,8 @@ struct LabEnvironment: Sendable {
         results = variables["LAB_RESULTS"].flatMap { $0.isEmpty ? nil : $0 }
         traces = variables["LAB_TRACE"].flatMap { $0.isEmpty ? nil : $0 }
         pictures = variables["LAB_PICTURES"].flatMap { $0.isEmpty ? nil : $0 }
-        // What is ordered or written down whole must run here, and only on Linux is the bundle a program.
-        let isShared = order == nil && traces == nil && Self.isLinux
+        // Runs that are ordered, recorded or replayed are made here. Only on Linux is the bundle a program.
+        let isShared = order == nil && traces == nil && seed == nil && replay == nil && Self.isLinux
         self.jobs = isShared ? jobs.map { Int($0) } ?? ProcessInfo.processInfo.activeProcessorCount : 1
         self.failures = failures.map { Int($0) }
         self.patience = patience.map { Int($0) } ?? Watchdog.defaultPatience
@@ -104,10 +104,10 @@ struct LabEnvironment: Sendable {
     #endif
 
     /// Reads a share, such as `1/4`.
-    private static func share(_ text: String) -> Workers.Share? {
+    private static func share(_ text: String) -> Share? {
         let numbers = text.split(separator: "/").map { number(String($0), in: 1...1000) }
         guard numbers.count == 2, let number = numbers[0], let count = numbers[1], number < count else { return nil }
-        return Workers.Share(number: Int(number), count: Int(count))
+        return Share(number: Int(number), count: Int(count))
     }
 
     /// Reads a seed, decimal or hexadecimal with `0x`.

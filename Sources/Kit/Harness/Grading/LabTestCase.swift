@@ -20,6 +20,8 @@ import XCTest
 open class LabTestCase: XCTestCase {
     /// How many scenarios the test has begun; most have one.
     private var scenarios = 0
+    /// Workers help with a test's first scenario only.
+    private var isShared: Bool { scenarios == 1 }
 
     /// Runs a scenario against a new cluster for every seed.
     ///
@@ -49,11 +51,6 @@ open class LabTestCase: XCTestCase {
         }
     }
 
-    /// Once the runs that failed have taken so many steps, the other seeds are left out: a student who waits learns
-    /// nothing more from them. `LAB_FAILURES` may say how many failures are wanted instead. A run of the reference
-    /// takes less.
-    private static let stepsOfFailures = 100_000
-
     /// The first seed is run twice, to see whether both runs go the same way, if the first took no more steps than
     /// this: what differs from run to run does so in every test, and the long ones would take most of the time.
     private static let stepsOfComparison = 10_000
@@ -75,7 +72,11 @@ open class LabTestCase: XCTestCase {
             guard place < environment.reruns, result.steps <= Self.stepsOfComparison else { return result }
             return result.compared(with: run(seed, nil, false))
         }
-        if let share = environment.share { Workers.work(on: share, of: test, run: runSeed) }
+        scenarios += 1
+        if let share = environment.share {
+            if isShared { Workers.work(on: share, of: test, run: runSeed) }
+            return
+        }
         var logbook = Logbook(of: test, points: points)
         // Who replays a run wants no other.
         if let replay = environment.replay, replay.run.test != test { return }
@@ -99,26 +100,22 @@ open class LabTestCase: XCTestCase {
     /// - Parameter run: runs the seed at a place.
     private func runSeeds(noting logbook: inout Logbook, _ run: (_ place: Int) -> RunResult) -> [RunResult] {
         let environment = LabEnvironment.current
-        var workers = Workers()
-        defer { workers.end() }
-        scenarios += 1
+        let test = testName
         var results: [RunResult] = []
-        var (steps, failures) = (0, 0)
+        var failures = FailureBudget()
         for (place, seed) in environment.seeds.enumerated() {
             logbook.runWillBegin(seed)
-            var result = workers.pass(at: place) ?? run(place)
+            // A worker doesn't hand over the events that `LAB_EVENTS` shows of the first seed.
+            let mayBeElsewhere = isShared && (place > 0 || environment.events == nil)
+            var result = (mayBeElsewhere ? Workers.current.pass(of: test, at: place) : nil) ?? run(place)
             logbook.note(result)
             result.record = nil
             results.append(result)
-            if result.failure == nil {
-                // A worker runs the first scenario that it comes to.
-                if place == 0, scenarios == 1 { workers = Workers(for: testName, steps: result.steps) }
-                continue
-            }
-            (steps, failures) = (steps + result.steps, failures + 1)
-            if failures == environment.failures { break }
-            if environment.failures == nil, steps >= Self.stepsOfFailures { break }
+            if place == 0, isShared, result.failure == nil { Workers.current.start(after: test, steps: result.steps) }
+            if failures.isSpent(after: result) { break }
         }
+        // They may still be busy with the seeds that were left out.
+        if results.count < environment.seeds.count { Workers.current.end() }
         return results
     }
 

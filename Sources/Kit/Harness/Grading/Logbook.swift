@@ -1,4 +1,5 @@
 import Foundation
+import Simulation
 import XCTest
 
 /// What is noted of a test beside its report: how far it is, what came of each run, and what to say if lab code takes
@@ -17,12 +18,14 @@ struct Logbook {
         self.points = points
         progress = Progress(of: test, seeds: LabEnvironment.current.seeds.count)
         FatalEnding.testWillBegin(test, points: points)
+        ScoreRelay.current?.save(Gradebook.current.withLock { $0.entries }, isFinished: false)
     }
 
     /// What must be ready before the first test of the process runs.
     private static let preparation: Void = {
         let environment = LabEnvironment.current
         LabEnvironment.demand {
+            try checkStaticVariables()
             try ResultsFile.prepare(environment.results)
             try RecordFiles.prepare(environment.traces, as: "LAB_TRACE")
             try RecordFiles.prepare(environment.pictures, as: "LAB_PICTURES")
@@ -30,6 +33,20 @@ struct Logbook {
         ScoreObserver.install()
         FatalEnding.install()
     }()
+
+    /// Servers that share static variables could pass without messages or a disk, so no test may run then.
+    private static func checkStaticVariables() throws {
+        guard !Simulator.separatesStaticVariables else { return }
+        #if os(Linux)
+            throw LabEnvironment.Problem(
+                description: """
+                    the test program has no readable symbol table, so the servers would share their static variables. \
+                    Build it again without stripping it.
+                    """)
+        #else
+            print("note: on this platform the servers share their static variables. Only a score on Linux counts.")
+        #endif
+    }
 
     /// The run of a seed is about to begin.
     mutating func runWillBegin(_ seed: UInt64) {

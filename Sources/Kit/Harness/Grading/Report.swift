@@ -86,7 +86,7 @@ enum Report {
         }
         if let picture = first.picture { lines += ["", "  The picture of this run:", picture] }
         // Where nothing is written yet, nothing has happened that one could look at.
-        if first.beginning == nil {
+        if first.beginning == nil, first.isOfCourse {
             lines += ["", "  See all that happened:", TestCommand.show(test, seed: first.seed).line]
             if !failure.isOfConduct, LabEnvironment.current.replay == nil {
                 lines += ["", "  See when it went wrong:", TestCommand.explain(test, seed: first.seed).line]

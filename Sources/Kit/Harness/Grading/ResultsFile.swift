@@ -1,4 +1,5 @@
 import Foundation
+import RunRecord
 
 /// The file named by `LAB_RESULTS`: one `ResultLine` a line for every (test, seed), appended as runs end.
 enum ResultsFile {
@@ -43,43 +44,4 @@ enum ResultsFile {
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         return try encoder.encode(line) + Data("\n".utf8)
     }
-}
-
-/// A line of the results file: what came of one (test, seed), as an object of JSON.
-package struct ResultLine: Codable, Sendable {
-    /// `Target.Class/method`.
-    package let test: String
-    /// A number that may exceed 2^53: read it as a 64-bit integer.
-    package let seed: UInt64
-    package let passed: Bool
-    /// What the test is worth; earned when all its seeds passed.
-    package let points: Int
-    package let virtualSeconds: Double
-    package let servers: Int
-    package let rpcs: Int
-    package let bytes: Int
-    package let commits: Int
-    package let digest: String
-    package let wallMilliseconds: Double
-    /// What was wrong; nil if it passed.
-    package let failure: Failure?
-    /// Of a run that was ordered and passed (`RunOrder`).
-    package let proof: String?
-
-    /// What was wrong.
-    package struct Failure: Codable, Sendable {
-        package let kind: String
-        package let nodes: [Int]
-        package let term: Int?
-        package let index: Int?
-        /// Seconds.
-        package let virtualTime: Double
-        /// Of the lab's paper.
-        package let section: String?
-        package let message: String
-        package let question: String?
-    }
-
-    /// Whether lab code took the process down with this run, so that no test after it ran there.
-    package var endedProcess: Bool { ["crashed", "blocked"].contains(failure?.kind) }
 }

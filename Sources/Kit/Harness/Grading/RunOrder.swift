@@ -24,7 +24,12 @@ struct RunOrder: Decodable, Sendable {
     /// - Throws: `LabEnvironment.Problem` if it can't be understood.
     static func take() throws -> RunOrder? {
         var length = 0
-        guard let bytes = quorum_take_run_order(&length) else { return nil }
+        guard let bytes = quorum_take_run_order(&length) else {
+            guard ProcessInfo.processInfo.environment["LAB_ORDER"] == "1" else { return nil }
+            throw LabEnvironment.Problem(
+                description: "LAB_ORDER=1 is set, but these graders cannot read an order: build them with "
+                    + "--build-system native.")
+        }
         defer { quorum_forget_run_order(bytes, length) }
         let data = Data(bytesNoCopy: bytes, count: length, deallocator: .none)
         guard let order = try? JSONDecoder().decode(RunOrder.self, from: data), !order.seeds.isEmpty else {

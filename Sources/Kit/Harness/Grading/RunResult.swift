@@ -38,6 +38,8 @@ package struct RunResult: Sendable {
     package var record: [UInt8]?
     /// The file with a picture of it.
     package var picture: String?
+    /// Whether `labs` can show the run.
+    var isOfCourse: Bool = true
 }
 
 extension RunResult {
@@ -62,7 +64,7 @@ extension RunResult {
                 ? TraceReport.lastEvents(
                     environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [],
                     until: failure?.lastEvent) : [],
-            record: world.recorder?.finish())
+            record: world.recorder?.finish(), isOfCourse: figures.isOfCourse)
     }
 
     /// Compares this run with a second one of the same seed: runs that differ can't be trusted, replayed or graded.

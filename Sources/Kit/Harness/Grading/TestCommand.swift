@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 
 /// A command to type: `swift test`, or one of `labs`, built and configured as this process was.
@@ -44,7 +45,7 @@ struct TestCommand {
         #if !DEBUG
             words.append("-c release -Xswiftc -enable-testing")
         #endif
-        if let scratch = Self.scratchPath(of: executable) { words.append("--scratch-path \(Self.quoted(scratch))") }
+        words += Self.buildOptions(of: executable)
         if let verb {
             return (words + ["labs", verb.name, filter, verb.options]).filter { !$0.isEmpty }.joined(separator: " ")
         }
@@ -56,25 +57,26 @@ struct TestCommand {
     private func setting(_ name: String) -> String? {
         guard let value = environment[name], !value.isEmpty else { return nil }
         // If the package was limited to one lab, the command for a test of another limits it to that one.
-        return name == "LAB_ONLY" && !filter.hasPrefix(value) ? String(filter.prefix(4)) : value
+        let isOfAnotherLab =
+            filter.hasPrefix("Lab") && filter.dropFirst(3).first?.isNumber == true
+            && !value.split(separator: ",").contains { filter.hasPrefix($0) }
+        return name == "LAB_ONLY" && isOfAnotherLab ? String(filter.prefix(4)) : value
     }
 
     /// A word as a shell takes it.
     private static func quoted(_ word: String) -> String {
-        let isPlain = word.allSatisfy { $0.isLetter || $0.isNumber || "/._-+".contains($0) }
+        let isPlain = word.allSatisfy { $0.isLetter || $0.isNumber || "/._-+,".contains($0) }
         return isPlain ? word : "'\(word.replacingOccurrences(of: "'", with: "'\\''"))'"
     }
 
-    /// The scratch path that a test bundle was built in, if it isn't the usual one.
-    private static func scratchPath(of executable: String) -> String? {
-        // <scratch path>/<target triple>/<configuration>/QuorumPackageTests.xctest; <scratch path>/debug is a link.
-        guard executable.hasSuffix(".xctest") else { return nil }
-        let path = URL(fileURLWithPath: executable).resolvingSymlinksInPath().path
-        let parts = path.split(separator: "/", omittingEmptySubsequences: false)
-        guard parts.count > 3 else { return nil }
-        let scratch = parts.dropLast(3).joined(separator: "/")
+    /// The options that name the build system and the scratch path of a test program, where they aren't the default.
+    private static func buildOptions(of executable: String) -> [String] {
+        guard executable.hasSuffix(".xctest") || executable.hasSuffix(ScoreRelay.runnerSuffix),
+            let layout = BuildLayout(of: executable)
+        else { return [] }
         let here = FileManager.default.currentDirectoryPath + "/"
-        let shortest = scratch.hasPrefix(here) ? String(scratch.dropFirst(here.count)) : scratch
-        return shortest == ".build" || shortest.isEmpty ? nil : shortest
+        let scratch = layout.scratch.hasPrefix(here) ? String(layout.scratch.dropFirst(here.count)) : layout.scratch
+        return (layout.system == .standard ? [] : ["--build-system \(layout.system.rawValue)"])
+            + (scratch == ".build" ? [] : ["--scratch-path \(quoted(scratch))"])
     }
 }

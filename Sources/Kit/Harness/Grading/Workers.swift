@@ -1,88 +1,115 @@
 import Foundation
+import RunRecord
 import Simulation
 
-/// Other processes that run some of a test's seeds meanwhile, so that a test takes all cores.
+/// Other processes that make some of the runs, so that the tests use all cores. They don't wait for this process: each
+/// goes on to its share of the following tests.
 ///
-/// A run is the same in any process. So a worker need only tell of runs that pass. What fails there, or takes the
-/// worker down, runs once more here, and is reported as if there were no workers.
+/// A run is the same in any process, so only a worker's passes are taken over. A run that fails there, or takes the
+/// worker down, is repeated here and reported as if there were no workers.
 struct Workers {
-    /// The seeds that one process runs. All but the first seed are dealt out in turn; share 0 is that of who deals.
-    struct Share: Equatable {
-        /// What makes a process a worker: `1/4`.
-        static let variable = "LAB_SHARE"
-
-        let number: Int
-        let count: Int
-
-        /// The number of the share that a seed is in, by its place among the seeds.
-        static func number(ofPlace place: Int, among count: Int) -> Int { max(place - 1, 0) % count }
+    private struct Worker {
+        let process: Process
+        var lines: LineReader
+        /// A result that was read before its turn.
+        var early: ResultLine?
     }
 
-    /// A process is worth starting for so many steps, which take some five times as long as its start.
-    private static let stepsOfAProcess = 25_000
+    /// The workers of this process. Only the thread that runs the tests uses them.
+    nonisolated(unsafe) static var current: Workers = Workers()
 
-    private var workers: [(process: Process, lines: LineReader)] = []
+    /// A process is worth starting for this many steps, which take about five times as long as its start.
+    private static let stepsOfAProcess: Int = 25_000
+    /// The estimate for a run of a test that has not run yet.
+    private static let stepsOfARun: Int = 2_500
 
-    /// None.
-    init() {}
+    private var workers: [Worker] = []
+    /// The tests that are shared, in order.
+    private var tests: [String] = []
 
-    /// Starts as many as pay off, once the first seed has passed. Who can't be started is missed by nobody.
+    /// Starts as many workers as pay off, unless some already share this test. If one cannot be started, all runs are
+    /// made here.
     /// - Parameters:
-    ///   - test: `Target.Class/method`.
-    ///   - steps: how many the first seed took.
-    init(for test: String, steps: Int) {
+    ///   - test: `Target.Class/method`; its first seed has passed.
+    ///   - steps: how many steps that took.
+    mutating func start(after test: String, steps: Int) {
         let environment = LabEnvironment.current
-        let seeds = environment.seeds.count - 1
-        let count = min(environment.jobs, seeds, seeds * steps / Self.stepsOfAProcess)
+        guard environment.jobs > 1, !tests.contains(test) else { return }
+        end()
+        let following = SelectedTests.following(test)
+        let (runsNow, runsLater) = (environment.seeds.count - 1, environment.seeds.count * following.count)
+        let work = runsNow * steps + runsLater * Self.stepsOfARun
+        let count = min(environment.jobs, runsNow + runsLater, work / Self.stepsOfAProcess)
         for number in stride(from: 1, to: count, by: 1) {
+            tests = [test] + following
             let (process, pipe) = (Process(), Pipe())
-            process.executableURL = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
-            process.arguments = [test]
+            process.executableURL = SelectedTests.program
+            process.arguments = [tests.joined(separator: ",")]
             process.environment = ProcessInfo.processInfo.environment
                 .merging([Share.variable: "\(number)/\(count)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
             (process.standardInput, process.standardOutput) = (FileHandle.nullDevice, FileHandle.nullDevice)
             process.standardError = pipe
-            guard (try? process.run()) != nil else {
-                end()
-                return
-            }
-            workers.append((process, LineReader(pipe.fileHandleForReading)))
+            guard (try? process.run()) != nil else { return end() }
+            workers.append(Worker(process: process, lines: LineReader(pipe.fileHandleForReading)))
         }
     }
 
-    /// Waits for a worker's run. Ask for each seed, in order.
-    /// - Parameter place: the seed's place among the seeds.
-    /// - Returns: what came of it; nil if it is to run here.
-    mutating func pass(at place: Int) -> RunResult? {
-        let number = Share.number(ofPlace: place, among: workers.count + 1)
-        guard number > 0 else { return nil }
-        while let text = workers[number - 1].lines.next() {
-            // Lab code may write there, too.
-            guard let line = try? JSONDecoder().decode(ResultLine.self, from: text) else { continue }
-            return line.passed && line.seed == LabEnvironment.current.seeds[place] ? RunResult(pass: line) : nil
+    /// Waits for a worker's run. Ask for the runs in order.
+    /// - Parameters:
+    ///   - test: `Target.Class/method`.
+    ///   - index: the seed's index among the seeds.
+    /// - Returns: the result; nil if the run has to be made here.
+    mutating func pass(of test: String, at index: Int) -> RunResult? {
+        guard let position = tests.firstIndex(of: test) else { return nil }
+        let seeds = LabEnvironment.current.seeds
+        let worker = Share.number(ofSeed: index, test: position, seeds: seeds.count, among: workers.count + 1) - 1
+        guard worker >= 0 else { return nil }
+        while let line = nextLine(of: worker) {
+            let (given, wanted) = ((tests.firstIndex(of: line.test) ?? -1, line.seed), (position, seeds[index]))
+            if given == wanted { return line.passed ? RunResult(pass: line) : nil }
+            if given > wanted {
+                // The worker has given up on this test.
+                workers[worker].early = line
+                break
+            }
         }
         return nil
     }
 
-    /// Ends those that still run.
-    mutating func end() {
-        for (process, _) in workers where process.isRunning { kill(process.processIdentifier, SIGKILL) }
-        workers = []
+    private mutating func nextLine(of worker: Int) -> ResultLine? {
+        if let line = workers[worker].early.take() { return line }
+        while let text = workers[worker].lines.next() {
+            // Lab code may write to the same stream.
+            if let line = try? JSONDecoder().decode(ResultLine.self, from: text) { return line }
+        }
+        return nil
     }
 
-    /// What a worker does: it runs its share, tells of each run on the standard error stream, and ends. If who started
-    /// it is gone, that stream is closed, which ends it, too.
-    /// - Parameter run: runs the seed at a place.
-    static func work(on share: Share, of test: String, run: (_ place: Int) -> RunResult) -> Never {
+    /// Ends the workers that are still running.
+    mutating func end() {
+        for worker in workers where worker.process.isRunning { kill(worker.process.processIdentifier, SIGKILL) }
+        (workers, tests) = ([], [])
+    }
+
+    /// A worker's part of a test: it makes its runs and reports each on the standard error stream. That stream closes
+    /// when its parent ends, which ends the worker too.
+    /// - Parameter run: runs the seed at an index.
+    static func work(on share: Share, of test: String, run: (_ index: Int) -> RunResult) {
         let environment = LabEnvironment.current
         Watchdog.patience = environment.patience
-        for place in environment.seeds.indices where Share.number(ofPlace: place, among: share.count) == share.number {
+        guard let position = SelectedTests.filter.firstIndex(of: test) else { return }
+        var failures = FailureBudget()
+        for index in environment.seeds.indices
+        where Share.number(ofSeed: index, test: position, seeds: environment.seeds.count, among: share.count)
+            == share.number
+        {
+            let result = run(index)
             // Lab code may have left a line open.
-            guard let line = try? ResultsFile.line(for: run(place), test: test, points: 0),
+            guard let line = try? ResultsFile.line(for: result, test: test, points: 0),
                 (try? FileHandle.standardError.write(contentsOf: Data("\n".utf8) + line)) != nil
-            else { break }
+            else { _exit(0) }
+            if failures.isSpent(after: result) { return }
         }
-        _exit(0)
     }
 }
 

@@ -183,12 +183,6 @@ private func list(_ words: [String]) -> String {
     return words.dropLast().joined(separator: ", ") + " and " + words[words.count - 1]
 }
 
-/// The middle of a long text left out.
-func shortened(_ text: String, to limit: Int = 72) -> String {
-    guard text.utf8.count > limit, text.count > limit else { return text }
-    return text.prefix(limit * 3 / 5) + "…" + text.suffix(limit * 2 / 5 - 1)
-}
-
 /// Keys are the clients': one with a new line or a terminal's command in it must not break the picture.
 func printable(_ text: String) -> String {
     text.unicodeScalars.reduce(into: "") { result, scalar in

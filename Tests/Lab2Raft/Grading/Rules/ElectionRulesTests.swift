@@ -2,6 +2,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The rules about terms, votes and leaders: each with a story that keeps it and one that breaks it.
 final class ElectionRulesTests: XCTestCase {

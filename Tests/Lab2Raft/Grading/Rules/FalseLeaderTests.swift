@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// Who may send what leaders send; the kinds of requests are told apart by what comes of them.
 final class FalseLeaderTests: XCTestCase {

@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The table of rules in the hand-out says what the rules themselves say.
 final class HandoutTableTests: XCTestCase {

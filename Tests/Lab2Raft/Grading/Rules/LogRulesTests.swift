@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The rules about logs and what is committed: each with a story that keeps it and one that breaks it.
 final class LogRulesTests: XCTestCase {

@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// What servers have told others must hold: what `start` promised, and what a crash must not take back.
 final class PromiseTests: XCTestCase {

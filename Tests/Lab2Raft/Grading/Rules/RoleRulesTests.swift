@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The rules about roles, time-outs and who may change a log: each with a story that keeps it and one that breaks it.
 final class RoleRulesTests: XCTestCase {

@@ -1,6 +1,7 @@
 import XCTest
 
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
 
 /// The monitor's lists are written by hand.
 final class SafetyMonitorTests: XCTestCase {

@@ -4,6 +4,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// The rules about snapshots, as the cluster's states and as the service sees them.
 final class SnapshotRuleTests: XCTestCase {

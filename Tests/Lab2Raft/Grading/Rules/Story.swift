@@ -5,6 +5,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// A story of a cluster, told step by step to a monitor: what each server looks like after each of its steps.
 struct Story {

@@ -3,6 +3,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 /// A leader may tell another server to stand for election at once.
 final class SuccessorTests: XCTestCase {

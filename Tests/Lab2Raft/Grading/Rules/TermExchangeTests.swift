@@ -2,6 +2,8 @@ import XCTest
 
 @testable import Harness
 @testable import Lab2RaftGrading
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
 
 final class TermExchangeTests: XCTestCase {
     func testANewerTermInAnAnswerMustBeAdopted() throws {

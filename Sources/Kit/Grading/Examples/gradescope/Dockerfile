@@ -16,5 +16,5 @@ RUN curl --fail --location --silent \
 COPY . /autograder/quorum
 WORKDIR /autograder/quorum
 RUN rm -rf .build && swift build --product labs \
-    && .build/debug/labs grade Lab2A --solution Labs --seeds 1 \
+    && .build/debug/labs grade Lab2 --solution Labs --seeds 1 \
     && install Sources/Kit/Grading/Examples/gradescope/run_autograder /autograder/run_autograder

@@ -1,0 +1,90 @@
+/// A cluster for a protocol of your own: you add its servers and clients, and decide what to check.
+///
+/// ```swift
+/// final class EchoTests: LabTestCase {
+///     func testEcho() {
+///         simulate(isUnreliable: true) { cluster in
+///             let servers = cluster.addServers(["S0"]) { node, _, _ in Echo(node: node) }
+///             let client = cluster.addClient("C0", of: servers) { EchoClient(node: $0, peers: $1) }
+///             try await client.ping()
+///         }
+///     }
+/// }
+/// ```
+public final class CustomCluster: @unchecked Sendable {
+    // @unchecked: used on the run's thread only.
+
+    /// The run's clock, network and randomness.
+    public let world: World
+    private var serverCount: Int = 0
+    /// Keeps the groups alive, which the world holds only weakly.
+    private var groups: [AnyObject] = []
+
+    package init(_ setup: Void, in world: World) {
+        self.world = world
+    }
+
+    /// Starts a group of servers.
+    /// - Parameters:
+    ///   - names: the names that reports use, such as `S0`.
+    ///   - make: creates a server, also after each crash. It gets the server's node, all servers of the group, and
+    ///     its own index among them.
+    /// - Returns: the group, through which the test crashes, restarts and pauses its servers.
+    @discardableResult
+    public func addServers<Server: LabActor>(
+        _ names: [String], make: @escaping (_ node: Node, _ peers: [Peer], _ me: Int) -> Server
+    ) -> ReplicaGroup<Server> {
+        let group = ReplicaGroup(names: names, world: world) { node, peers, me, _ in make(node, peers, me) }
+        groups.append(group)
+        serverCount += names.count
+        group.startAll()
+        return group
+    }
+
+    /// Creates a client on a machine of its own.
+    /// - Parameters:
+    ///   - name: the name that reports use, such as `C0`.
+    ///   - servers: the group that it calls.
+    ///   - make: creates the client from its node and those servers.
+    /// - Returns: the client, whose methods the test calls.
+    public func addClient<Client: NodeActor, Server>(
+        _ name: String, of servers: ReplicaGroup<Server>, make: (_ node: Node, _ peers: [Peer]) -> Client
+    ) -> Client {
+        let platform = world.boot(world.addMachine(name, isServer: false), disk: SimulatedDisk())
+        let node = Node(platform: platform)
+        let peers = zip(servers.numbers, servers.names).map { Peer(from: node, to: $0, name: $1) }
+        return platform.machine.perform { make(node, peers) }
+    }
+}
+
+extension CustomCluster: Cluster {
+    package static var hasOwnService: Bool { true }
+    package func start() {}
+    package func recover() async throws {}
+
+    package var figures: Figures {
+        var figures = Figures(servers: serverCount, commits: 0, paper: "the protocol's paper")
+        figures.isOfCourse = false
+        return figures
+    }
+}
+
+extension LabTestCase {
+    /// Runs a scenario against a new, empty cluster for every seed.
+    /// - Parameters:
+    ///   - isUnreliable: whether the network loses and delays messages from the start.
+    ///   - points: what the test is worth if all its seeds pass.
+    ///   - timeLimit: the virtual time in which the scenario must end.
+    ///   - file: where a failure is reported; leave it out.
+    ///   - line: where a failure is reported; leave it out.
+    ///   - body: the scenario. It throws a `LabFailure` when something is wrong.
+    public func simulate(
+        isUnreliable: Bool = false, points: Int = 1, timeLimit: Duration = .seconds(120),
+        file: StaticString = #filePath, line: UInt = #line,
+        _ body: @escaping @Sendable (CustomCluster) async throws -> Void
+    ) {
+        grade(
+            CustomCluster.self, (), isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file,
+            line: line, body)
+    }
+}

@@ -1,0 +1,17 @@
+/// Decides when so many runs of a test have failed that its other seeds would tell the student nothing new.
+struct FailureBudget {
+    /// The steps that failed runs may take together, unless `LAB_FAILURES` sets a number of runs. A run of the
+    /// reference takes fewer.
+    private static let mostSteps: Int = 100_000
+
+    private var steps: Int = 0
+    private var failures: Int = 0
+
+    /// Counts a run.
+    /// - Returns: whether the remaining seeds are to be left out.
+    mutating func isSpent(after result: RunResult) -> Bool {
+        guard result.failure != nil else { return false }
+        (steps, failures) = (steps + result.steps, failures + 1)
+        return LabEnvironment.current.failures.map { failures >= $0 } ?? (steps >= Self.mostSteps)
+    }
+}

@@ -1,0 +1,80 @@
+import Foundation
+
+/// Passes the score from one test runner to the next, so that `swift test` ends with one summary even when the build
+/// system makes a program of each test target. `CTestRunner` decides whether this process is such a runner.
+struct ScoreRelay {
+    /// What the runners of one `swift test` have done so far.
+    private struct Progress: Codable {
+        /// Identifies that `swift test`.
+        let session: String
+        var started: Set<String> = []
+        var finished: Set<String> = []
+        var entries: [Gradebook.Entry] = []
+    }
+
+    /// What follows the target's name in the name of its runner.
+    static let runnerSuffix: String = "-test-runner"
+
+    /// Nil if this process runs all tests itself.
+    static let current: ScoreRelay? = ProcessInfo.processInfo.environment["LAB_TEST_TARGETS"].map { list in
+        let named = Set(SelectedTests.filter.map { String($0.prefix { $0 != "." }) })
+        let program = SelectedTests.program
+        return ScoreRelay(
+            target: String(program.lastPathComponent.dropLast(runnerSuffix.count)),
+            among: Set(list.components(separatedBy: ",").filter { named.isEmpty || named.contains($0) }),
+            session: parentIdentity, file: program.deletingLastPathComponent().appendingPathComponent("score.json"))
+    }
+
+    /// The parent's process ID and start time, which no other process shares.
+    private static var parentIdentity: String {
+        let status = (try? String(contentsOfFile: "/proc/\(getppid())/stat", encoding: .utf8)) ?? ""
+        return "\(getppid()) \(status.split(separator: " ").dropFirst(21).first ?? "")"
+    }
+
+    private let target: String
+    private let targets: Set<String>
+    private let file: URL
+    private let earlier: Progress
+
+    /// - Parameters:
+    ///   - target: the test target of this runner.
+    ///   - targets: the targets of all runners that have graders to run.
+    ///   - session: what they have in common, and no other runner has.
+    ///   - file: where they keep the score.
+    init(target: String, among targets: Set<String>, session: String, file: URL) {
+        (self.target, self.targets, self.file) = (target, targets, file)
+        // `swift test --parallel` starts many runners at once, each with one test.
+        let data = targets == [target] ? nil : try? Data(contentsOf: file)
+        let stored = data.flatMap { try? JSONDecoder().decode(Progress.self, from: $0) }
+        earlier = stored.flatMap { $0.session == session ? $0 : nil } ?? Progress(session: session)
+    }
+
+    /// The tests that earlier runners have graded.
+    var earlierEntries: [Gradebook.Entry] { earlier.entries }
+    /// Whether no runner follows this one.
+    var isLast: Bool { targets.isSubset(of: earlier.started.union([target])) }
+    /// Whether no earlier runner crashed.
+    var isComplete: Bool { earlier.started == earlier.finished }
+
+    /// Leaves the score for the next runner. Call it before each test too, since any test may crash the process.
+    func save(_ entries: [Gradebook.Entry], isFinished: Bool) {
+        guard !isLast else { return }
+        var progress = earlier
+        progress.entries = entries
+        progress.started.insert(target)
+        if isFinished { progress.finished.insert(target) }
+        do {
+            try JSONEncoder().encode(progress).write(to: file)
+        } catch {
+            print("error: \(file.path) cannot be written, so there will be no score: \(error.localizedDescription)")
+        }
+    }
+}
+
+/// Ends this runner's turn. `CTestRunner` calls it when the process exits.
+@_cdecl("quorum_test_runner_will_exit")
+public func testRunnerWillExit() {
+    guard let relay = ScoreRelay.current else { return }
+    relay.save(Gradebook.current.withLock { $0.entries }, isFinished: true)
+    if relay.isLast { ScoreObserver.printScore(isOver: relay.isComplete) }
+}

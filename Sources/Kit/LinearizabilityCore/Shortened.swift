@@ -1,0 +1,5 @@
+/// The middle of a long text left out.
+package func shortened(_ text: String, to limit: Int = 72) -> String {
+    guard text.utf8.count > limit, text.count > limit else { return text }
+    return text.prefix(limit * 3 / 5) + "…" + text.suffix(limit * 2 / 5 - 1)
+}

@@ -1,0 +1,4 @@
+// What a world is made of.
+@_exported import LabKit
+@_exported import LabRPC
+@_exported import Simulation

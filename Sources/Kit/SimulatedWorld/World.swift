@@ -1,0 +1,353 @@
+import LabKit
+import LabRPC
+import Simulation
+
+/// Everything of one run that is not the lab's: the simulation, the network, the machine the test runs on, and the
+/// servers' disks.
+public final class World: @unchecked Sendable {
+    // @unchecked: used on the run's thread only.
+
+    /// The seed from which the run follows.
+    public let seed: UInt64
+    /// What the seed chose for this run.
+    package internal(set) var faults: Faults
+    package let simulator: Simulator
+    /// The network between the servers.
+    public let network: Network
+    /// Single messages, for a test that picks them.
+    public let messages: MessageControl
+    /// The test's own randomness.
+    public var random: ChoiceStream
+    /// Crashes servers at the worst moments, if a scenario wants it.
+    public let nemesis: Nemesis
+
+    /// What else was odd and may explain a failure, in the order in which it was noticed.
+    package private(set) var hints: [String] = []
+
+    /// How many servers fewer there are than the test says, in a run that was made smaller.
+    package var serversLeftOut = 0
+
+    /// The parts of which the skeleton said that nothing is written there.
+    package private(set) var unwritten: Set<String> = []
+
+    /// What people call its machines.
+    package private(set) var names = MachineNames()
+
+    /// Writes the run down, if somebody wants it.
+    package let recorder: Recorder?
+
+    private let tester: Machine
+    private var clockRates: ChoiceStream
+    /// The rates of clocks that the test has chosen, by machine.
+    private var chosenClockRates: [Int: Double] = [:]
+    private var boots = 0
+    /// The latest long wait that was in vain.
+    private var vainWait: (start: VirtualTime, end: VirtualTime)?
+    /// What is plugged into the network now, by number.
+    private var platforms: [Int: SimulatedPlatform] = [:]
+    /// Tells groups of servers what their machines do.
+    let directory = MachineDirectory()
+
+    /// - Parameters:
+    ///   - seed: everything random follows from it.
+    ///   - timeLimit: the virtual time in which the test must be over.
+    ///   - stepLimit: the most steps that it may take; more means that messages multiply. By default more than five
+    ///     times what the longest run of the reference takes.
+    ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
+    ///   - hasOwnService: whether the service that takes entries is the solution's, and not the harness's.
+    ///   - traceEnd: the time after which no events are kept; nil to keep the latest of the run.
+    ///   - isRecorded: whether all of it is written down.
+    ///   - choices: who knows better than the seed what to choose; nil in an ordinary run.
+    package init(
+        seed: UInt64, timeLimit: Duration, stepLimit: Int = 1_000_000, isUnreliable: Bool = false,
+        hasOwnService: Bool = false, traceEnd: VirtualTime? = nil, isRecorded: Bool = false,
+        choices: ChoiceBook? = nil
+    ) {
+        self.seed = seed
+        var faults = Faults(seed: seed, choices: choices)
+        faults.isUnreliable = isUnreliable
+        if hasOwnService { faults.applyPause = nil }
+        self.faults = faults
+        var limits = Limits()
+        limits.time = .zero + timeLimit
+        limits.steps = stepLimit
+        simulator = Simulator(seed: seed, limits: limits, choices: choices)
+        simulator.trace.end = traceEnd
+        recorder = isRecorded ? Recorder(of: simulator) : nil
+        network = Network(simulator: simulator, conditions: faults.reliable)
+        network.conditions.setUnreliable(isUnreliable)
+        messages = MessageControl(network: network)
+        random = ChoiceStream(seed: seed, purpose: "test", in: choices)
+        clockRates = ChoiceStream(seed: seed, purpose: "clocks", in: choices)
+        nemesis = Nemesis(ChoiceStream(seed: seed, purpose: "nemesis", in: choices))
+        tester = simulator.boot(number: MachineNames.tester, name: names[MachineNames.tester])
+        simulator.didStep = { [directory] in directory.machineDidStep($0, isIsolated: $1) }
+        network.observer = directory
+    }
+
+    /// The run's choices for one more purpose.
+    package func stream(for purpose: String) -> ChoiceStream {
+        ChoiceStream(seed: seed, purpose: purpose, in: simulator.choices)
+    }
+
+    // MARK: - Running
+
+    /// Runs a test in this world, to its end or its first failure.
+    /// - Returns: the failure, if there was one.
+    package func run(_ body: @escaping @Sendable () async throws -> Void) -> LabFailure? {
+        // Servers, network and world hold each other; without this no run would ever be freed.
+        defer {
+            for number in platforms.keys.sorted() { crash(platforms[number]!) }
+            directory.runDidEnd()
+            messages.close()
+        }
+        var failure: LabFailure
+        do {
+            try simulator.run(on: tester, body)
+            return nil
+        } catch let error as LabFailure {
+            failure = error
+        } catch let error as SimulationFailure {
+            failure = LabFailure(error)
+        } catch {
+            failure = LabFailure(.testError, message: "the test itself threw an error: \(error)")
+        }
+        failure.virtualTime = simulator.now.seconds
+        // What is said when a wait was in vain was wrong since it began.
+        if failure.since == nil, !failure.isOfRule, let vainWait, vainWait.end == now {
+            failure.since = vainWait.start
+        }
+        return failure
+    }
+
+    /// Ends the run: a rule is broken that holds at every step, whatever a test does.
+    public func fail(_ failure: LabFailure) {
+        var failure = failure
+        failure.isOfRule = true
+        simulator.stop(with: failure)
+    }
+
+    /// Remembers something that is no failure by itself, once, for the report of one.
+    package func hint(_ text: String) {
+        if !hints.contains(text) { hints.append(text) }
+    }
+
+    /// A server said something.
+    package func note(_ line: String, by machine: Int) {
+        simulator.trace.record(.note, subject: machine, text: line)
+        if let part = Beginning.part(of: line) { unwritten.insert(part) }
+    }
+
+    // MARK: - Randomness
+
+    /// A number from 0 up to, but not including, `bound`, from the test's own sequence.
+    public func random(below bound: Int) -> Int { Int(random.next(below: UInt64(bound))) }
+
+    /// A random word of so many letters and digits.
+    public func randomWord(length: Int) -> String {
+        let letters = Array("abcdefghijklmnopqrstuvwxyz0123456789".utf8)
+        let bytes = (0..<length).map { _ in letters[random(below: letters.count)] }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
+    // MARK: - Time
+
+    /// The virtual time, which begins with the run.
+    public var now: VirtualTime { simulator.now }
+
+    /// Lets virtual time pass.
+    public func sleep(for duration: Duration) async throws {
+        try await pause(for: shortened(duration))
+    }
+
+    private func pause(for duration: Duration) async throws {
+        try await tester.sleep(until: tester.localTime + duration)
+    }
+
+    /// Waits until something is so, looking often.
+    /// - Parameters:
+    ///   - limit: the longest time to wait.
+    ///   - pause: the time between two looks.
+    ///   - isSo: looks.
+    /// - Returns: whether it was so in time.
+    @discardableResult
+    public func wait(
+        within limit: Duration, lookingEvery pause: Duration = .milliseconds(20), until isSo: () throws -> Bool
+    ) async throws -> Bool {
+        let (start, limit) = (now, shortened(limit))
+        while now - start < limit {
+            if try isSo() { return true }
+            try await self.pause(for: pause)
+        }
+        if limit >= .seconds(1) { vainWait = (start, now) }
+        return false
+    }
+
+    /// Whether something ends in time; if not, it is cancelled.
+    /// - Throws: what it throws.
+    public func ends(within limit: Duration, _ body: @escaping @Sendable () async throws -> Void) async throws -> Bool {
+        let hasEnded = Flag()
+        let work = Task {
+            defer { hasEnded.isSet = true }
+            try await body()
+        }
+        try await wait(within: limit) { hasEnded.isSet }
+        guard hasEnded.isSet else {
+            work.cancel()
+            return false
+        }
+        try await work.value
+        return true
+    }
+
+    // MARK: - Smaller runs
+
+    /// How much less the test does of something than it says: nothing less, but where `labs shrink` tries to do
+    /// without.
+    /// - Parameters:
+    ///   - thing: what it is, in a word: `servers`, `commands`, `faults`, `waiting`.
+    ///   - most: all of it that can be left out.
+    package func omission(of thing: String, atMost most: Int) -> Int {
+        guard let choices = simulator.choices else { return 0 }
+        return Int(choices.omission(of: thing, atMost: UInt64(max(0, most))))
+    }
+
+    /// How long the test waits: in a smaller run perhaps for an eighth of what it says.
+    private func shortened(_ duration: Duration) -> Duration {
+        // Nobody would notice that a short time is shorter still.
+        guard simulator.choices != nil, duration >= .milliseconds(50) else { return duration }
+        return duration * (8 - omission(of: "waiting", atMost: 7)) / 8
+    }
+
+    /// Whether the test leaves out what it would do now.
+    package func leavesOut(_ thing: String) -> Bool { omission(of: thing, atMost: 1) == 1 }
+
+    /// Lets something happen later, while the test goes on; it is forgotten if the test ends before.
+    public func after(_ duration: Duration, _ body: @escaping @Sendable () -> Void) {
+        tester.spawn {
+            guard (try? await self.pause(for: duration)) != nil else { return }
+            body()
+        }
+    }
+
+    /// Makes a machine's clock run at another rate from now on, also after a restart, until all faults end.
+    /// - Parameter rate: 1 is true time, 1.01 gains 1 %.
+    package func setClockRate(_ rate: Double, of machine: Int) {
+        simulator.trace.record(.clockChanged, subject: machine, text: "\(rate) times the true speed")
+        chosenClockRates[machine] = rate
+        platforms[machine]?.machine.setClockRate(rate)
+    }
+
+    /// Lets a machine stand still for a while. None of its code runs, its clock does, and what comes for it waits.
+    package func pause(_ machine: Int, for duration: Duration) {
+        simulator.trace.record(.paused, subject: machine, text: "\(duration)")
+        platforms[machine]?.machine.pause(for: duration)
+    }
+
+    /// Ends a machine's pause, and lets its clock show how true time passes, if the test had changed that.
+    func endFaultsOfTime(on machine: Int) {
+        platforms[machine]?.machine.goOn()
+        if chosenClockRates[machine] != nil { setClockRate(1, of: machine) }
+    }
+
+    // MARK: - Network
+
+    /// How long every message takes from now on, whatever the seed chose.
+    public func setLatency(_ range: ClosedRange<Duration>) {
+        faults.latency = range
+        network.conditions.latency = faults.reliable.latency
+    }
+
+    // MARK: - Servers
+
+    /// Whether any server has called another machine.
+    package var hasServerCalls: Bool { network.traffic.callers.contains { names.isServer($0) } }
+
+    /// Names a machine, which can be booted from then on.
+    /// - Returns: its number; the first machine has 0.
+    package func addMachine(_ name: String, isServer: Bool) -> Int {
+        let number = names.add(name, isServer: isServer)
+        recorder?.didName(number, name, isServer: isServer)
+        return number
+    }
+
+    /// Boots a machine with an old or new disk.
+    package func boot(_ number: Int, disk: SimulatedDisk) -> SimulatedPlatform {
+        boots += 1
+        // One crash less must not change what all later lives draw. Servers usually start one after the other.
+        let usual = number + 1
+        let life = stream(for: "lives").decide(boots ^ usual, below: .max, about: ChoiceTopic("", number)) ^ usual
+        let machine = simulator.boot(
+            number: number, name: names[number],
+            clockRate: chosenClockRates[number] ?? faults.clockRate(using: &clockRates),
+            isServer: names.isServer(number))
+        let platform = SimulatedPlatform(
+            machine: machine, world: self, disk: disk, randomPurpose: "boot \(life) of \(machine.name)")
+        network.attach(machine, handler: platform)
+        platforms[number] = platform
+        return platform
+    }
+
+    /// Boots a machine that nobody else sees, with a disk of its own: what would a restart find?
+    package func bootForTrial(_ number: Int, storage: Storage) -> SimulatedPlatform {
+        let machine = simulator.bootForTrial(number: number, name: names[number])
+        let disk = SimulatedDisk(storage: storage)
+        return SimulatedPlatform(machine: machine, world: self, disk: disk, randomPurpose: "trial", isTrial: true)
+    }
+
+    /// Crashes a machine; its disk keeps what was saved.
+    package func crash(_ platform: SimulatedPlatform) {
+        network.detach(platform.machine)
+        platform.machine.crash()
+        platform.unplug()
+        platforms[platform.machine.number] = nil
+    }
+
+    /// Starts a server's life: `run()`, which a crash cancels.
+    package func startLife(of server: some LabActor, on platform: SimulatedPlatform) {
+        if let process = platform.process { return process.startLife() }
+        platform.machine.spawn(on: server) {
+            do {
+                try await server.run()
+            } catch is CancellationError {
+                return
+            } catch {
+                self.lifeDidThrow("\(error)", on: platform)
+            }
+        }
+    }
+
+    /// A server's `run()` has thrown an error that is none of a crash.
+    package func lifeDidThrow(_ error: String, on platform: SimulatedPlatform) {
+        guard platform.machine.isRunning else { return }
+        fail(
+            LabFailure(
+                .runThrew, nodes: [platform.machine.number],
+                message: """
+                    \(platform.name)'s run() threw an error: \(error). Only the CancellationError of a crash may leave \
+                    run(); deal with any other where it happens.
+                    """))
+    }
+
+    /// Looks at a server or calls it between two of its steps, as if its own machine did.
+    ///
+    /// It does what `assumeIsolated` does once it has proven that nothing else runs on the server. That proof takes
+    /// longer than most looks, and between two steps nothing runs at all.
+    package func visit<Server: LabActor, Value>(
+        _ server: Server, on platform: SimulatedPlatform, _ body: (isolated Server) throws -> Value
+    ) rethrows -> Value {
+        try platform.machine.perform {
+            try withoutActuallyEscaping(body) { try unsafeBitCast($0, to: ((Server) throws -> Value).self)(server) }
+        }
+    }
+
+    /// How to visit a server again and again with the same question about different things.
+    ///
+    /// The rules ask so after every step. All that a visit must set up before it can ask is done here, once.
+    package func visitor<Server: LabActor, Subject, Answer>(
+        of server: Server, on platform: SimulatedPlatform, _ ask: @escaping (isolated Server, Subject) -> Answer
+    ) -> (Subject) -> Answer {
+        let ask = unsafeBitCast(ask, to: ((Server, Subject) -> Answer).self)
+        return { subject in platform.machine.perform { ask(server, subject) } }
+    }
+}

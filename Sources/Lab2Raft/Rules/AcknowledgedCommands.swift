@@ -1,0 +1,89 @@
+import LabKit
+import SimulatedWorld
+
+/// What `start` promised holds: the entry with that index and term is that command, and nothing is applied that no
+/// leader ever took (sections 5.3 and 8).
+///
+/// That a command which was applied once is never lost follows from `AppliedLog`: no other may be applied in its place,
+/// and at the end of each scenario all servers must have applied everything.
+final class AcknowledgedCommands: SubmissionRule, ApplyRule {
+    static let sources = [Source(paper: "5.3", specification: "ClientRequest", finds: .wrongSubmission)]
+
+    private struct Place: Hashable {
+        let index: Int
+        let term: Int
+    }
+
+    private struct Promise {
+        let command: [UInt8]
+        let server: Int
+    }
+
+    private var promises: [Place: Promise] = [:]
+
+    /// A server has answered `start`.
+    /// - Throws: the violation.
+    func didSubmit(
+        _ command: [UInt8], to server: Int, _ submission: Submission, in cluster: ClusterView
+    ) throws(LabFailure) {
+        guard submission.isLeader else { return }
+        let place = Place(index: submission.index, term: submission.term)
+        if let first = promises[place] {
+            throw LabFailure(
+                .wrongSubmission, nodes: [first.server, server].uniqued(), term: place.term, index: place.index,
+                section: "5.3",
+                message: """
+                    \(cluster.name(server))'s start() promised index \(place.index) of term \(place.term) to \
+                    \(oneLine(bytes: command)), but \(cluster.name(first.server)) had promised it to \
+                    \(oneLine(bytes: first.command)).
+                    """,
+                question: """
+                    Each command takes the next free index: what comes between choosing the index and appending the \
+                    entry?
+                    """)
+        }
+        promises[place] = Promise(command: command, server: server)
+    }
+
+    /// A server has applied an entry.
+    /// - Throws: the violation.
+    func didApply(
+        _ command: [UInt8], index: Int, term: Int, by server: Int, in cluster: ClusterView
+    ) throws(LabFailure) {
+        let promise = promises[Place(index: index, term: term)]
+        guard promise?.command != command else { return }
+        // Where members change, leaders have entries of their own.
+        if cluster.electorate != nil, promise == nil, command.isEmpty { return }
+        let ownPlace = promises.filter { $0.value.command == command }.keys
+            .min { ($0.term, $0.index) < ($1.term, $1.index) }
+        let fact =
+            ownPlace.map { "start() had promised it index \($0.index) of term \($0.term)" }
+            ?? promise.map { "start() had promised that place to \(oneLine(bytes: $0.command))" }
+            ?? "no start() ever promised that place to a command"
+        throw LabFailure(
+            .wrongSubmission, nodes: [server], term: term, index: index, section: "5.3",
+            message: """
+                \(cluster.name(server)) applied \(oneLine(bytes: command)) at index \(index) of term \(term), but \
+                \(fact).
+                """,
+            question: question(index, ownPlace))
+    }
+
+    private func question(_ index: Int, _ promised: Place?) -> String {
+        guard let promised else {
+            return """
+                start() answers with the index and the term of the entry that it appended; the first index is 1, and \
+                nothing but commands is put in the log. Which of the two is off?
+                """
+        }
+        return promised.index == index
+            ? """
+            An entry keeps the term in which its leader received it: does start() answer with that term, and is the \
+            service told that one, and not the current?
+            """
+            : """
+            start() answers with the index of the entry that it appended, and the first index is 1: does it? Or was \
+            the command lost, and somebody has appended it again?
+            """
+    }
+}

@@ -1,0 +1,240 @@
+import LabKit
+import SimulatedWorld
+import Simulation
+
+/// Holds a cluster to all rules while a scenario runs. It is told whatever happens to a server, and looks at it again.
+package final class SafetyMonitor {
+    package let cluster: ClusterView
+    // The rules by what they are told of, in the order in which they are asked.
+    let startRules: [any StartRule]
+    let requestRules: [any RequestRule]
+    let replyRules: [any ReplyRule]
+    let changeRules: [any ChangeRule]
+    /// Those of them that are about more than elections: most changes are new entries and commits.
+    private let logRules: [any ChangeRule]
+    let waitingRules: [any WaitingRule]
+    let submissionRules: [any SubmissionRule]
+    let applyRules: [any ApplyRule]
+    /// Nil where the solution isn't expected to survive crashes yet. It is no rule like others: it is asked when to try
+    /// what a server would remember.
+    private var durability: Durability?
+
+    /// - Parameters:
+    ///   - names: the servers' names.
+    ///   - stage: how far the solution is expected to be.
+    init(names: [String], stage: Stage) {
+        cluster = ClusterView(names: names)
+        // Lists by hand: to ask each rule where it belongs took a quarter of the instructions of a short test.
+        let termExchange = TermExchange(size: names.count)
+        let followsLeader = FollowsLeader()
+        let stateMachineSafety = StateMachineSafety()
+        let roleTransitions = RoleTransitions(size: names.count)
+        let electionTimeout = ElectionTimeout(size: names.count)
+        let acknowledgedCommands = AcknowledgedCommands()
+        startRules = [electionTimeout]
+        // False leaders are looked for first, since a server that believes one is its victim.
+        requestRules = [FalseLeader(), followsLeader, electionTimeout]
+        replyRules = [termExchange, roleTransitions, electionTimeout]
+        changeRules = [
+            SnapshotRule(), OneVotePerTerm(), VotesAreAsked(), ElectionRestriction(), LeaderVotesQuorum(),
+            ElectionSafety(), LeaderAppendOnly(), MonotonicCommitIndex(), EntriesOfTheLeader(), MonotonicTerms(),
+            LogMatching(), CommitRule(), stateMachineSafety, LeaderCompleteness(), roleTransitions, electionTimeout,
+        ]
+        logRules = changeRules.filter { !type(of: $0).isAboutElections }
+        waitingRules = [termExchange, followsLeader, stateMachineSafety]
+        submissionRules = [acknowledgedCommands]
+        applyRules = [stateMachineSafety, acknowledgedCommands]
+        durability = stage >= .persistence ? Durability(size: names.count) : nil
+    }
+
+    /// From now on somebody else says whose agreement decides.
+    func follow(_ electorate: any Electorate) { cluster.electorate = electorate }
+
+    /// A server has lost its disk, and is a new one from now on: nobody may rely on what it had told.
+    func forget(_ server: Int) {
+        cluster.forget(server)
+        durability?.forget(server)
+    }
+
+    /// Where all rules come from that Raft servers are held to.
+    static var sources: [Source] {
+        SafetyMonitor(names: [], stage: .persistence).rules.flatMap { type(of: $0).sources } + Durability.sources
+            + StateOutsideDisk.sources
+    }
+
+    /// Each rule once.
+    var rules: [any Rule] {
+        var seen: Set<ObjectIdentifier> = []
+        let lists: [[any Rule]] = [
+            startRules, requestRules, replyRules, changeRules, waitingRules, submissionRules, applyRules,
+        ]
+        return lists.joined().filter { seen.insert(ObjectIdentifier($0)).inserted }
+    }
+
+    /// Whether what happens after a crash can be checked: a server that saves nothing breaks every rule.
+    var followsCrashes: Bool { durability != nil }
+
+    /// Looks at a server after a step.
+    /// - Parameters:
+    ///   - server: its number.
+    ///   - state: what it looks like now.
+    ///   - isRestart: whether it has crashed since the last look.
+    ///   - time: the virtual time.
+    ///   - request: the request that it has begun to handle in this step, if there is one.
+    ///   - logTerm: the term of its entry at an index.
+    /// - Throws: the first violation.
+    func look(
+        at server: Int, _ state: RaftState, isRestart: Bool = false, time: VirtualTime,
+        handling request: Request? = nil, logTerm: (Int) -> Int?
+    ) throws(LabFailure) {
+        // Five of six looks find nothing new.
+        let isNew = state != cluster.servers[server].state || waitingRules.contains { $0.waits(for: server) }
+        guard isNew || isRestart else {
+            if let request { try didHandle(request, at: server, nil, time: time) }
+            return
+        }
+        guard (0...Self.longestLog).contains(state.lastIndex) else {
+            throw LabFailure(
+                .misuse, nodes: [server], term: state.term, index: state.lastIndex,
+                message: """
+                    \(cluster.name(server))'s inspect() reports \(state.lastIndex) as the index of its last entry.
+                    """,
+                question: "Indexes count the commands from 1: which index has the last entry of an empty log?")
+        }
+        if isRestart, let durability {
+            try durability.check(server, state, isTrial: false, in: cluster, logTerm: logTerm)
+            let first = state.votedFor == nil ? state.term : state.term + 1
+            cluster.takeBackVotes(of: server, since: first) { !durability.hasTold(server, ofVoteIn: $0) }
+        }
+        try checkLogEnd(of: server, state, logTerm)
+        let change = cluster.look(at: server, state, isRestart: isRestart, time: time, logTerm: logTerm)
+        if let request { try didHandle(request, at: server, change, time: time) }
+        if let change { try didChange(change, handling: request) }
+        for rule in waitingRules {
+            try rule.didLook(at: server, isRestart: isRestart, time: time, in: cluster)
+        }
+    }
+
+    private func didHandle(
+        _ request: Request, at server: Int, _ change: Change?, time: VirtualTime
+    ) throws(LabFailure) {
+        cluster.learn(request, at: server, change)
+        for rule in requestRules {
+            try rule.didHandle(request, at: server, change, time: time, in: cluster)
+        }
+    }
+
+    private func didChange(_ change: Change, handling request: Request?) throws(LabFailure) {
+        durability?.didChange(change, in: cluster)
+        do throws(LabFailure) {
+            for rule in change.concernsElections ? changeRules : logRules {
+                try rule.didChange(change, in: cluster)
+            }
+        } catch {
+            throw error.naming(request, to: change.server, isRestart: change.isRestart, in: cluster)
+        }
+    }
+
+    /// The two ways to ask where a log ends must agree.
+    private func checkLogEnd(of server: Int, _ state: RaftState, _ logTerm: (Int) -> Int?) throws(LabFailure) {
+        let last = cluster.servers[server].state
+        guard state.lastIndex != last.lastIndex || state.lastTerm != last.lastTerm else { return }
+        let term = state.lastIndex == 0 ? 0 : logTerm(state.lastIndex)
+        guard term != state.lastTerm else { return }
+        throw LabFailure(
+            .misuse, nodes: [server], term: state.term, index: state.lastIndex,
+            message: """
+                \(cluster.name(server))'s inspect() reports \(state.lastTerm) as the term of its last entry, at index \
+                \(state.lastIndex), but its logTerm(at: \(state.lastIndex)) is \(term.map { "\($0)" } ?? "nil"). The \
+                checks rest on both: let them report the server's own log (HANDOUT.md, Lab 2).
+                """,
+            question: "Are both answered from the same log, with the same first index?")
+    }
+
+    /// A server was started, for the first time or again.
+    func serverDidStart(_ server: Int, time: VirtualTime) {
+        for rule in startRules { rule.didStart(server, time: time) }
+    }
+
+    /// No log grows longer in a run; whoever reports more has lost count.
+    private static let longestLog = 10_000_000
+
+    /// An answer arrives from a server that was in `term`, to what another `asked` at some time.
+    func replyDidArrive(at server: Int, from other: Int, term: Int, asked: VirtualTime) {
+        for rule in replyRules {
+            rule.didHear(server, from: other, term: term, asked: asked, in: cluster)
+        }
+    }
+
+    /// A server answers a request, in a step that is not over.
+    func didAnswer(_ server: Int, time: VirtualTime) { cluster.noteAnswer(of: server, time: time) }
+
+    /// A message has left a server, which was just looked at.
+    package func didSend(_ message: LeavingMessage, from server: Int) {
+        durability?.didSend(message, from: server, in: cluster)
+    }
+
+    /// A server has begun to handle a request, and hasn't answered in the same step.
+    func didPutOffAnswer(_ server: Int, since step: Int) {
+        durability?.didPutOffAnswer(server, since: step, in: cluster)
+    }
+
+    /// A server has lost its power in the middle of a step.
+    /// - Parameters:
+    ///   - server: its number.
+    ///   - state: what it would look like at the end of that step.
+    ///   - logTerm: the term of its entry at an index.
+    func powerDidFail(on server: Int, _ state: RaftState, logTerm: (Int) -> Int?) {
+        // What it sent in that step before the save may arrive.
+        if state.role == .leader { cluster.noteLeader(server, inTerm: state.term) }
+        durability?.powerDidFail(on: server, state, in: cluster, logTerm: logTerm)
+    }
+
+    /// Whether to try what the server would remember if it crashed now.
+    func isTrialDue(for server: Int, chance: (Double) -> Bool) -> Bool {
+        durability?.isTrialDue(for: server, in: cluster, chance: chance) ?? false
+    }
+
+    /// Compares what a trial restored with what the server has told others.
+    /// - Throws: the violation.
+    func checkTrial(of server: Int, _ restored: RaftState, logTerm: (Int) -> Int?) throws(LabFailure) {
+        try durability?.check(server, restored, isTrial: true, in: cluster, logTerm: logTerm)
+    }
+
+    /// A server has answered `start`.
+    /// - Throws: the violation.
+    func didSubmit(_ command: [UInt8], to server: Int, _ submission: Submission) throws(LabFailure) {
+        for rule in submissionRules { try rule.didSubmit(command, to: server, submission, in: cluster) }
+    }
+
+    /// A server has applied a command. Its commit index is compared at the next look, when the step is over.
+    /// - Throws: the violation.
+    func didApply(_ command: [UInt8], index: Int, term: Int, by server: Int) throws(LabFailure) {
+        for rule in applyRules {
+            try rule.didApply(command, index: index, term: term, by: server, in: cluster)
+        }
+    }
+}
+
+extension LabFailure {
+    /// The same with what brought it about: the request that the server was handling, whose sender may be the one to
+    /// look at, or its restart.
+    fileprivate func naming(
+        _ request: Request?, to server: Int, isRestart: Bool, in cluster: ClusterView
+    ) -> LabFailure {
+        var failure = self
+        if let request {
+            let (receiver, sender) = (cluster.name(server), cluster.name(request.sender))
+            failure.message += " \(receiver) was handling \(request.method.name) from \(sender)."
+            failure.nodes = (nodes + [request.sender]).uniqued()
+        }
+        if isRestart {
+            failure.message += " \(cluster.name(server)) has just restarted, and this is what it made of its disk."
+            failure.question = """
+                What was on the disk when it crashed, and does init take all of it over, and nothing else? What \
+                belongs together must be saved together, and each change saved before anybody hears of it.
+                """
+        }
+        return failure
+    }
+}

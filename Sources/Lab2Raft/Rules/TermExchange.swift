@@ -1,0 +1,68 @@
+import SimulatedWorld
+import Simulation
+
+/// Whoever hears of a newer term, in an answer too, adopts it (section 5.1; Figure 2, rules for all servers).
+///
+/// Only answers to Raft's own requests count, which are those with a field that is called a term: a service may have
+/// others. In raft.tla: the action `UpdateTerm`, which comes before any other for a message with a newer term.
+final class TermExchange: ReplyRule, WaitingRule {
+    static let sources = [Source(paper: "5.1", specification: "UpdateTerm", finds: .termIgnored)]
+
+    private struct Heard {
+        let term: Int
+        let server: Int
+        /// Since when it has had time to deal with it; nil if it hasn't run since. It may stand still when it is told.
+        var since: VirtualTime?
+    }
+
+    /// Answers are dealt with at once, or at the latest when the next one comes; nobody takes longer than this.
+    private static let patience = Duration.milliseconds(150)
+
+    /// What each server was told first of a term that is newer than its own.
+    private var heard: [Heard?]
+
+    init(size: Int) {
+        heard = Array(repeating: nil, count: size)
+    }
+
+    /// An answer arrives.
+    /// - Parameters:
+    ///   - server: who hears it.
+    ///   - other: who sent it.
+    ///   - term: the sender's term when it received the request.
+    ///   - asked: when the request was sent.
+    ///   - cluster: the cluster.
+    func didHear(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
+        guard term > cluster.servers[server].state.term, heard[server] == nil else { return }
+        heard[server] = Heard(term: term, server: other)
+    }
+
+    /// Whether a server has been told of a newer term than the one it was in.
+    func waits(for server: Int) -> Bool { heard[server] != nil }
+
+    /// A server was looked at.
+    /// - Throws: the violation.
+    func didLook(
+        at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView
+    ) throws(LabFailure) {
+        guard let heard = heard[server] else { return }
+        let state = cluster.servers[server].state
+        if isRestart || state.term >= heard.term { return self.heard[server] = nil }
+        guard let since = heard.since else {
+            self.heard[server]?.since = time
+            return
+        }
+        guard time - since > Self.patience else { return }
+        throw LabFailure(
+            .termIgnored, nodes: [server, heard.server], term: state.term, section: "5.1",
+            message: """
+                \(cluster.name(server)) is still \(state.role.rawValue) in term \(state.term), though \
+                \(cluster.name(heard.server)) told it of term \(heard.term) in an answer more than \
+                \(Self.patience.inMilliseconds) ms ago.
+                """,
+            question: """
+                Each reply carries the term of who sent it, not that of the request. Is that so, and is it compared \
+                with the current term before anything else?
+                """)
+    }
+}

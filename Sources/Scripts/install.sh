@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# install.sh PREFIX: builds labs and installs it, with shell completion and a copy of the kit. The copy holds no
+# solutions and no hidden tests, because every user of the machine can read it.
+set -euo pipefail
+prefix=${1/#\~\//$HOME/}
+if ! mkdir -p "$prefix"/{bin,libexec/quorum,share/bash-completion/completions,share/zsh/site-functions} 2>/dev/null ||
+    [ ! -w "$prefix/bin" ]; then
+    echo "error: $prefix cannot be written. Name another folder, as in: make install PREFIX=~/.local" >&2
+    exit 2
+fi
+prefix=$(cd "$prefix" && pwd)
+cd "$(dirname "$0")/../.."
+
+# Linked statically, so that they start on a machine whose toolchain is somewhere else.
+scratch=.build/install
+build() {
+    LAB_ONLY='' LAB_SOLUTION='' LAB_GUEST='' LAB_TOOL=$1 swift build --product "$2" \
+        --build-system native --static-swift-stdlib --scratch-path "$scratch" >&2
+}
+build '' labs
+build all labs-all
+
+kit=$prefix/share/quorum
+left_out=(--exclude='Tests/Hidden/*')
+if [ -f .releaseignore ]; then
+    while IFS= read -r path; do left_out+=(--exclude="$path"); done \
+        < <(tr -d '\r' <.releaseignore | sed -E 's|^[[:space:]/]+||; s|[[:space:]/]+$||' | grep -v -e '^#' -e '^$')
+fi
+rm -rf "$kit"
+mkdir -p "$kit"
+tar --create --anchored --no-wildcards-match-slash "${left_out[@]}" \
+    Package.swift Labs Sources Tests HANDOUT.md README.md LICENSE | tar --extract --no-same-owner --directory "$kit"
+cp Tests/Hidden/NewFolders.swift "$kit/Tests/Hidden/"
+# It names each user's writable copy of this version.
+checksum=$(cd "$kit" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
+echo "${checksum%% *}" >"$kit/.checksum"
+chmod -R a+rX "$kit"
+
+install --strip "$scratch/debug/labs" "$prefix/bin/labs"
+install --strip "$scratch/debug/labs-all" "$prefix/libexec/quorum/labs-all"
+"$prefix/bin/labs" completion bash >"$prefix/share/bash-completion/completions/labs"
+"$prefix/bin/labs" completion zsh >"$prefix/share/zsh/site-functions/_labs"
+echo "Installed $("$prefix/bin/labs" --version) as $prefix/bin/labs."

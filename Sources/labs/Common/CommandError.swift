@@ -1,0 +1,33 @@
+import Foundation
+
+/// What stops a command, for people: one sentence, and the status to exit with.
+struct CommandError: Error {
+    let message: String
+    /// 1: it ran and something was wrong; 2: it was called wrongly.
+    let status: Int32
+
+    init(_ message: String, status: Int32 = 1) {
+        self.message = message
+        self.status = status
+    }
+}
+
+/// Runs a command and ends the process with its status. An error becomes one line on the standard error stream.
+func exit(after command: () throws -> Int32) -> Never {
+    do {
+        exit(try command())
+    } catch is Interruption.Notice {
+        exit(130)
+    } catch let error as CommandError {
+        note("error: \(error.message)")
+        exit(error.status)
+    } catch {
+        note("error: \(error.localizedDescription)")
+        exit(1)
+    }
+}
+
+/// Prints something that is not a result, on the standard error stream.
+func note(_ text: String) {
+    FileHandle.standardError.write(Data((text + "\n").utf8))
+}

@@ -1,0 +1,10 @@
+/// The environment variables through which the launcher informs a tool.
+enum LaunchVariable: String {
+    /// The kit's top folder, as an absolute path.
+    case kit = "QUORUM_KIT"
+    /// The scratch path of the launcher, if the native build system built it in that kit. The graders are then built
+    /// there too, where `swift test` has compiled most of them.
+    case scratch = "QUORUM_SCRATCH"
+    /// `release` if the launcher was built in that configuration.
+    case configuration = "QUORUM_CONFIGURATION"
+}

@@ -1,0 +1,66 @@
+import Foundation
+
+/// Shows what is taking so long, on the standard error stream. On a terminal that is one line that changes.
+final class ProgressNote: @unchecked Sendable {
+    // @unchecked: the lock guards all of it.
+
+    static let isOnTerminal: Bool = isatty(STDERR_FILENO) == 1
+    /// The seconds between two lines in a log.
+    private static let logInterval: Double = 15
+
+    private let lock: NSLock = NSLock()
+    private let start: Date = Date()
+    private var lastLogged: Date = Date()
+    private var text: String = ""
+    private var isShown: Bool = false
+    private var timer: DispatchSourceTimer?
+
+    /// Shows a text on a terminal, once a second has passed.
+    /// - Parameter text: what is being done now.
+    func say(_ text: String) {
+        lock.withLock {
+            self.text = text
+            guard timer == nil, Self.isOnTerminal else { return }
+            let timer = DispatchSource.makeTimerSource()
+            timer.schedule(deadline: .now() + 1, repeating: 0.5)
+            timer.setEventHandler { [weak self] in self?.show() }
+            timer.resume()
+            self.timer = timer
+        }
+    }
+
+    /// Shows how far a build is. Builds take minutes, so a log gets a line now and then too.
+    /// - Parameters:
+    ///   - subject: what is being built.
+    ///   - output: what `swift build` has printed so far, or the end of that.
+    func sayBuilding(_ subject: String, output: String) {
+        // A step looks like `[12/40] Compiling Wire Kept.swift`. The total grows during the build, so it is left out.
+        let steps = output.split(separator: "\n").filter { $0.hasPrefix("[") && $0.contains("] ") }
+        let step = steps.last.map { $0.split(separator: " ").dropFirst().prefix(3).filter { !$0.contains(".swift") } }
+        let text = "building \(subject)" + (step.map { ": \($0.joined(separator: " "))" } ?? "")
+        say(text)
+        lock.withLock {
+            guard !Self.isOnTerminal, -lastLogged.timeIntervalSinceNow >= Self.logInterval else { return }
+            lastLogged = Date()
+            note("\(text) (\(Int(-start.timeIntervalSinceNow)) s)")
+        }
+    }
+
+    private func show() {
+        lock.withLock {
+            guard timer != nil else { return }
+            isShown = true
+            FileHandle.standardError.write(Data("\r\(text) … \(Int(-start.timeIntervalSinceNow)) s\u{1b}[K".utf8))
+        }
+    }
+
+    /// The work is done, and the line goes away.
+    func end() {
+        lock.withLock {
+            timer?.cancel()
+            timer = nil
+            if isShown { FileHandle.standardError.write(Data("\r\u{1b}[K".utf8)) }
+            isShown = false
+        }
+    }
+}

@@ -1,0 +1,35 @@
+import Foundation
+
+/// Programs of others.
+enum Shell {
+    /// Runs a program, and waits for it.
+    /// - Parameter watch: gets the end of the output now and then, while the program runs.
+    /// - Returns: its status, and what it said.
+    /// - Throws: `Interruption.Notice` if it was given up, `CommandError` if there is no such program.
+    static func run(
+        _ words: [String], in directory: String = ".", environment: [String: String] = [:],
+        watch: ((_ output: String) -> Void)? = nil
+    ) throws -> (status: Int32, output: String) {
+        if !words[0].contains("/") { try Programs.require([words[0]]) }
+        let process = Process()
+        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
+        process.arguments = words
+        process.currentDirectoryURL = URL(fileURLWithPath: directory)
+        process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
+        // Not a pipe, which would have to be read to its end before one may look at anything else.
+        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).txt")
+        _ = FileManager.default.createFile(atPath: file.path, contents: nil)
+        defer { try? FileManager.default.removeItem(at: file) }
+        let output = try FileHandle(forWritingTo: file)
+        process.standardOutput = output
+        process.standardError = output
+        try process.run()
+        var looks = 0
+        try Interruption.wait(for: process) {
+            looks += 1
+            guard let watch, looks % 10 == 1, let said = try? Data(contentsOf: file) else { return }
+            watch(String(decoding: said.suffix(2000), as: UTF8.self))
+        }
+        return (process.terminationStatus, try String(contentsOf: file, encoding: .utf8))
+    }
+}

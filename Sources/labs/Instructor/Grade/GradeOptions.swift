@@ -1,0 +1,162 @@
+import Foundation
+import Grading
+
+/// How `labs grade` was called.
+struct GradeOptions {
+    /// What is graded.
+    enum Subject {
+        case solution(String)
+        /// All submissions of a directory, or a share of them, and where their sheets go.
+        case all(of: String, to: String, shard: (number: Int, count: Int))
+    }
+
+    /// Labs or parts, such as `Lab2` or `Lab2A`; empty for all.
+    let labs: [String]
+    let subject: Subject
+    let hidden: [String]
+    let seeds: [UInt64]
+    let jobs: Int
+    let format: SheetFormat
+    let out: String?
+    /// Where the workshop is.
+    let home: String
+    /// The lab whose servers get processes of their own; nil if submissions share a process with the graders.
+    let isolatedLab: String?
+    let isStrict: Bool
+    let requiresSandbox: Bool
+    let allowsUntestedCompiler: Bool
+    let buildSeconds: Int
+    /// How long all tests of a submission may take together.
+    let minutes: Int
+    /// Names of what the screen finds and lets through; `all` for no screen.
+    let allowed: Set<String>
+    let scoring: Scoring
+    let hiddenTests: HiddenTests
+
+    init(_ arguments: inout Arguments) throws {
+        subject = try Self.subject(&arguments)
+        var hidden: [String] = []
+        while let folder = try arguments.option("--hidden") { hidden.append(folder) }
+        self.hidden = hidden
+        var allowed: Set<String> = []
+        while let name = try arguments.option("--allow") { allowed.insert(name) }
+        self.allowed = allowed
+        scoring = arguments.flag("--points-by-rate") ? .byRate : .allOrNothing
+        // A rate of few runs says little.
+        seeds = try Self.seeds(&arguments, of: subject, usually: scoring == .byRate ? 200 : 10)
+        jobs = try arguments.number("--jobs", in: 1...64) ?? ProcessInfo.processInfo.activeProcessorCount
+        format = try arguments.choice("--format") ?? .text
+        hiddenTests = try arguments.choice("--hidden-tells") ?? .rule
+        out = try arguments.option("--out")
+        if case .all = subject { try Self.checkForClass(format, out) }
+        if let out { try SheetFile.check(out) }
+        let isIsolated = arguments.flag("--isolate")
+        // It is built in another way, and so in another place.
+        home = try (arguments.option("--home") ?? Kit.path(".build/grade")) + (isIsolated ? "/isolated" : "")
+        buildSeconds = try arguments.number("--build-seconds", in: 1...86_400) ?? 300
+        minutes = try arguments.number("--minutes", in: 1...10_000) ?? (isIsolated ? 60 : 10)
+        isStrict = arguments.flag("--strict")
+        requiresSandbox = arguments.flag("--require-sandbox")
+        allowsUntestedCompiler = arguments.flag("--allow-untested-compiler")
+        labs = try arguments.rest()
+        for lab in labs { try Kit.check(lab: lab, hidden: hidden) }
+        isolatedLab = isIsolated ? try Self.isolatedLab(of: labs) : nil
+        for folder in hidden where !FileManager.default.fileExists(atPath: folder) {
+            throw CommandError("--hidden \(folder): there is no such folder.", status: 2)
+        }
+    }
+
+    /// The lab that is asked for, if its servers can have processes of their own.
+    static func isolatedLab(of parts: [String]) throws -> String {
+        let labs = try CourseLab.all().filter { FileManager.default.fileExists(atPath: "\($0.folder)/Guest") }
+        guard let lab = labs.first(where: { lab in !parts.isEmpty && parts.allSatisfy { $0.hasPrefix(lab.number) } })
+        else {
+            let known = labs.map(\.number).joined(separator: " or ")
+            throw CommandError(
+                "--isolate is there for \(known) alone: write labs grade \(known) --isolate and so on.", status: 2)
+        }
+        return lab.name
+    }
+
+    private static func subject(_ arguments: inout Arguments) throws -> Subject {
+        let solution = try arguments.option("--solution")
+        let directory = try arguments.option("--class")
+        let out = try arguments.option("--to")
+        let shard = try arguments.option("--shard")
+        switch (solution, directory, out) {
+        case (let solution?, nil, nil) where shard == nil: return .solution(solution)
+        case (nil, let directory?, let out?):
+            return .all(of: directory, to: out, shard: try shard.map(Self.shard) ?? (1, 1))
+        default:
+            throw CommandError(
+                "--solution DIR is missing, or --class DIR with --to OUT; labs --help says how.", status: 2)
+        }
+    }
+
+    /// - Throws: `CommandError` for what has a meaning for one submission alone.
+    private static func checkForClass(_ format: SheetFormat, _ out: String?) throws {
+        if out != nil {
+            throw CommandError(
+                "--out is for one submission: leave it away, a class's table and reports go to --to OUT.", status: 2)
+        }
+        if format == .classroom50 {
+            throw CommandError(
+                "--format classroom50 names one student, by its variables: use --solution, or another format.",
+                status: 2)
+        }
+    }
+
+    private static func shard(_ text: String) throws -> (number: Int, count: Int) {
+        let numbers = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
+        guard numbers.count == 2, let number = numbers[0], let count = numbers[1], number >= 1, number <= count else {
+            throw CommandError("--shard \(text) is not understood; write 1/4 for the first of four shares.", status: 2)
+        }
+        return (number, count)
+    }
+
+    /// Those of a file, which is made if there is none, or new ones.
+    private static func seeds(_ arguments: inout Arguments, of subject: Subject, usually usual: Int) throws -> [UInt64]
+    {
+        let count = try arguments.number("--seeds", in: 1...10_000)
+        var file = try arguments.option("--seeds-file")
+        // A class has the same seeds, also when grading goes on another day, and all shares of it have.
+        if case .all(_, _, let shard) = subject, shard.count > 1,
+            !(file.map { FileManager.default.fileExists(atPath: $0) } ?? false)
+        {
+            throw CommandError(
+                "--shard needs --seeds-file FILE, the same for all shares: make it first, with one seed a line.",
+                status: 2)
+        }
+        if file == nil, case .all(_, let out, _) = subject {
+            try FileManager.default.createDirectory(atPath: out, withIntermediateDirectories: true)
+            file = "\(out)/seeds"
+        }
+        guard let file else { return SeedList.drawn(count ?? usual) }
+        do {
+            if FileManager.default.fileExists(atPath: file) {
+                let seeds = try SeedList.read(file)
+                guard let count, count < seeds.count else { return seeds }
+                return Array(seeds.prefix(count))
+            }
+            let seeds = SeedList.drawn(count ?? usual)
+            try SeedList.write(seeds, to: file)
+            return seeds
+        } catch let problem as SeedList.Problem {
+            throw CommandError(problem.sentence, status: 2)
+        }
+    }
+}
+
+extension Arguments {
+    /// Takes `--name N`.
+    /// - Throws: if it is no number within the bounds.
+    mutating func number(_ name: String, in bounds: ClosedRange<Int>) throws -> Int? {
+        guard let text = try option(name) else { return nil }
+        guard let number = Int(text), bounds.contains(number) else {
+            throw CommandError(
+                "\(name) \(text) is not understood; write a number from \(bounds.lowerBound) to \(bounds.upperBound).",
+                status: 2)
+        }
+        return number
+    }
+}

@@ -1,0 +1,151 @@
+import Foundation
+import Grading
+import Synchronization
+
+/// Grades submissions, one after the other, in one workshop.
+struct SubmissionGrading {
+    let workshop: Workshop
+    let labs: [CourseLab]
+    let options: GradeOptions
+    /// What looks at a submission before it runs; nil if nothing does.
+    let screen: Screen?
+    /// What every sheet says about the grading machine.
+    let notes: [String]
+
+    /// What the screen doesn't let in.
+    private struct Refused: Error {
+        let findings: [Finding]
+    }
+
+    private var exam: Exam { workshop.exam.limited(to: options.labs) }
+
+    /// The folders that are read: of the labs that are asked for, and of those that they build on.
+    var folders: [String] {
+        let asked = labs.filter { lab in options.labs.isEmpty || options.labs.contains { $0.hasPrefix(lab.number) } }
+        return CourseLab.closure(of: asked, in: labs).map(\.name).sorted()
+    }
+
+    /// What scores depend on, besides the submission.
+    var fingerprint: Data {
+        get throws {
+            let encoder = JSONEncoder()
+            encoder.outputFormatting = [.sortedKeys]
+            let rules =
+                options.allowed.sorted() + [options.scoring.rawValue, options.hiddenTests.rawValue]
+                + (options.isolatedLab == nil ? [] : ["isolated"])
+            return try encoder.encode(exam) + encoder.encode(options.seeds) + Data(rules.joined(separator: ",").utf8)
+        }
+    }
+
+    private func emptySheet(_ name: String, notes: [String]) -> ScoreSheet {
+        ScoreSheet(
+            name, exam: exam, seeds: options.seeds.count, notes: notes, scoring: options.scoring,
+            hiddenTests: options.hiddenTests)
+    }
+
+    /// Grades the submission in a directory.
+    func grade(_ directory: String, as name: String, to file: SheetFile?) throws -> ScoreSheet {
+        try grade(try Submission(directory: directory, labs: folders), as: name, to: file)
+    }
+
+    /// Grades one submission, and writes what is known whenever more is.
+    /// - Parameters:
+    ///   - intake: reads it, or throws the `Refusal` that its sheet will have.
+    ///   - name: what it is called.
+    ///   - file: where its sheet goes; nil for nowhere.
+    func grade(_ intake: @autoclosure () throws -> Submission, as name: String, to file: SheetFile?) throws
+        -> ScoreSheet
+    {
+        let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
+        let start = emptySheet(name, notes: isolation + notes)
+        let sheet = Mutex(start)
+        let progress = ProgressNote()
+        do {
+            defer { progress.end() }
+            try file?.write(start)
+            let submission = try intake()
+            let program = try workshop.build(
+                submission, seconds: options.buildSeconds,
+                progress: { _ in progress.sayBuilding("the submission", output: "") },
+                isGivenUp: { Interruption.isAsked })
+            try Interruption.check()
+            if let screen {
+                progress.say("running the static check")
+                let findings = try workshop.findings(in: submission, by: screen)
+                guard findings.isEmpty else { throw Refused(findings: findings) }
+            }
+            var rules = Examiner.Rules(program: program, sandbox: workshop.sandbox)
+            rules.jobs = options.jobs
+            // A run takes longer then. Whether a server hangs the graders see themselves.
+            if options.isolatedLab != nil { rules.patience = .seconds(600) }
+            rules.limit = .seconds(60 * options.minutes)
+            rules.scoring = options.scoring
+            let count = exam.tests.count
+            let examiner = Examiner(exam, seeds: options.seeds, rules: rules, isGivenUp: { Interruption.isAsked }) {
+                verdicts in
+                progress.say("\(verdicts.count) of \(count) tests are graded")
+                // Written while nobody else can, so that no older one takes its place.
+                sheet.withLock {
+                    $0.enter(verdicts)
+                    try? file?.write($0)
+                }
+            }
+            let (verdicts, usage) = try examiner.hold()
+            let differences = try Repetition.differences(
+                from: verdicts, exam: exam, seeds: options.seeds, rules: rules, isGivenUp: { Interruption.isAsked })
+            sheet.withLock { sheet in
+                sheet.enter(verdicts)
+                sheet.isComplete = verdicts.count == exam.tests.count
+                sheet.notes += differences
+                if usage.unknownLines > 0 {
+                    sheet.notes.append("\(usage.unknownLines) lines of results belong to no run that was asked for")
+                }
+            }
+        } catch let refusal as Refusal {
+            sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused([refusal.sentence]), true) }
+        } catch let refused as Refused {
+            sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused(refused.findings.map(\.sentence)), true) }
+        } catch let failure as Workshop.BuildFailure {
+            sheet.withLock {
+                ($0.obstacle, $0.isComplete) = (.doesNotBuild(failure.sentence, errors: failure.errors), true)
+            }
+        }
+        let result = sheet.withLock { $0 }
+        try Interruption.check()
+        try file?.write(result)
+        try file?.show(result)
+        return result
+    }
+}
+
+/// Where a sheet goes.
+struct SheetFile: Sendable {
+    let format: SheetFormat
+    /// Nil for standard output, when all is known.
+    let path: String?
+
+    /// Writes the sheet, so that there is never half of one.
+    func write(_ sheet: ScoreSheet) throws {
+        guard let path else { return }
+        // Writing it as a whole puts a new file in the place of the old one, which may not be a device or a link.
+        try Self.check(path)
+        do { try format.render(sheet).write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
+            throw CommandError("--out \(path) can't be written: \(error.localizedDescription)", status: 2)
+        }
+    }
+
+    /// - Throws: `CommandError` if something is there that is no ordinary file.
+    static func check(_ path: String) throws {
+        var status = stat()
+        guard lstat(path, &status) == 0, status.st_mode & S_IFMT != S_IFREG else { return }
+        throw CommandError(
+            "--out \(path) is no ordinary file, and would be replaced by one: name a file, or leave --out away.",
+            status: 2)
+    }
+
+    /// Shows the sheet to whoever has no file of it.
+    func show(_ sheet: ScoreSheet) throws {
+        guard path == nil else { return }
+        FileHandle.standardOutput.write(try format.render(sheet))
+    }
+}

@@ -1,0 +1,34 @@
+import Foundation
+import Grading
+
+extension Workshop {
+    /// What grading runs, apart from the programs that unpack archives.
+    private static let programs: [String] = [
+        "swift", "swiftc", "swift-demangle", "llvm-nm", "llvm-objdump", "prlimit", "setpriv", "ldd", "du",
+    ]
+
+    /// Checks the machine, and then builds the graders if they aren't up to date.
+    /// - Returns: the workshop, and what every score sheet must say about this machine.
+    /// - Throws: `CommandError` if a program is missing or the compiler is not tested; `Problem` if the build fails.
+    static func opened(for options: GradeOptions, labs: [CourseLab]) throws -> (workshop: Workshop, notes: [String]) {
+        try Programs.require(programs + (options.requiresSandbox ? ["unshare"] : []))
+        let compiler = try Compiler.installed()
+        let untested = "Quorum was not tested with \(compiler.name)"
+        guard compiler.isTested || options.allowsUntestedCompiler else {
+            throw CommandError(
+                "\(untested), so its static check might miss a cheat. Grade with Swift "
+                    + "\(Compiler.testedVersions.joined(separator: " or ")), or pass --allow-untested-compiler.",
+                status: 2)
+        }
+        if !Programs.has("unshare") { note("note: the sandbox needs unshare (package util-linux), which is missing.") }
+        let workshop = try Workshop(
+            kit: Kit.root, home: absolute(options.home), labs: labs.map(\.name), asked: options.labs,
+            hidden: options.hidden.map(absolute), isolated: options.isolatedLab)
+        let progress = ProgressNote()
+        defer { progress.end() }
+        try workshop.prepare(
+            with: compiler, say: { note($0) }, watch: { progress.sayBuilding("the graders", output: $0) },
+            isGivenUp: { Interruption.isAsked })
+        return (workshop, workshop.sandbox.gaps + (compiler.isTested ? [] : [untested]))
+    }
+}

@@ -1,0 +1,85 @@
+import Foundation
+
+/// Finds the kit that a command works with: the one that `--kit` names, else the nearest around the current folder,
+/// else the one that this program belongs to.
+struct KitSearch {
+    /// The value of `--kit`.
+    let option: String?
+    /// Submissions. A kit inside one is a student's copy, whose manifest and graders must not be trusted.
+    var avoiding: [String] = []
+
+    /// The path of this program.
+    static let program: String = resolved(Bundle.main.executablePath ?? CommandLine.arguments[0])
+    /// The folder above `bin`, if this program is installed.
+    static let prefix: String? = isKit(ancestor(2, of: program) + "/share/quorum") ? ancestor(2, of: program) : nil
+    /// The copy installed with this program, or the checkout in which it was built.
+    static let own: String? = [prefix.map { "\($0)/share/quorum" } ?? ancestor(4, of: #filePath)]
+        .first(where: isKit).map(resolved)
+
+    static func isOwn(_ kit: String) -> Bool { kit == own }
+
+    /// - Returns: the kit's top folder, as an absolute path.
+    /// - Throws: `CommandError` if there is none.
+    func kit() throws -> String {
+        if let option {
+            guard Self.isKit(option) else {
+                throw CommandError(
+                    "--kit \(option) is not a Quorum kit that this version of labs can use: name a folder that holds "
+                        + "Package.swift and Sources/labs/Launcher.", status: 2)
+            }
+            return Self.resolved(option)
+        }
+        let here = Self.resolved(".")
+        let around = (0...here.count { $0 == "/" }).map { Self.ancestor($0, of: here) }.filter { folder in
+            Self.isOwn(folder) || !avoiding.contains { (folder + "/").hasPrefix(Self.resolved($0) + "/") }
+        }
+        guard let kit = around.first(where: Self.isKit) ?? Self.own else {
+            throw CommandError(
+                "there is no Quorum kit here: go into a checkout, or name one with --kit DIR.", status: 2)
+        }
+        return kit
+    }
+
+    /// A kit in which commands can build. The installed copy is read-only for most users, so they get their own.
+    /// - Throws: `CommandError` if that copy cannot be made.
+    static func writable(_ kit: String) throws -> String {
+        guard prefix != nil, isOwn(kit) else { return kit }
+        let files = FileManager.default
+        let checksum = try String(contentsOfFile: "\(kit)/.checksum", encoding: .utf8).prefix(16)
+        let copy = "\(cache)/quorum/\(checksum)"
+        if isKit(copy) { return copy }
+        // Several commands may start at once, and none may find half a copy.
+        let partial = "\(copy).\(UUID().uuidString)"
+        defer { try? files.removeItem(atPath: partial) }
+        do {
+            try files.createDirectory(atPath: "\(cache)/quorum", withIntermediateDirectories: true)
+            try files.copyItem(atPath: kit, toPath: partial)
+            guard try Shell.run(["chmod", "-R", "u+w", partial]).status == 0, rename(partial, copy) == 0 || isKit(copy)
+            else { throw CocoaError(.fileWriteUnknown) }
+        } catch is CocoaError {
+            throw CommandError(
+                "the installed kit cannot be copied to \(copy): set XDG_CACHE_HOME to a folder that you can write to.",
+                status: 2)
+        }
+        return copy
+    }
+
+    private static var cache: String {
+        let environment = ProcessInfo.processInfo.environment
+        if let chosen = environment["XDG_CACHE_HOME"], chosen.hasPrefix("/") { return chosen }
+        // Root runs submissions as an unprivileged user, who cannot enter root's home.
+        return geteuid() == 0 ? "/var/cache" : "\(environment["HOME"] ?? NSHomeDirectory())/.cache"
+    }
+
+    private static func isKit(_ folder: String) -> Bool {
+        ["Package.swift", "Sources/labs/Launcher"].allSatisfy {
+            FileManager.default.fileExists(atPath: "\(folder)/\($0)")
+        }
+    }
+
+    private static func resolved(_ path: String) -> String { URL(fileURLWithPath: path).resolvingSymlinksInPath().path }
+
+    private static func ancestor(_ generations: Int, of path: String) -> String {
+        "/" + path.split(separator: "/").dropLast(generations).joined(separator: "/")
+    }
+}

@@ -1,0 +1,101 @@
+import BuildLayout
+import CBuildSettings
+import Foundation
+
+/// A program that holds some of the commands. `Package.swift` builds it when `LAB_TOOL` names it.
+enum Tool: String, CaseIterable {
+    case student, check, instructor, maintainer, bench
+
+    var commands: [String] {
+        switch self {
+        case .student: ["replay", "why", "shrink", "soak", "compare", "watch"]
+        case .check: ["check"]
+        case .instructor: ["grade", "merge", "release", "cheats"]
+        case .maintainer: ["zoo", "mutants", "determinism", "instructions"]
+        case .bench: ["bench"]
+        }
+    }
+
+    static func holding(_ command: String) -> Tool? { allCases.first { $0.commands.contains(command) } }
+
+    #if DEBUG
+        private static let isRelease: Bool = false
+    #else
+        private static let isRelease: Bool = true
+    #endif
+
+    /// Replaces this process with the tool.
+    /// - Throws: `CommandError` if it cannot be built or started.
+    func run(_ arguments: [String], in kit: String) throws -> Never {
+        let program = try self == .bench ? buildBench(in: kit) : prebuilt(for: kit) ?? build(in: kit)
+        setenv(LaunchVariable.kit.rawValue, kit, 1)
+        setenv(LaunchVariable.scratch.rawValue, Self.scratch(in: kit) ?? "", 1)
+        setenv(LaunchVariable.configuration.rawValue, Self.isRelease ? "release" : "debug", 1)
+        setenv("SWIFT_DETERMINISTIC_HASHING", "1", 1)
+        // A signal that a thread of Foundation has blocked would stay blocked in the tool.
+        var none = sigset_t()
+        sigemptyset(&none)
+        pthread_sigmask(SIG_SETMASK, &none, nil)
+        execv(program, ([program] + arguments).map { strdup($0) } + [nil])
+        throw CommandError("\(program) cannot be started: \(String(cString: strerror(errno))).")
+    }
+
+    /// The scratch path of this program, if the native build system built it in that kit and it is still there.
+    private static func scratch(in kit: String) -> String? {
+        guard KitSearch.prefix == nil, KitSearch.isOwn(kit), let layout = BuildLayout(of: KitSearch.program),
+            layout.system == .native, FileManager.default.fileExists(atPath: "\(layout.scratch)/build.db")
+        else { return nil }
+        return layout.scratch
+    }
+
+    /// A program that was built from the same sources: in this kit, in the launcher's own, or for installation.
+    private func prebuilt(for kit: String) -> String? {
+        let sources = Self.sources(of: kit)
+        if let prefix = KitSearch.prefix, let own = KitSearch.own, Self.sources(of: own) == sources {
+            return "\(prefix)/libexec/quorum/labs-all"
+        }
+        return [kit, KitSearch.own].compactMap { $0.map { "\($0)/.build/tools/debug/labs-\(rawValue)" } }.first {
+            FileManager.default.isExecutableFile(atPath: $0)
+                && FileManager.default.contents(atPath: "\($0).sources") == sources
+        }
+    }
+
+    private func build(in kit: String) throws -> String {
+        let sources = Self.sources(of: kit)
+        let program = try build(in: kit, scratch: "\(kit)/.build/tools", solution: "", isRelease: false)
+        try sources.write(to: URL(fileURLWithPath: "\(program).sources"), options: .atomic)
+        return program
+    }
+
+    /// The benchmarks link a solution, so SwiftPM decides each time whether they are up to date.
+    private func buildBench(in kit: String) throws -> String {
+        let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? String(cString: quorum_built_solution())
+        let scratch = Self.scratch(in: kit) ?? "\(kit)/.build/native"
+        return try build(in: kit, scratch: scratch, solution: solution, isRelease: Self.isRelease)
+    }
+
+    private func build(in kit: String, scratch: String, solution: String, isRelease: Bool) throws -> String {
+        let build = SwiftBuild(
+            subject: "the \(rawValue) tool", package: kit, scratch: scratch, isRelease: isRelease,
+            options: ["--product", "labs-\(rawValue)"],
+            environment: ["LAB_TOOL": rawValue, "LAB_SOLUTION": solution, "LAB_ONLY": "", "LAB_GUEST": ""])
+        Interruption.watch()
+        let outcome = try build.run()
+        guard outcome.isBuilt else {
+            throw CommandError(
+                "the \(rawValue) tool does not build:\n\(outcome.errors.joined(separator: "\n"))", status: 2)
+        }
+        return "\(build.products)/labs-\(rawValue)"
+    }
+
+    /// Everything that a tool is made of. Comparing it takes milliseconds; asking SwiftPM takes seconds.
+    private static func sources(of kit: String) -> Data {
+        let files = FileManager.default
+        let paths = ["Sources/Kit", "Sources/labs"].flatMap { folder in
+            (files.subpaths(atPath: "\(kit)/\(folder)") ?? []).map { "\(folder)/\($0)" }
+        }
+        let suffixes = [".swift", ".c", ".h", ".js", ".css", ".html"]
+        return (["Package.swift"] + paths.filter { suffixes.contains(where: $0.hasSuffix) }.sorted())
+            .reduce(into: Data()) { $0 += Data("\0\($1)\0".utf8) + (files.contents(atPath: "\(kit)/\($1)") ?? Data()) }
+    }
+}

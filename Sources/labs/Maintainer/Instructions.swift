@@ -1,0 +1,96 @@
+import Foundation
+
+/// `labs instructions`: how many instructions fixed runs take, compared with those on file. Seconds depend on the
+/// machine and on its neighbours; the same binary with the same seed takes the same instructions anywhere, give or take
+/// one in a thousand.
+func instructions(_ arguments: inout Arguments) throws {
+    guard let bundle = try arguments.option("--graders") else {
+        throw CommandError("--graders BUNDLE is missing.", status: 2)
+    }
+    let isNew = arguments.flag("--write")
+    let prefix = try arguments.option("--lab") ?? ""
+    try arguments.finish()
+    let counter = try InstructionCounter(bundle: bundle)
+    defer { counter.remove() }
+    var slower: [String] = []
+    for lab in try CourseLab.all() {
+        guard var counts = try InstructionCounts(of: lab) else { continue }
+        for (test, before) in counts.millions.sorted(by: { $0.key < $1.key }) where test.hasPrefix(prefix) {
+            let now = try counter.millions(of: test)
+            let change = 100 * (now / before - 1)
+            print(
+                test.padding(toLength: 64, withPad: " ", startingAt: 0)
+                    + String(format: "%9.1f million", now) + (before > 0 ? String(format: " %+6.1f %%", change) : ""))
+            if before > 0, change > InstructionCounts.bound { slower.append(test) }
+            counts.millions[test] = (now * 10).rounded() / 10
+        }
+        if isNew { try counts.write() }
+    }
+    if !isNew, !slower.isEmpty {
+        throw CommandError(
+            "\(slower.joined(separator: ", ")) took over \(Int(InstructionCounts.bound)) % more instructions than "
+                + "on file: "
+                + "make it cheaper, or write the new counts with --write and say in the commit what they buy.")
+    }
+}
+
+/// What the runs of a lab cost when somebody last looked, in `Tests/<Lab>/instructions.json`: tests, each with the
+/// millions of instructions that its second seed takes. A new test begins with 0.
+private struct InstructionCounts {
+    /// A run may take so many percent more. Two builds of one source differ by less.
+    static let bound = 5.0
+
+    private let file: URL
+    var millions: [String: Double]
+
+    /// - Returns: nil if the lab has none.
+    init?(of lab: CourseLab) throws {
+        file = URL(fileURLWithPath: Kit.path("Tests/\(lab.name)/instructions.json"))
+        guard let data = try? Data(contentsOf: file) else { return nil }
+        guard let millions = try? JSONDecoder().decode([String: Double].self, from: data) else {
+            throw CommandError("\(file.relativePath) is not of the form { \"Target.Class/test\": 12.3 }.", status: 2)
+        }
+        self.millions = millions
+    }
+
+    func write() throws { try writeJSON(millions, to: file.relativePath) }
+}
+
+/// Runs tests under valgrind, which counts.
+private struct InstructionCounter {
+    /// The bundle without its debug information, which valgrind can't read.
+    private let stripped: String
+
+    init(bundle: String) throws {
+        stripped = bundle + ".stripped"
+        try Programs.require(["valgrind"])
+        guard try Shell.run(["strip", "-g", "-o", stripped, bundle]).status == 0 else {
+            throw CommandError("\(bundle) can't be read: build it first.", status: 2)
+        }
+    }
+
+    func remove() { try? FileManager.default.removeItem(atPath: stripped) }
+
+    /// The millions of instructions that the second seed of a test takes.
+    ///
+    /// The first one pays for what a process does once: Swift searches all conformances of the bundle for each that it
+    /// needs, and the simulation all symbols for static variables. That grows with every test of any lab.
+    func millions(of test: String) throws -> Double {
+        try millions(of: test, seeds: 2) - millions(of: test, seeds: 1)
+    }
+
+    private func millions(of test: String, seeds: Int) throws -> Double {
+        let run = try Shell.run(
+            ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null", stripped, test],
+            environment: [
+                "LAB_SEED": "", "LAB_SEEDS": "\(seeds)", "LAB_RERUNS": "0", "LAB_JOBS": "1",
+                // The watchdog counts real seconds, and here everything takes fifty times as long.
+                "LAB_WATCHDOG": "600", "SWIFT_DETERMINISTIC_HASHING": "1",
+            ])
+        // Its last line is such as "==123== I   refs:      47,614,447".
+        let line = run.output.split(separator: "\n").last { $0.contains("I   refs:") }
+        guard run.status == 0, let count = line?.split(separator: ":").last.flatMap({ Double($0.filter(\.isNumber)) })
+        else { throw CommandError("\(test) did not pass under valgrind: run it with LAB_SEEDS=2 to see why.") }
+        return count / 1_000_000
+    }
+}

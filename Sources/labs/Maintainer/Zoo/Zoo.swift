@@ -1,0 +1,53 @@
+import Foundation
+
+/// `labs zoo`: plants each patch of some folders in a copy of the reference and lets the graders hunt it. Bugs must be
+/// killed, right solutions must not.
+func zoo(_ arguments: inout Arguments) throws {
+    let only = try arguments.option("--only")
+    // ZOO_JSON=FILE and --bugs FOLDER are the deprecated forms of --json FILE and FOLDER.
+    let json = try arguments.option("--json") ?? jsonFile(namedBy: "ZOO_JSON")
+    let isAfresh = arguments.flag("--afresh")
+    let isQuick = arguments.flag("--quick")
+    let isShrinking = arguments.flag("--shrink")
+    let isRelease = arguments.flag("--release")
+    let folders = try (arguments.option("--bugs").map { [$0] } ?? []) + arguments.rest()
+    guard !folders.isEmpty else {
+        throw CommandError("a FOLDER of patches is missing; labs --help says how.", status: 2)
+    }
+    var variants = try Variant.all(in: folders)
+    if let only {
+        variants = variants.filter { $0.name == only }
+        guard !variants.isEmpty else { throw CommandError("there is no bug '\(only)' there.", status: 2) }
+    }
+    try Programs.require(["git", "swift"])
+    Interruption.watch()
+    var keeper = VariantHunt(
+        configuration: isRelease ? "release" : "debug", isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking)
+    var results: [HuntResult] = []
+    var (kept, isInterrupted) = (0, false)
+    do {
+        try keeper.hunt(variants) { hunted, isKept in
+            results.append(hunted)
+            if isKept { kept += 1 }
+            print(KillTable.row(hunted))
+            fflush(nil)
+        }
+    } catch is Interruption.Notice {
+        isInterrupted = true
+    }
+    print(KillTable.summary(results, kept: kept))
+    try writeJSON(results, to: json)
+    guard !isInterrupted else {
+        throw CommandError(
+            "interrupted: \(variants.count - results.count) of \(variants.count) were not hunted yet; without "
+                + "--afresh, the "
+                + "next hunt goes on there.", status: 130)
+    }
+    let wrong = results.filter { !$0.isAsPromised }.map(\.bug)
+    guard wrong.isEmpty else {
+        throw CommandError(
+            "not as they should be: \(wrong.joined(separator: ", ")). A bug that survives, or a right solution "
+                + "that fails, "
+                + "means the graders must get better.")
+    }
+}

@@ -1,0 +1,107 @@
+import Experiments
+import Foundation
+import Simulation
+
+/// A run that failed, and the means to make it again with other choices.
+final class FailedRun {
+    /// `Target.Class/method`.
+    let test: String
+    let seed: UInt64
+    /// What came of it, with the choices that it made.
+    let original: Outcome
+    let failure: Outcome.Failure
+    private let bundle: String
+    private let pool: ExperimentPool
+    private let note: ProgressNote
+    private var count = 0
+
+    /// As people write it.
+    var name: String { "\(test), seed 0x\(String(seed, radix: 16))" }
+
+    /// Takes `TEST --seed S [--graders BUNDLE]`, and makes that run.
+    /// - Returns: nil if it passes; then that is said.
+    /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
+    convenience init?(_ arguments: inout Arguments) throws {
+        let seed = try Self.seed(in: arguments.option("--seed"))
+        let graders = try arguments.option("--graders")
+        let words = try arguments.rest()
+        guard let seed, words.count == 1 else {
+            throw CommandError("name one test and its seed, such as testReElection --seed 0x2a.", status: 2)
+        }
+        let note = ProgressNote()
+        defer { note.end() }
+        let bundle = try graders ?? TestBundle.build(for: words[0], note)
+        try self.init(of: TestBundle.find(words[0], in: bundle), seed: seed, in: bundle, note)
+    }
+
+    /// Makes a run.
+    /// - Parameters:
+    ///   - test: `Target.Class/method`.
+    ///   - bundle: the built graders.
+    /// - Returns: nil if it passes; then that is said.
+    /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
+    init?(of test: String, seed: UInt64, in bundle: String, _ note: ProgressNote) throws {
+        (self.test, self.seed, self.bundle, self.note) = (test, seed, bundle, note)
+        note.say("running \(test)")
+        pool = ExperimentPool(bundle: bundle, test: test)
+        var first = Experiment(seed: seed)
+        first.wantsScript = true
+        original = try pool.run([first])[0]
+        guard let failure = original.failure else {
+            print("\(test) passes with seed 0x\(String(seed, radix: 16)): there is no failure to look at.")
+            return nil
+        }
+        self.failure = failure
+        guard original.script != nil else {
+            throw CommandError(
+                "\(name) takes its process down (\(failure.rule)), and other choices teach nothing about that. "
+                    + "Run it with "
+                    + "'swift test': the lines above the report say where it happened.")
+        }
+    }
+
+    private static func seed(in text: String?) throws -> UInt64? {
+        guard let text else { return nil }
+        guard let seed = text.hasPrefix("0x") ? UInt64(text.dropFirst(2), radix: 16) : UInt64(text) else {
+            throw CommandError("--seed \(text) is not a seed: write a number such as 42 or 0x2a.", status: 2)
+        }
+        return seed
+    }
+
+    /// The run as it was, up to a step.
+    /// - Parameter events: how many of the last events are to be told.
+    func look(until step: Int, events: Int = 0) -> Experiment {
+        var experiment = Experiment(seed: seed)
+        (experiment.steps, experiment.events) = (max(2, step), events)
+        return experiment
+    }
+
+    /// Makes runs, and says on a terminal how many there were.
+    func run(_ experiments: [Experiment]) throws -> [Outcome] {
+        note.say("\(count) runs with other choices")
+        count += experiments.count
+        return try pool.run(experiments)
+    }
+
+    /// Makes the run once more, and writes all of it down.
+    func record() throws -> Data { try recordRun(of: test, seed: "\(seed)", in: bundle, note) }
+
+    /// Makes the run smaller.
+    /// - Returns: the smallest run that breaks the same rule, and what came of it when it was made once more, with its
+    ///   last events.
+    func shrink() throws -> (smallest: Shrinker.Run, outcome: Outcome) {
+        var shrinker = Shrinker(seed: seed, original: original, run: run)
+        let smallest = try shrinker.shrink()
+        // As whoever replays it will see it.
+        var last = Experiment(seed: smallest.seed, plan: ChoicePlan(script: smallest.script))
+        last.events = 1024
+        let outcome = try run([last])[0]
+        guard outcome.digest == smallest.outcome.digest else {
+            throw CommandError("the smallest run of \(name) went another way when it was made again.")
+        }
+        return (smallest, outcome)
+    }
+
+    /// No more runs follow.
+    func end() { note.end() }
+}

@@ -1,0 +1,85 @@
+import Foundation
+import RunRecord
+
+/// `labs replay`: runs one seed of a test, or reads a record, and shows the whole run.
+/// - Returns: the status to exit with: 0 if the run passed, 1 if it failed, 3 if the graders don't build.
+func replay(_ arguments: inout Arguments) throws -> Int32 {
+    let options = try ReplayOptions(&arguments)
+    let bytes = try options.file.map { try Data(contentsOf: URL(fileURLWithPath: $0)) } ?? runRecorded(options)
+    let run: RecordedRun
+    do {
+        run = try RecordedRun(reading: Array(bytes))
+    } catch let error as RecordedRun.Malformed {
+        throw CommandError("\(options.file ?? "the record"): \(error)", status: 2)
+    }
+    try options.expectMachines(in: run)
+    try options.write(.trace) { Array(bytes) }
+    try options.write(.html) { RunPage(of: Array(bytes)).html }
+    try options.write(.shiviz) { Array(ShiVizLog.text(of: run).utf8) }
+    try options.write(.perfetto) { PerfettoTrace.json(of: run) }
+    if options.outputs.isEmpty || options.filter != nil {
+        print(text(of: run, options), terminator: "")
+    } else {
+        print(headline(of: run))
+        for (output, path) in options.outputs.sorted(by: { $0.value < $1.value }) { print("\(output.what): \(path)") }
+    }
+    return run.failure == nil ? 0 : 1
+}
+
+private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
+    let filter = options.filter ?? RecordFilter()
+    let text = ColumnText(run, width: Terminal.width, isColoured: Terminal.isColoured, only: filter.machines)
+    var lines = [headline(of: run)] + text.lines(filter)
+    if let failure = run.failure { lines += words(for: failure) }
+    return lines.joined(separator: "\n") + "\n"
+}
+
+private func headline(of run: RecordedRun) -> String {
+    let (test, seed) = (run.header["test"]?.text ?? "a run", run.header["seed"]?.text ?? "?")
+    let end =
+        run.failure.map { "failed: \($0["kind"]?.text ?? "")" } ?? (run.verdict == nil ? "not finished" : "passed")
+    return "\(test), seed \(seed), \(end)\n\(run.header["options"]?.text ?? "")\n"
+}
+
+/// What was wrong, as the report says it.
+private func words(for failure: RecordValue) -> [String] {
+    let section = failure["section"]?.text.map { "See section \($0) of \(failure["paper"]?.text ?? "the paper")." }
+    let time = failure["t"]?.number.map { String(format: "%.6f s", Double($0) / 1e9) } ?? ""
+    return ["", "\(time)  \(failure["kind"]?.text ?? "")"]
+        + [failure["message"]?.text, failure["question"]?.text, section].compactMap(\.self).flatMap {
+            ColumnText.wrapped($0, to: min(Terminal.width, 100) - 2).map { "  \($0)" }
+        }
+}
+
+private func runRecorded(_ options: ReplayOptions) throws -> Data {
+    let note = ProgressNote()
+    defer { note.end() }
+    let bundle = try options.graders ?? TestBundle.build(for: options.test, note)
+    let test = try TestBundle.find(options.test!, in: bundle)
+    return try recordRun(of: test, seed: options.seed, in: bundle, shrunk: options.shrunk, note)
+}
+
+/// Runs a seed in a process of its own, which writes everything down.
+/// - Parameters:
+///   - test: `Target.Class/method`.
+///   - bundle: the built graders.
+///   - shrunk: the file of the run, if the seed alone doesn't make it.
+/// - Returns: the lines of the record.
+func recordRun(
+    of test: String, seed: String, in bundle: String, shrunk: String? = nil, _ note: ProgressNote
+) throws -> Data {
+    let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: folder) }
+    note.say("running \(test), seed \(seed)")
+    let (_, output) = try Shell.run(
+        [bundle, test],
+        environment: [
+            "LAB_TRACE": folder.path, "LAB_SEED": seed, "LAB_RESULTS": "", "LAB_PICTURES": "", "LAB_EVENTS": "",
+            "LAB_REPLAY": shrunk ?? "",
+        ])
+    let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
+    guard let file = files.first(where: { $0.hasSuffix(".jsonl") }) else {
+        throw CommandError("\(test) wrote no record; it said:\n\(output.suffix(2000))", status: 2)
+    }
+    return try Data(contentsOf: folder.appendingPathComponent(file))
+}

@@ -1,0 +1,102 @@
+import Foundation
+
+/// The graders that the student's commands run.
+enum TestBundle {
+    /// Builds the graders, if anything has changed, with the solution and the labs that the environment names.
+    /// - Parameter name: the test or lab that is wanted of them, as the user typed it; nil for all.
+    /// - Returns: the path of the bundle.
+    /// - Throws: `CommandError` with status 2 if there is no such test, or 3 if they don't build.
+    static func build(for name: String?, _ note: ProgressNote) throws -> String {
+        if let name { try check(name) }
+        var environment: [String: String] = [:]
+        // Where `swift test` has built nothing to reuse, one lab is enough.
+        if !isSharedWithSwiftTest, ProcessInfo.processInfo.environment["LAB_ONLY"]?.isEmpty != false,
+            let lab = name?.prefixMatch(of: /Lab[0-9]+/).map({ String($0.output) })
+        {
+            environment["LAB_ONLY"] = lab
+        }
+        return try build("the graders", environment: environment, note)
+    }
+
+    /// Refuses what certainly names no test, before minutes go into a build.
+    static func check(_ name: String) throws {
+        if name.wholeMatch(of: /Lab[0-9]+[A-Z]?/) != nil {
+            try Kit.check(lab: name)
+        } else if let method = name.split(separator: "/").last, method.hasPrefix("test"),
+            !Kit.swiftSources(in: Kit.path("Tests")).contains(where: { $0.localizedCaseInsensitiveContains(method) })
+        {
+            throw CommandError("there is no test \(name); write for example testReElection.", status: 2)
+        }
+    }
+
+    /// Builds the graders of a lab with another solution, and keeps them as long as nothing changes that they are made
+    /// of. They are built in the same place as the others, where the kit is compiled already; who needs both builds
+    /// these first.
+    /// - Parameters:
+    ///   - solution: `reference`, the folder of a solution, or graders that are built already.
+    ///   - lab: such as `Lab2`; nil if it isn't known.
+    /// - Throws: `CommandError` if there is no such solution, or with status 3 if it doesn't build.
+    static func build(_ solution: String, for lab: String?, _ note: ProgressNote) throws -> String {
+        if solution.hasSuffix(".xctest") { return solution }
+        if solution == "reference", try !CourseLab.hasReference() {
+            throw CommandError(
+                "there is no reference here: a release for students has none. Name another solution with --with DIR.",
+                status: 2)
+        }
+        guard solution == "reference" || FileManager.default.fileExists(atPath: solution) else {
+            throw CommandError("there is no folder \(solution) here; write --with reference, or --with DIR.", status: 2)
+        }
+        var fingerprint = try CourseLab.fingerprint(of: CourseLab.all().filter { lab == nil || $0.number == lab })
+        if solution != "reference" { try fingerprint.add(folder: solution) }
+        fingerprint.add(Data("\(isRelease) \(ProcessInfo.processInfo.environment["LAB_ONLY"] ?? "")".utf8))
+        let kept = "\(scratch)/compared/\(solution.split(separator: "/").last ?? "")"
+        let bundle = "\(kept)/\(fingerprint).xctest"
+        let files = FileManager.default
+        if files.fileExists(atPath: bundle) { return bundle }
+        let built = try build(
+            "the graders with \(solution)", environment: ["LAB_SOLUTION": try variable(solution)], note)
+        try? files.removeItem(atPath: kept)
+        try files.createDirectory(atPath: kept, withIntermediateDirectories: true)
+        try files.copyItem(atPath: built, toPath: bundle)
+        return bundle
+    }
+
+    /// The value of `LAB_SOLUTION` for a folder, which SwiftPM wants inside the package and relative to it.
+    private static func variable(_ solution: String) throws -> String {
+        if solution == "reference" { return solution }
+        guard absolute(solution).hasPrefix(Kit.root + "/") else {
+            throw CommandError("\(solution) is outside the kit: copy it into \(Kit.root) first.", status: 2)
+        }
+        return String(absolute(solution).dropFirst(Kit.root.count + 1))
+    }
+
+    private static let isRelease: Bool = LaunchVariable.configuration.value == "release"
+    private static let isSharedWithSwiftTest: Bool = LaunchVariable.scratch.value != nil
+    private static let scratch: String = LaunchVariable.scratch.value ?? "\(Kit.root)/.build/native"
+
+    private static func build(_ subject: String, environment: [String: String], _ note: ProgressNote) throws -> String {
+        let build = SwiftBuild(
+            subject: subject, package: Kit.root, scratch: scratch, isRelease: isRelease, environment: environment)
+        let outcome = try build.run(note)
+        guard outcome.isBuilt else {
+            throw CommandError("the graders don't build:\n\(outcome.errors.joined(separator: "\n"))", status: 3)
+        }
+        return build.graders
+    }
+
+    /// The whole name of a test, `Target.Class/method`, of which a part may be given.
+    /// - Throws: `CommandError` if there is none, or several.
+    static func find(_ name: String, in bundle: String) throws -> String {
+        let tests = try Grader(bundle: bundle).tests()
+        if tests.contains(name) { return name }
+        let exact = tests.filter { $0.hasSuffix("/" + name) }
+        let found = exact.isEmpty ? tests.filter { $0.localizedCaseInsensitiveContains(name) } : exact
+        guard found.count == 1 else {
+            let what =
+                found.isEmpty
+                ? "there is no test \(name)" : "\(name) may be one of \(found.prefix(8).joined(separator: ", "))"
+            throw CommandError("\(what); write for example testReElection.", status: 2)
+        }
+        return found[0]
+    }
+}

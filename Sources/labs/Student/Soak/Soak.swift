@@ -1,0 +1,88 @@
+import Experiments
+import Foundation
+
+/// `labs soak`: many seeds of each test. Each distinct failure is kept, and tried first the next time.
+/// - Returns: the status to exit with: 0 if nothing failed, 1 if something did.
+func soak(_ arguments: inout Arguments) throws -> Int32 {
+    let options = try SoakOptions(&arguments)
+    let note = ProgressNote()
+    defer { note.end() }
+    let bundle = try options.graders ?? TestBundle.build(for: options.name, note)
+    let sweep = Sweep(bundle: bundle, tests: try options.tests(in: bundle), keepingIn: ".labs/failures", note)
+    Interruption.watch()
+    let start = ContinuousClock.now
+    let stillFailing = try sweep.tryKept()
+    note.end()
+    if let stillFailing { print(stillFailing) }
+
+    var peaks: [Int?] = []
+    var done = 0
+    for seeds in options.rounds {
+        try sweep.run(seeds)
+        note.end()
+        peaks.append(sweep.peakMemory)
+        if Interruption.isAsked { break }
+        done = Int(seeds.upperBound)
+        if done < options.seeds { print(sweep.summary(seeds: done)) }
+        fflush(nil)
+    }
+    let report = SoakReport(tallies: sweep.tallies, failures: sweep.failures, graders: options.graders)
+    print(report.text)
+    print(sweep.summary(seeds: done, of: options.seeds))
+    print(
+        "\(counted(report.runs, "run")) of \(counted(report.tests, "test")) in \(Int((.now - start) / .seconds(1))) s")
+    guard !report.hasFailed else { return 1 }
+    // The first runs of a process always take some more.
+    if options.seeds >= 1000 { try checkMemory(peaks) }
+    return 0
+}
+
+/// A run that never frees a server that crashed would make the last round, which has ten times as many seeds, hold
+/// several times as much as the one before.
+private func checkMemory(_ peaks: [Int?]) throws {
+    guard peaks.count > 1, let last = peaks[peaks.count - 1], let earlier = peaks[peaks.count - 2] else { return }
+    func megabytes(_ bytes: Int) -> Int { bytes / 1_048_576 }
+    guard Double(last) < 1.1 * Double(earlier) + 4 * 1_048_576 else {
+        throw CommandError(
+            "memory grew from \(megabytes(earlier)) to \(megabytes(last)) MB: something is never freed.")
+    }
+}
+
+/// `1 test`, `2 tests`.
+func counted(_ count: Int, _ word: String) -> String { "\(count) \(word)\(count == 1 ? "" : "s")" }
+
+/// How `labs soak` was called.
+struct SoakOptions {
+    /// `Lab2`, a test's name, or nil for all.
+    let name: String?
+    let seeds: Int
+    let graders: String?
+
+    init(_ arguments: inout Arguments) throws {
+        let text = try arguments.option("--seeds") ?? "2000"
+        guard let seeds = Int(text), (1...1_000_000).contains(seeds) else {
+            throw CommandError("--seeds \(text) is not a number of seeds; write a number from 1 to 1000000.", status: 2)
+        }
+        self.seeds = seeds
+        graders = try arguments.option("--graders")
+        // --lab LAB is the deprecated form of LAB.
+        let words = try (arguments.option("--lab").map { [$0] } ?? []) + arguments.rest()
+        guard words.count <= 1 else {
+            throw CommandError("name one lab, one test, or nothing for all tests.", status: 2)
+        }
+        name = words.first
+    }
+
+    /// The tests that are meant.
+    func tests(in bundle: String) throws -> [String] {
+        if let name, name.prefixMatch(of: /Lab[0-9]+[A-Z]?$/) == nil { return [try TestBundle.find(name, in: bundle)] }
+        return try Grader(bundle: bundle, lab: name).tests()
+    }
+
+    /// All tests get some seeds before any gets many: who stops early knows something of each. Each round has nine
+    /// times as many as all before it.
+    var rounds: [ClosedRange<UInt64>] {
+        let ends = [seeds / 100, seeds / 10].filter { $0 >= 10 } + [seeds]
+        return zip([0] + ends, ends).map { UInt64($0 + 1)...UInt64($1) }
+    }
+}

@@ -1,0 +1,98 @@
+import Foundation
+import RunRecord
+
+/// `labs watch`: tests again whenever a file of the solution is saved, what failed first, then the rest.
+/// - Returns: the status to exit with once somebody types Ctrl-C: 0 if all tests passed last, 1 if they didn't.
+func watch(_ arguments: inout Arguments) throws -> Int32 {
+    let text = try arguments.option("--seeds") ?? "10"
+    guard let seeds = Int(text), (1...10_000).contains(seeds) else {
+        throw CommandError("--seeds \(text) is not a number of seeds; write a number from 1 to 10000.", status: 2)
+    }
+    let graders = try arguments.option("--graders")
+    let words = try arguments.rest()
+    guard words.count == 1, words[0].wholeMatch(of: /Lab[0-9]+[A-Z]?/) != nil else {
+        throw CommandError("name one lab, such as Lab2 or Lab2A.", status: 2)
+    }
+    let files = try WatchedFiles()
+    Interruption.watch()
+    var screen = WatchScreen(lab: words[0], seeds: seeds)
+    while !Interruption.isAsked {
+        let version = files.version
+        let isCurrent = { !Interruption.isAsked && files.version == version }
+        do {
+            screen.begin()
+            let bundle = try graders ?? TestBundle.build(for: words[0], ProgressNote())
+            let grader = Grader(bundle: bundle, lab: words[0])
+            try test(grader, &screen, while: isCurrent)
+        } catch let error as CommandError where error.status == 3 {
+            screen.end(with: error.message)
+        } catch is Interruption.Notice {}
+        while isCurrent() { usleep(200_000) }
+    }
+    screen.leave()
+    return screen.haveAllPassed ? 0 : 1
+}
+
+/// Runs what failed the last time, and then the other tests, as long as nobody saves anything.
+private func test(_ grader: Grader, _ screen: inout WatchScreen, while isCurrent: () -> Bool) throws {
+    let tests = try grader.tests()
+    screen.tests = tests
+    let failed = tests.filter(screen.failedBefore.contains)
+    let environment = ["LAB_SEEDS": "\(screen.seeds)", "LAB_SEED": "", "LAB_REPLAY": "", "LAB_FAILURES": "1"]
+    for some in [failed, tests.filter { !failed.contains($0) }] where !some.isEmpty {
+        let processes = ProcessInfo.processInfo.activeProcessorCount
+        var runs = try grader.start(some, processes: processes, environment: environment)
+        defer { runs.forEach { $0.giveUp() } }
+        var done: [ResultLine] = screen.results
+        while !runs.isEmpty {
+            guard isCurrent() else { return }
+            usleep(100_000)
+            var going: [Grader.Run] = []
+            for run in runs {
+                guard !run.isOver else {
+                    let results = try run.finish()
+                    done += results
+                    // Lab code took the process down; the tests that were to follow run in another one.
+                    if let next = try grader.restart(run, after: results, environment: environment) {
+                        going.append(next)
+                    }
+                    continue
+                }
+                going.append(run)
+            }
+            runs = going
+            screen.show(done + runs.flatMap(\.resultsSoFar))
+        }
+    }
+    screen.end(with: nil)
+}
+
+/// The files of the solution, which somebody edits.
+struct WatchedFiles {
+    private let folders: [String]
+
+    /// - Throws: `CommandError` if the solution isn't there.
+    init() throws {
+        let name = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
+        folders =
+            name == "reference"
+            ? try CourseLab.all().map { "\($0.folder)/Reference" } : [Kit.path(name.isEmpty ? "Labs" : name)]
+        guard folders.contains(where: { FileManager.default.fileExists(atPath: $0) }) else {
+            throw CommandError("there is no \(folders[0]) here: check LAB_SOLUTION.", status: 2)
+        }
+    }
+
+    /// Changes whenever a file is saved, added or removed.
+    var version: [String: Date] {
+        var dates: [String: Date] = [:]
+        for folder in folders {
+            for name in (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
+            where name.hasSuffix(".swift") {
+                let path = "\(folder)/\(name)"
+                let attributes = try? FileManager.default.attributesOfItem(atPath: path)
+                dates[path] = attributes?[.modificationDate] as? Date
+            }
+        }
+        return dates
+    }
+}

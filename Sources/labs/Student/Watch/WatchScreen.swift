@@ -1,0 +1,95 @@
+import Foundation
+import RunRecord
+
+/// What `labs watch` shows: one screen on a terminal, else some lines for each time that the tests are over.
+struct WatchScreen {
+    let lab: String
+    let seeds: Int
+    /// All tests of the lab.
+    var tests: [String] = []
+    /// What is known since the last save.
+    private(set) var results: [ResultLine] = []
+    /// The tests that failed the last time that they ran.
+    private(set) var failedBefore: Set<String> = []
+    private var start = Date()
+    private static let isOnTerminal = isatty(STDOUT_FILENO) == 1
+
+    init(lab: String, seeds: Int) { (self.lab, self.seeds) = (lab, seeds) }
+
+    /// Whether each test has run since the last save, and none failed.
+    var haveAllPassed: Bool { !tests.isEmpty && Set(results.map(\.test)).count == tests.count && failures.isEmpty }
+
+    /// Somebody has saved something.
+    mutating func begin() {
+        (results, start) = ([], Date())
+        draw(["\(lab)   building ..."])
+    }
+
+    /// More results have come.
+    mutating func show(_ results: [ResultLine]) {
+        guard results.count != self.results.count else { return }
+        self.results = results
+        for (test, runs) in Dictionary(grouping: results, by: \.test) {
+            if runs.contains(where: { !$0.passed }) {
+                failedBefore.insert(test)
+            } else if runs.count >= seeds {
+                failedBefore.remove(test)
+            }
+        }
+        draw(text + ["", "testing ..."])
+    }
+
+    /// The tests are over.
+    /// - Parameter problem: why they didn't run at all.
+    func end(with problem: String?) {
+        let seconds = Int(Date().timeIntervalSince(start))
+        let lines = problem.map { ["\(lab)"] + $0.split(separator: "\n").map(String.init) } ?? text
+        let last = "\(problem == nil ? "tested in \(seconds) s; " : "")waiting for the next save, Ctrl-C ends"
+        draw(lines + ["", last], isOver: true)
+    }
+
+    /// Nobody watches any more.
+    func leave() { if Self.isOnTerminal { print() } }
+
+    // MARK: - Lines
+
+    private var failures: [(test: String, first: ResultLine)] {
+        tests.compactMap { test in results.first { $0.test == test && !$0.passed }.map { (test, $0) } }
+    }
+
+    private var text: [String] {
+        let byTest = Dictionary(grouping: results, by: \.test)
+        let passed = byTest.filter { $0.value.count >= seeds && $0.value.allSatisfy(\.passed) }
+        let points = passed.values.reduce(0) { $0 + ($1.first?.points ?? 0) }
+        let failures = failures
+        let over = passed.count + failures.count
+        var lines = [
+            "\(lab)   \(counted(points, "point")) so far   \(passed.count) passed, \(failures.count) failed, "
+                + "\(tests.count - over) to come"
+        ]
+        // Three lines for each, and some around them.
+        let most = max(1, (Terminal.height - 6) / 4)
+        for (test, first) in failures.prefix(most) {
+            let method = test.split(separator: "/").last ?? test[...]
+            lines += ["", marked("  \(method): \(first.failure?.kind ?? "")")]
+            let words = ColumnText.wrapped((first.failure?.message ?? "").plain, to: Terminal.width - 6)
+            lines += words.prefix(1).map { "    \($0)\(words.count > 1 ? " ..." : "")" }
+            lines.append("    swift run labs replay \(method) --seed 0x\(String(first.seed, radix: 16))")
+        }
+        if failures.count > most { lines += ["", "  and \(failures.count - most) more"] }
+        return lines
+    }
+
+    private func marked(_ text: String) -> String { Terminal.isColoured ? "\u{1b}[31m\(text)\u{1b}[0m" : text }
+
+    private func draw(_ lines: [String], isOver: Bool = false) {
+        if Self.isOnTerminal {
+            // Home, each line over the old one, and nothing of the old below them: so it doesn't flicker.
+            let shown = lines.prefix(Terminal.height - 1).map { "\($0)\u{1b}[K" }
+            print("\u{1b}[H" + shown.joined(separator: "\n") + "\u{1b}[J", terminator: "")
+        } else if isOver {
+            print(lines.joined(separator: "\n") + "\n")
+        }
+        fflush(nil)
+    }
+}

@@ -1,0 +1,29 @@
+import XCTest
+
+@testable import Grading
+
+/// What stops grading, so that a check is never lost silently.
+final class WorkshopTests: XCTestCase {
+    func testOnlyATestedCompilerCounts() {
+        XCTAssert(Compiler(banner: "Swift version 6.3.1 (swift-6.3.1-RELEASE)\nTarget: x86_64").isTested)
+        for version in ["6.3", "6.3.10", "6.3.1-dev", "6.4"] {
+            XCTAssertFalse(Compiler(banner: "Swift version \(version) (LLVM 1)").isTested, version)
+        }
+        XCTAssertFalse(Compiler(banner: "swift: not found").isTested)
+    }
+
+    func testALabWithoutObjectFilesIsNotScreened() throws {
+        try Workshop.checkThatAllWereFound([("Lab2Raft", ["Raft.swift.o"])], in: "debug")
+        XCTAssertThrowsError(
+            try Workshop.checkThatAllWereFound([("Lab2Raft", ["a.o"]), ("Lab3KVRaft", [])], in: "debug")
+        ) { error in
+            XCTAssertEqual((error as? Workshop.Problem)?.sentence.contains("no object files of Lab3KVRaft"), true)
+        }
+    }
+
+    func testGradersThatRefuseToRunGiveNoExam() {
+        XCTAssertThrowsError(try Exam(surveying: "/bin/false", servers: "", hiddenTargets: [], file: "/nowhere/exam")) {
+            XCTAssert($0 is Workshop.Problem)
+        }
+    }
+}

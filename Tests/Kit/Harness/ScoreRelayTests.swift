@@ -1,0 +1,45 @@
+import Foundation
+import XCTest
+
+@testable import Harness
+
+/// One score from several test programs.
+final class ScoreRelayTests: XCTestCase {
+    private let file = URL(fileURLWithPath: temporaryPath())
+
+    override func tearDown() { try? FileManager.default.removeItem(at: file) }
+
+    private func relay(_ target: String, among targets: Set<String> = ["A", "B", "C"], session: String = "1")
+        -> ScoreRelay
+    {
+        ScoreRelay(target: target, among: targets, session: session, file: file)
+    }
+
+    private func run(_ target: String, isFinished: Bool = true) {
+        let relay = relay(target)
+        var book = Gradebook(entries: relay.earlierEntries)
+        book.record([], of: "\(target).T/test", points: 1)
+        XCTAssertFalse(relay.isLast)
+        relay.save(book.entries, isFinished: isFinished)
+    }
+
+    func testTheLastRunnerHasAllTests() {
+        run("C")
+        run("A")
+        XCTAssert(relay("B").isLast && relay("B").isComplete)
+        XCTAssertEqual(relay("B").earlierEntries.map(\.test), ["C.T/test", "A.T/test"])
+    }
+
+    func testACrashLeavesTheScoreIncomplete() {
+        run("A", isFinished: false)
+        run("B")
+        XCTAssert(relay("C").isLast)
+        XCTAssertFalse(relay("C").isComplete)
+    }
+
+    func testAnotherSwiftTestStartsAgain() {
+        run("A")
+        XCTAssertEqual(relay("B", session: "2").earlierEntries.count, 0)
+        XCTAssertEqual(relay("B", among: ["B"]).earlierEntries.count, 0)
+    }
+}

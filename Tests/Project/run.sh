@@ -5,7 +5,7 @@ set -u
 cd "$(dirname "$0")/../.."
 export SWIFT_DETERMINISTIC_HASHING=1
 unset LAB_SOLUTION LAB_ONLY LAB_SEED LAB_SEEDS LAB_RESULTS LAB_FAILURES LAB_WATCHDOG LAB_EVENTS LAB_TRACE LAB_PICTURES
-unset LAB_RERUNS LAB_REPLAY LAB_JOBS LAB_GUEST LAB_SERVERS
+unset LAB_RERUNS LAB_REPLAY LAB_JOBS LAB_GUEST LAB_SERVERS LAB_TOOL
 
 logs=.build/project-logs
 mkdir -p "$logs"
@@ -79,19 +79,28 @@ no_warnings() {
             return 1
         fi
     done
-    ! grep -E 'warning:' "$log"
+    ! grep -E 'warning:' "$log" | grep -vF -- --build-system
 }
 
 # --- Style
 
-check "swift format lint --strict" lint.log make --no-print-directory lint
+check "swift format, shellcheck and eslint find nothing" lint.log make --no-print-directory lint
+if grep '^skipped' "$logs/lint.log"; then skipped=$((skipped + 1)); fi
+echo 'echo $unquoted' >"$logs/mistake.sh"
+echo 'const unused = missing;' >"$logs/mistake.js"
+for linter in shellcheck:sh:SC2086 eslint:js:no-undef; do
+    IFS=: read -r program suffix text <<<"$linter"
+    if command -v "$program" >/dev/null; then
+        refused "$program finds a mistake" lint-mistake.log "$text" Tests/Project/lint.sh "$logs/mistake.$suffix"
+    fi
+done
 
 # Comments and literals, which the formatter leaves alone.
 short_lines() { ! LC_ALL=C.UTF-8 grep -rnE '^.{121}' --include='*.swift' Package.swift Sources Labs Tests; }
 check "no line of Swift is over 120 columns" columns.log short_lines
 
 # What belongs to one lab stands in its own folder.
-knows_no_lab() { ! grep -rniE 'raft|shard|paxos|curp' Sources/Kit/Harness; }
+knows_no_lab() { ! grep -rniE 'raft|shard|paxos|curp' Sources/Kit/Harness Sources/Kit/SimulatedWorld; }
 check "the harness knows no lab" harness.log knows_no_lab
 
 # --- The hand-out: each of its demands has a test and a bug
@@ -124,7 +133,7 @@ forget .build/reference "${modules[@]}"
 build_reference() {
     local try
     for try in first second; do
-        env LAB_SOLUTION=reference swift build --build-tests "${reference[@]}" && return
+        env LAB_SOLUTION=reference swift build --build-system native --build-tests "${reference[@]}" && return
         echo "error: the $try try to build has failed, with $(df -h --output=avail . | tail -n 1) of disk left"
     done
     return 1
@@ -134,13 +143,14 @@ check "it builds without a warning" warnings-reference.log \
     no_warnings "$logs/build-reference.log" "${modules[@]}"
 
 log=$logs/test-reference.log
-env LAB_SOLUTION=reference swift test --skip-build --disable-swift-testing "${reference[@]}" >"$log" 2>&1
+env LAB_SOLUTION=reference swift test --build-system native --skip-build --disable-swift-testing "${reference[@]}" >"$log" 2>&1
 status=$?
 grep -E '[a-z] passed: ' "$log"
 executed=$(grep -oE 'Executed [0-9]+ tests?' "$log" | tail -n 1 | grep -oE '[0-9]+' || echo 0)
 broken=$(grep -cE "^Test Case '.*' failed" "$log")
-skipped=$(grep -cE "^Test Case '.*' skipped" "$log")
-passed=$((passed + executed - broken - skipped))
+left_out=$(grep -cE "^Test Case '.*' skipped" "$log")
+skipped=$((skipped + left_out))
+passed=$((passed + executed - broken - left_out))
 failed=$((failed + broken))
 if [ "$executed" -lt 600 ]; then fail "only $executed tests were executed" "$log"; fi
 if [ "$status" -ne 0 ]; then
@@ -151,7 +161,7 @@ fi
 
 # --- Bad input: one clear line, and a status that isn't zero
 
-grade=(env LAB_SOLUTION=reference swift test --skip-build --disable-swift-testing "${reference[@]}"
+grade=(env LAB_SOLUTION=reference swift test --build-system native --skip-build --disable-swift-testing "${reference[@]}"
     --filter testInitialElection)
 refused "a malformed seed" bad-seed.log 'LAB_SEED="abc" is not a seed' env LAB_SEED=abc "${grade[@]}"
 refused "zero seeds" zero-seeds.log 'LAB_SEEDS="0" is not a number of seeds' env LAB_SEEDS=0 "${grade[@]}"
@@ -372,7 +382,7 @@ cat "$logs/release.log"
 leaky=.build/leaky
 rm -rf "$leaky"
 git clone --quiet . "$leaky"
-tail -n 20 Sources/Lab2Raft/Reference/RaftCore.swift >>"$leaky/Sources/Kit/Wire/WireError.swift"
+tail -n 20 Sources/Lab2Raft/Reference/RaftCore.swift >>"$leaky/Sources/Lab2Raft/Grading/Exports.swift"
 echo 'See [there](nowhere.md) and [here](HANDOUT.md#nowhere).' >>"$leaky/README.md"
 refused "a release that shows a piece of the reference" release-leaky.log "says what Sources/Lab2Raft/Reference/RaftCore.swift says" \
     env -C "$leaky" "$PWD/$labs" release --to "$PWD/.build/leaky-release"
@@ -385,7 +395,7 @@ refused "a release over files of others" release-over.log "holds files that woul
 targets() {
     local found
     found=$(env LAB_ONLY="${2:-}" swift package --package-path "$release" describe |
-        sed -n 's/^    Name: \(Lab[0-9].*\|.*Tests\|labs\)$/\1/p' | grep -v -e Grading -e Solution | sort -u | paste -s -d ' ')
+        sed -n 's/^    Name: \(Lab[0-9].*\|.*Tests\|labs\)$/\1/p' | grep -v -e Grading -e Rules -e Solution | sort -u | paste -s -d ' ')
     echo "$found"
     [ "$found" = "$1" ]
 }
@@ -402,7 +412,7 @@ check "with LAB_ONLY a lab, and what it needs" targets-only.log targets \
 
 # What a student reads before anything is written.
 log=$logs/test-skeleton.log
-timeout 180 swift test --skip-build --disable-swift-testing --package-path "$release" --filter '^Lab2' >"$log" 2>&1
+timeout 180 swift test --build-system native --skip-build --disable-swift-testing --package-path "$release" --filter '^Lab2' >"$log" 2>&1
 status=$?
 tests=$(grep -cE "^Test Case '.*' started" "$log")
 failures=$(grep -cE "Tests(\+[A-Za-z]+)?\.swift:[0-9]+: error: .* : failed - " "$log")
@@ -421,6 +431,8 @@ fi
 # --- labs why and labs shrink: the skeleton has runs that fail
 
 skeleton=$release/.build/debug/QuorumPackageTests.xctest
+skeleton_copy=$histories/skeleton.xctest
+cp "$skeleton" "$skeleton_copy"
 smallest=$histories/smallest.json
 ends "labs why: when a run was lost" why.log 0 "had this very failure" \
     "$labs" why testInitialElection --seed 1 --graders "$skeleton"
@@ -467,7 +479,7 @@ check "labs watch tests at each save" watch.log watched
 
 # What is missing is explained once in a student's first run, and then in one line of the three that XCTest prints for a test.
 log=$logs/test-first-run.log
-swift test --skip-build --disable-swift-testing --package-path "$release" --filter Lab2A >"$log" 2>&1
+swift test --build-system native --skip-build --disable-swift-testing --package-path "$release" --filter Lab2A >"$log" 2>&1
 length=$(wc -l <"$log")
 tests=$(grep -cE "^Test Case '.*' started" "$log")
 if [ "$length" -le $((60 + 3 * tests)) ] && grep -qE 'Lab2A: 0 of [0-9]+ points, 0 of [0-9]+ tests' "$log"; then
@@ -482,7 +494,7 @@ assemble "$release/Submission"
 results=$PWD/$logs/hidden.jsonl
 # A cache of its own: that of the user may remember what an earlier run of this script left there.
 hidden=(env LAB_SOLUTION=Submission LAB_RESULTS="$results" LAB_SEEDS=2
-    swift test --disable-swift-testing --package-path "$release" --cache-path "$PWD/$release/.cache" --filter Lab2A)
+    swift test --build-system native --disable-swift-testing --package-path "$release" --cache-path "$PWD/$release/.cache" --filter Lab2A)
 
 # carries_points TARGET: the hidden test ran as a part of this target, and its line says what it is worth.
 carries_points() {
@@ -512,6 +524,28 @@ if [[ "$(sed 's/[[:space:]]*$//' HANDOUT.md)" == *"$example"* ]]; then
 else
     fail "HANDOUT does not show Tests/Project/HiddenExample/Lab2AHiddenLeaderTests.swift word for word"
 fi
+
+# --- Other ways to build and to use the kit
+
+check "Lab 2A under the swiftbuild build system" swiftbuild.log Tests/Project/swiftbuild.sh
+check "another package depends on Quorum" package.log Tests/Project/package.sh
+check "labs works where it is installed" installed.log Tests/Project/installed.sh
+if git cat-file -e d48053f 2>/dev/null; then
+    check "what was written against a release still works" compatibility.log Tests/Project/compatibility.sh "$release"
+else
+    skipped=$((skipped + 1))
+    echo "skipped: the compatibility check needs git's history"
+fi
+
+# summarized: make reference prints a few lines, and keeps the rest in its log.
+summarized() {
+    make --no-print-directory reference LAB=Lab2A SEEDS=1 | tee "$logs/summary.log"
+    grep -E 'Lab2A: ([0-9]+) of \1 points' "$logs/summary.log" && [ "$(wc -l <"$logs/summary.log")" -le 20 ] &&
+        grep -F 'testReElection ' .build/reference.log
+}
+check "make reference prints progress and the score" summarized.log summarized
+ends "the summary shows a failure's report" summarized-failure.log 1 "Replay it with:" \
+    Sources/Scripts/summarize.sh "$logs/summarized-whole.log" "$skeleton_copy" Lab2ATests.ElectionTests
 
 # --- Servers in processes of their own (labs grade --isolate). The last, since it builds something else where the reference was
 

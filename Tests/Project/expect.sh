@@ -1,0 +1,44 @@
+# shellcheck shell=bash
+# Helpers for the scripts that run.sh calls. Each script sets `work` to a folder of its own, and stops at the first
+# expectation that fails.
+
+# expect STATUS TEXT COMMAND...: the command ends with this status and prints TEXT. Its output stays in $work/output.
+expect() {
+    local wanted=$1 text=$2 status=0
+    shift 2
+    "$@" >"${work:?}/output" 2>&1 || status=$?
+    if [ "$status" -ne "$wanted" ] || ! grep -qF -- "$text" "$work/output"; then
+        tail -n 30 "$work/output"
+        echo "error: expected status $wanted and '$text', got status $status from: $*"
+        exit 1
+    fi
+    echo "ok: $text"
+}
+
+# holds WHAT COMMAND...: the command succeeds.
+holds() {
+    local what=$1
+    shift
+    if ! "$@"; then
+        echo "error: not true: $what"
+        exit 1
+    fi
+    echo "ok: $what"
+}
+
+# lacks TEXT: the last command of `expect` did not print TEXT.
+lacks() { ! grep -F -- "$1" "$work/output"; }
+
+# snapshot: prints a commit that holds the tracked files as they are now.
+snapshot() {
+    local commit
+    commit=$(git -c user.name=test -c user.email=test@localhost stash create)
+    echo "${commit:-HEAD}"
+}
+
+# copy_reference DIR: puts the references of all labs into one folder, as a solution.
+copy_reference() {
+    local reference
+    mkdir -p "$1"
+    for reference in Sources/*/Reference; do cp -R "$reference" "$1/$(basename "$(dirname "$reference")")"; done
+}

@@ -1,0 +1,40 @@
+#!/usr/bin/env bash
+# Another package depends on Quorum by version, by branch and by path, and tests its own protocol with it.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+work=$PWD/.build/package
+example=Tests/Project/ExamplePackage
+rm -rf "$work/quorum" "$work/register/Package.resolved" "$work/register/.build/repositories" "$work/cache"
+mkdir -p "$work/quorum" "$work/register"
+
+git archive "$(snapshot)" | tar --extract --directory "$work/quorum"
+holds "a source archive is whole" \
+    diff <(git ls-files | LC_ALL=C sort) <(find "$work/quorum" -type f -printf '%P\n' | LC_ALL=C sort)
+git -C "$work/quorum" init --quiet --initial-branch=main
+git -C "$work/quorum" add --all --force
+git -C "$work/quorum" -c user.name=test -c user.email=test@localhost commit --quiet --message Quorum
+git -C "$work/quorum" tag 1.0.0
+
+# run_with DEPENDENCY: tests the example with this in place of its dependency.
+run_with() {
+    sed "s|path: \"../quorum\"|$1|" "$example/Package.swift" >"$work/register/Package.swift"
+    swift test --disable-swift-testing --package-path "$work/register" --cache-path "$work/cache"
+}
+rm -rf "$work/register/.build"
+cp -R "$example/." "$work/register"
+for dependency in "url: \"file://$work/quorum\", from: \"1.0.0\"" "url: \"file://$work/quorum\", branch: \"main\"" \
+    'path: "../quorum"'; do
+    expect 0 "testLinearizableOverALossyNetwork passed:" run_with "$dependency"
+    holds "it builds without a warning" lacks warning:
+done
+
+sed -i 's/guard await backup.call(latest) != nil else { return nil }/_ = await backup.call(latest)/' \
+    "$work/register/Sources/Register/Register.swift"
+expect 1 "failed: notLinearizable" run_with 'path: "../quorum"'
+holds "the report recommends no command of the course" lacks "swift run labs"
+
+page=$(cat Sources/Docs/package.md)
+while IFS= read -r file; do
+    holds "the page shows $file" test "${page/"$(cat "$file")"/}" != "$page"
+done < <(find "$example" -name '*.swift')

@@ -6,7 +6,7 @@ on: [push, pull_request, workflow_dispatch]
 jobs:
   grade:
     runs-on: ubuntu-latest
-    container: swift:6.3
+    container: swift:6.3.1
     timeout-minutes: 30
     env:
       LAB_ONLY: ${{ vars.LAB_ONLY }}

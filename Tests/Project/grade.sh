@@ -64,6 +64,7 @@ for attempt in first second; do
     graded "one lab of two, the $attempt" 0 "Lab5A: 0 of" Lab2A Lab5A --solution "$work/one-lab" --seeds 1
 done
 graded "two labs after that" 0 "Lab5A: $points_5a of $points_5a points" Lab2A Lab5A --solution "$right" --seeds 1
+graded "one of a lab's two folders" 0 "Lab5A: $points_5a of $points_5a points" Lab5A --solution "$right" --seeds 1
 graded "what does not build" 3 "Lab2Raft/Broken.swift:1:" Lab2A --solution "$broken" --seeds 1
 graded "a link" 5 '"Lab2Raft/Raft.swift" is a link' Lab2A --solution "$linked" --seeds 1
 cheating=$work/cheating
@@ -158,11 +159,12 @@ graded "one owner for a class" 2 "names one student" --class "$odd" --to "$work/
 # --- The processes of a build: no Swift is known that starts any, so a script stands in for the compiler
 
 mkdir -p "$work/forks"
-printf '#!/bin/sh\nfor n in $(seq 200); do sleep 20 & done; wait\n' >"$work/forks/swift"
+version="[ \"\$1\" != --version ] || exec $(command -v swift) --version"
+printf '#!/bin/sh\n%s\nfor n in $(seq 200); do sleep 20 & done; wait\n' "$version" >"$work/forks/swift"
 chmod +x "$work/forks/swift"
 PATH=$PWD/$work/forks:$PATH graded "too many processes" 3 "processes at a time, and was given up" \
     Lab2A --solution Labs --seeds 1
-printf '#!/bin/sh\necho "error: $*"\nexit 1\n' >"$work/forks/swift"
+printf '#!/bin/sh\n%s\necho "error: $*"\nexit 1\n' "$version" >"$work/forks/swift"
 PATH=$PWD/$work/forks:$PATH graded "two jobs on any machine" 3 "--jobs 2" Lab2A --solution Labs --seeds 1 --jobs 8
 
 # --- A machine that gives no namespaces

@@ -46,6 +46,8 @@ fi
 
 expect 2 "is not a Quorum kit" labs grade Lab2A --solution alice --kit alice
 expect 2 "there is no lab 'Lab2Z'" labs grade Lab2Z --solution alice
+expect 5 "there is no submission" labs grade Lab2A --solution nowhere
+expect 2 "can't be written" labs grade Lab2A --solution alice --out nowhere/sheet
 expect 2 "holds no submission" labs grade Lab2A --class nowhere --to Nothing
 expect 2 "there is no test testNoSuchThing" labs replay testNoSuchThing
 mkdir newer few zips

@@ -22,6 +22,8 @@ for file in "${files[@]}"; do
     esac
 done
 
+# Debian's eslint keeps its modules where only Debian's own Node.js looks.
+export NODE_PATH=${NODE_PATH:+$NODE_PATH:}/usr/share/nodejs:/usr/lib/nodejs
 status=0
 # lint PROGRAM ARGUMENT...
 lint() {

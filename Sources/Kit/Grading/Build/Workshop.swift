@@ -292,12 +292,21 @@ package final class Workshop {
     /// What a screen finds in the submission that was built last.
     /// - Throws: `Refusal` if something can't be looked at; `Problem` if the build left no object files.
     package func findings(in submission: Submission, by screen: Screen) throws -> [Finding] {
-        let sources = submission.files.keys.map { ($0, "\(package)/Submission/\($0)") }
-        let objects = submission.labs.map { lab in (lab, files(in: "\(products)/\(lab).build", withSuffix: ".o")) }
-        try Self.checkThatAllWereFound(objects, in: products)
+        let all = labs.map { lab in (lab: lab, files: files(in: "\(products)/\(lab).build", withSuffix: ".o")) }
+        try Self.checkThatAllWereFound(all.filter { isGraded($0.lab) }, in: products)
+        // A lab that nothing needs, such as Lab 4B when 4A is graded, is not built, so none of its code runs.
+        let objects = all.filter { submission.labs.contains($0.lab) && !$0.files.isEmpty }
+        let sources = submission.files.keys.filter { file in objects.contains { file.hasPrefix($0.lab + "/") } }
+            .map { ($0, "\(package)/Submission/\($0)") }
         return try screen.findings(
             sources: Dictionary(uniqueKeysWithValues: sources), objects: Dictionary(uniqueKeysWithValues: objects),
             modules: "\(products)/Modules")
+    }
+
+    /// Whether one of a lab's parts is asked for. `Tests/<Lab>/2A` holds the graders of `Lab2A`.
+    private func isGraded(_ lab: String) -> Bool {
+        let parts = (try? FileManager.default.contentsOfDirectory(atPath: "\(package)/Tests/\(lab)")) ?? []
+        return parts.contains { part in asked.isEmpty || asked.contains { "Lab\(part)".hasPrefix($0) } }
     }
 
     /// Without object files the static check would find nothing, and let every cheat pass.

@@ -10,10 +10,7 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
     let labs = try CourseLab.all()
     Interruption.watch()
     do {
-        if case .all(let directory, _, let shard) = options.subject {
-            let entries = try ClassList.entries(of: absolute(directory), shard: shard)
-            try Programs.require(ClassList.programs(for: entries, labs: labs.map(\.name)))
-        }
+        try checkSubject(of: options, labs: labs)
         let (workshop, notes) = try Workshop.opened(for: options, labs: labs)
         if options.requiresSandbox, let gap = workshop.sandbox.gaps.first {
             throw CommandError("--require-sandbox: \(gap).", status: 2)
@@ -38,6 +35,24 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         throw CommandError(problem.sentence, status: 2)
     } catch is Interruption.Notice {
         throw CommandError("interrupted.", status: 130)
+    }
+}
+
+/// Finds a mistyped path or a missing program before minutes go into a build.
+private func checkSubject(of options: GradeOptions, labs: [CourseLab]) throws {
+    switch options.subject {
+    case .all(let directory, _, let shard):
+        let entries = try ClassList.entries(of: absolute(directory), shard: shard)
+        try Programs.require(ClassList.programs(for: entries, labs: labs.map(\.name)))
+    case .solution(let solution):
+        if let out = options.out, access(URL(fileURLWithPath: out).deletingLastPathComponent().path, W_OK) != 0 {
+            throw CommandError(
+                "--out \(out) can't be written: name a file in a folder that you may write to.", status: 2)
+        }
+        // An autograder needs a sheet even for a missing submission, and only the built graders know its rows.
+        if options.out == nil, options.format == .text, !FileManager.default.fileExists(atPath: solution) {
+            throw CommandError("there is no submission \(solution.debugDescription): check --solution.", status: 5)
+        }
     }
 }
 

@@ -36,7 +36,7 @@ final class ProgressNote: @unchecked Sendable {
     func sayBuilding(_ subject: String, output: String) {
         // A step looks like `[12/40] Compiling Wire Kept.swift`. The total grows during the build, so it is left out.
         let steps = output.split(separator: "\n").filter { $0.hasPrefix("[") && $0.contains("] ") }
-        let step = steps.last.map { $0.split(separator: " ").dropFirst().prefix(3).filter { !$0.contains(".swift") } }
+        let step = steps.last.map { $0.split(separator: " ").dropFirst().prefix(4).filter { !$0.contains(".swift") } }
         let text = "building \(subject)" + (step.map { ": \($0.joined(separator: " "))" } ?? "")
         say(text)
         lock.withLock {

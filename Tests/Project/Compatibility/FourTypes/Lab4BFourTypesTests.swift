@@ -10,7 +10,7 @@ final class Lab4BFourTypesTests: LabTestCase {
     func testOneGroup() {
         shardKV(ShardMaster.self, MasterClerk.self, ShardKV.self, Clerk.self, points: 4) { cluster in
             let client = cluster.makeClient()
-            try await cluster.join(0)
+            try await cluster.join(100)
             try await client.put("a", "1")
             try await client.expect("1", at: "a")
         }

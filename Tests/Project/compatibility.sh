@@ -53,7 +53,7 @@ holds "every option is still read" test -z "$(comm -23 <(options "$work/tree") <
 while read -r command; do
     expect 2 "error: " "$labs" "$command" --no-such-option
     holds "labs $command is still a command" lacks "no command"
-done < <(sed -nE 's/^ *(usage:)? +labs ([a-z]+) .*/\2/p' "$work/tree/Sources/labs/Usage.swift" | grep -vx bench | sort -u)
+done < <(sed -nE 's/^ {4}(usage:| {6}) labs ([a-z]+) .*/\2/p' "$work/tree/Sources/labs/Usage.swift" | grep -vx bench | sort -u)
 while read -r target; do
     holds "make $target is still a target" grep -q "^$target:" Makefile
 done < <(sed -n 's/^\.PHONY: //p' "$work/tree/Makefile")

@@ -1,0 +1,392 @@
+import LabKit
+
+/// A plain Raft with the structure of MIT's skeleton: one actor, a ticker, an applier and a task for each call.
+///
+/// It is correct unless a `Habit` is switched on.
+public actor Raft: RaftPeer {
+    private struct PersistentState: Codable, Sendable {
+        let currentTerm: Int
+        let votedFor: Int?
+        let snapshotIndex: Int
+        let log: [LogEntry]
+    }
+
+    /// The machine that this server runs on.
+    public nonisolated let node: Node
+    private let peers: [Peer]
+    private let me: Int
+    private let apply: Apply
+    private let applySignal: (stream: AsyncStream<Void>, continuation: AsyncStream<Void>.Continuation) =
+        AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+
+    private let electionTimeout: ClosedRange<Duration> = .milliseconds(400) ... .milliseconds(700)
+    private let heartbeatInterval: Duration = .milliseconds(Habit.fastHeartbeats.isOn ? 50 : 105)
+    /// Without a limit, one lost request would silence a leader that waits for every reply for seconds.
+    private let callTimeout: Duration? = Habit.oneRequestInFlight.isOn ? .milliseconds(200) : nil
+
+    private var currentTerm: Int = 0
+    private var votedFor: Int?
+    /// `log[0]` stands for the snapshot's last entry, so that `prevLogTerm` needs no special case.
+    private var log: [LogEntry] = [LogEntry(term: 0, command: [])]
+    private var snapshotIndex: Int = 0
+    private var snapshotData: [UInt8] = []
+
+    private var role: Role = .follower
+    private var commitIndex: Int = 0
+    private var lastApplied: Int = 0
+    private var hasSnapshotToApply: Bool = false
+    private var electionDeadline: NodeClock.Instant
+    private var timerHasFired: Bool = false
+    private var lastHeardFromLeader: NodeClock.Instant?
+    private var votes: Set<Int> = []
+
+    private var nextIndex: [Int] = []
+    private var matchIndex: [Int] = []
+    private var requestsSent: Int = 0
+    /// The number of the latest request to each follower, until it returns. New commands wait for it, and go together.
+    private var inFlight: [Int?] = []
+    private var answeredHeartbeat: Set<Int> = []
+
+    private var lastIndex: Int { snapshotIndex + log.count - 1 }
+    private var lastTerm: Int { log[log.count - 1].term }
+    private var majority: Int { peers.count / 2 + 1 }
+
+    /// Creates a server from what is on its disk.
+    public init(node: Node, peers: [Peer], me: Int, apply: @escaping Apply) {
+        self.node = node
+        self.peers = peers
+        self.me = me
+        self.apply = apply
+        electionDeadline = node.clock.now + node.random.duration(in: electionTimeout)
+        guard let saved = node.disk.load(PersistentState.self) else { return }
+        currentTerm = saved.currentTerm
+        votedFor = saved.votedFor
+        log = saved.log
+        snapshotIndex = saved.snapshotIndex
+        snapshotData = node.disk.snapshot
+        commitIndex = saved.snapshotIndex
+        lastApplied = saved.snapshotIndex
+        hasSnapshotToApply = saved.snapshotIndex > 0 && !Habit.readsSnapshotFromDisk.isOn
+    }
+
+    /// Answers requests, and runs the ticker and the applier until the machine crashes.
+    public func run() async throws {
+        node.serve(RequestVote.self) { await self.requestVote($0) }
+        node.serve(AppendEntries.self) { await self.appendEntries($0) }
+        node.serve(InstallSnapshot.self) { await self.installSnapshot($0) }
+        applySignal.continuation.yield()
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await self.ticker() }
+            group.addTask { await self.applier() }
+            try await group.waitForAll()
+        }
+    }
+
+    /// Appends a command if this server leads.
+    public func start(_ command: [UInt8]) -> Submission {
+        guard role == .leader else { return Submission(index: -1, term: currentTerm, isLeader: false) }
+        log.append(LogEntry(term: currentTerm, command: command))
+        persist()
+        advanceCommitIndex()
+        for peer in peers.indices where peer != me && inFlight[peer] == nil { replicate(to: peer) }
+        return Submission(index: lastIndex, term: currentTerm, isLeader: true)
+    }
+
+    /// The current term, and whether this server believes it leads.
+    public func status() -> (term: Int, isLeader: Bool) { (currentTerm, role == .leader) }
+
+    /// The variables that the graders check.
+    public func inspect() -> RaftState {
+        RaftState(
+            role: role, term: currentTerm, votedFor: votedFor, lastIndex: lastIndex, lastTerm: lastTerm,
+            commitIndex: commitIndex, snapshotIndex: snapshotIndex)
+    }
+
+    /// The term of an entry; nil if it is not in the log.
+    public func logTerm(at index: Int) -> Int? {
+        index >= snapshotIndex && index <= lastIndex ? entry(at: index).term : nil
+    }
+
+    /// Replaces the entries up to `index` with the service's snapshot.
+    public func snapshot(upTo index: Int, state: [UInt8]) {
+        guard index > snapshotIndex, index <= lastIndex else { return }
+        compactLog(upTo: index, term: entry(at: index).term, data: state)
+        persist(withSnapshot: true)
+    }
+
+    // MARK: - State
+
+    private func entry(at index: Int) -> LogEntry { log[index - snapshotIndex] }
+
+    private func compactLog(upTo index: Int, term: Int, data: [UInt8]) {
+        let rest = logTerm(at: index) == term ? Array(log[(index - snapshotIndex + 1)...]) : []
+        log = [LogEntry(term: term, command: [])] + rest
+        snapshotIndex = index
+        snapshotData = data
+    }
+
+    private func persist(withSnapshot: Bool = false) {
+        let state = PersistentState(
+            currentTerm: currentTerm, votedFor: votedFor, snapshotIndex: snapshotIndex, log: log)
+        if withSnapshot { node.disk.save(state, snapshot: snapshotData) } else { node.disk.save(state) }
+    }
+
+    private func becomeFollower(term: Int, keepsVote: Bool = false) {
+        // A deposed leader's timer may be about to fire, and it would depose its successor in turn.
+        if role == .leader { resetElectionTimer() }
+        role = .follower
+        currentTerm = term
+        if !keepsVote && !Habit.neverClearsVote.isOn { votedFor = nil }
+        persist()
+    }
+
+    /// Adopts a reply's term if it is newer, and says whether the reply still matters.
+    private func acceptReply(term: Int, requestTerm: Int, sentAs sender: Role) -> Bool {
+        let isCurrent = requestTerm == currentTerm && role == sender
+        if !isCurrent && Habit.discardsStaleReplies.isOn { return false }
+        if term > currentTerm {
+            becomeFollower(term: Habit.takesRequestTerm.isOn ? requestTerm : term)
+            return false
+        }
+        if sender == .candidate && Habit.countsOldVotes.isOn { return role == .candidate }
+        return isCurrent
+    }
+
+    // MARK: - Elections
+
+    private func resetElectionTimer() {
+        let now = node.clock.now
+        if now >= electionDeadline && Habit.firedTimerSurvivesReset.isOn { timerHasFired = true }
+        electionDeadline = now + node.random.duration(in: electionTimeout)
+    }
+
+    private func ticker() async throws {
+        while true {
+            // A reset can bring the deadline forward, but never to less than the shortest timeout from now.
+            try await node.clock.sleep(until: min(electionDeadline, node.clock.now + electionTimeout.lowerBound))
+            guard node.clock.now >= electionDeadline || timerHasFired else { continue }
+            resetElectionTimer()
+            timerHasFired = false
+            if role == .leader {
+                if Habit.checksQuorumByHeartbeats.isOn { checkQuorum() }
+            } else if role == .candidate && Habit.waitsTwiceAfterDefeat.isOn {
+                role = .follower
+            } else {
+                startElection()
+            }
+        }
+    }
+
+    private func checkQuorum() {
+        if answeredHeartbeat.count + 1 < majority { role = .follower }
+        answeredHeartbeat = []
+    }
+
+    private func startElection() {
+        role = .candidate
+        currentTerm += 1
+        votedFor = me
+        votes = [me]
+        persist()
+        let request = RequestVote(term: currentTerm, candidateID: me, lastLogIndex: lastIndex, lastLogTerm: lastTerm)
+        for peer in peers.indices where peer != me {
+            Task { await sendRequestVote(request, to: peer) }
+        }
+        if votes.count >= majority && !Habit.neverElectsAlone.isOn { becomeLeader() }
+    }
+
+    private func sendRequestVote(_ request: RequestVote, to peer: Int) async {
+        guard let reply = await peers[peer].call(request),
+            acceptReply(term: reply.term, requestTerm: request.term, sentAs: .candidate), reply.voteGranted
+        else { return }
+        votes.insert(peer)
+        if votes.count >= majority { becomeLeader() }
+    }
+
+    private func requestVote(_ request: RequestVote) -> RequestVote.Reply {
+        if Habit.ignoresCandidatesUnderLeader.isOn, let heard = lastHeardFromLeader,
+            node.clock.now - heard < electionTimeout.lowerBound
+        {
+            return RequestVote.Reply(term: currentTerm, voteGranted: false)
+        }
+        if request.term < currentTerm { return RequestVote.Reply(term: currentTerm, voteGranted: false) }
+        if request.term > currentTerm { becomeFollower(term: request.term) }
+
+        let mayVote = votedFor == nil || (votedFor == request.candidateID && !Habit.refusesRepeatedVote.isOn)
+        let isUpToDate = (request.lastLogTerm, request.lastLogIndex) >= (lastTerm, lastIndex)
+        guard mayVote && isUpToDate else {
+            if Habit.resetsTimerOnRefusal.isOn { resetElectionTimer() }
+            return RequestVote.Reply(term: currentTerm, voteGranted: false)
+        }
+        votedFor = request.candidateID
+        persist()
+        if !Habit.noResetAfterVote.isOn { resetElectionTimer() }
+        return RequestVote.Reply(term: currentTerm, voteGranted: true)
+    }
+
+    private func becomeLeader() {
+        role = .leader
+        if nextIndex.isEmpty || !Habit.keepsOldProgress.isOn {
+            nextIndex = Array(repeating: lastIndex + 1, count: peers.count)
+            matchIndex = Array(repeating: 0, count: peers.count)
+        }
+        inFlight = Array(repeating: nil, count: peers.count)
+        // The first quorum check must not come before the followers have had time to answer.
+        answeredHeartbeat = []
+        resetElectionTimer()
+        let term = currentTerm
+        Task { try? await sendHeartbeats(term: term) }
+    }
+
+    // MARK: - Replication: the leader
+
+    private func sendHeartbeats(term: Int) async throws {
+        while role == .leader && currentTerm == term {
+            for peer in peers.indices where peer != me { replicate(to: peer, isHeartbeat: true) }
+            try await node.clock.sleep(for: heartbeatInterval)
+        }
+    }
+
+    /// Sends a follower all that it lacks. Heartbeats do so too, and thereby repeat what was lost.
+    private func replicate(to peer: Int, isHeartbeat: Bool = false) {
+        if inFlight[peer] != nil && Habit.oneRequestInFlight.isOn { return }
+        requestsSent += 1
+        let number = requestsSent
+        inFlight[peer] = number
+        let previous = nextIndex[peer] - 1
+        if previous < snapshotIndex {
+            let request = InstallSnapshot(
+                term: currentTerm, leaderID: me, lastIncludedIndex: snapshotIndex, lastIncludedTerm: log[0].term,
+                data: snapshotData)
+            Task { await sendInstallSnapshot(request, to: peer, number: number) }
+        } else {
+            let request = AppendEntries(
+                term: currentTerm, leaderID: me, prevLogIndex: previous, prevLogTerm: entry(at: previous).term,
+                entries: Array(log[(previous - snapshotIndex + 1)...]), leaderCommit: commitIndex)
+            Task { await sendAppendEntries(request, to: peer, number: number, isHeartbeat: isHeartbeat) }
+        }
+    }
+
+    private func sendAppendEntries(_ request: AppendEntries, to peer: Int, number: Int, isHeartbeat: Bool) async {
+        let reply = await peers[peer].call(request, timeout: callTimeout)
+        if inFlight[peer] == number { inFlight[peer] = nil }
+        guard let reply, acceptReply(term: reply.term, requestTerm: request.term, sentAs: .leader) else { return }
+        if isHeartbeat { answeredHeartbeat.insert(peer) }
+        if reply.success { return confirm(request.prevLogIndex + request.entries.count, from: peer) }
+
+        guard let conflictIndex = reply.conflictIndex else { return }
+        let lastOfTerm = reply.conflictTerm.flatMap { term in log.lastIndex { $0.term == term } }
+        let next = lastOfTerm.map { snapshotIndex + $0 + 1 } ?? conflictIndex
+        if Habit.lateRejectionRewinds.isOn {
+            nextIndex[peer] = next
+        } else {
+            guard request.prevLogIndex == nextIndex[peer] - 1, request.prevLogIndex > matchIndex[peer] else { return }
+            nextIndex[peer] = max(next, matchIndex[peer] + 1)
+        }
+        replicate(to: peer)
+    }
+
+    private func sendInstallSnapshot(_ request: InstallSnapshot, to peer: Int, number: Int) async {
+        let reply = await peers[peer].call(request, timeout: callTimeout)
+        if inFlight[peer] == number { inFlight[peer] = nil }
+        guard let reply, acceptReply(term: reply.term, requestTerm: request.term, sentAs: .leader) else { return }
+        confirm(request.lastIncludedIndex, from: peer)
+    }
+
+    private func confirm(_ index: Int, from peer: Int) {
+        matchIndex[peer] = max(matchIndex[peer], index)
+        nextIndex[peer] = max(nextIndex[peer], index + 1)
+        advanceCommitIndex()
+        if inFlight[peer] == nil && nextIndex[peer] <= lastIndex { replicate(to: peer) }
+    }
+
+    private func advanceCommitIndex() {
+        guard commitIndex < lastIndex else { return }
+        matchIndex[me] = lastIndex
+        let index = min(matchIndex.sorted()[peers.count - majority], lastIndex)
+        guard index > commitIndex, entry(at: index).term == currentTerm || Habit.commitsOldTerms.isOn else { return }
+        commit(upTo: index)
+    }
+
+    // MARK: - Replication: the follower
+
+    private func hearFromLeader() {
+        if !Habit.candidateIgnoresLeader.isOn { role = .follower }
+        lastHeardFromLeader = node.clock.now
+        resetElectionTimer()
+    }
+
+    private func appendEntries(_ request: AppendEntries) -> AppendEntries.Reply {
+        if request.term < currentTerm { return AppendEntries.Reply(term: currentTerm, success: false) }
+        if request.term > currentTerm {
+            becomeFollower(term: request.term, keepsVote: Habit.keepsVoteOnAppend.isOn)
+            if Habit.returnsEarlyOnNewerTerm.isOn { return AppendEntries.Reply(term: currentTerm, success: false) }
+        }
+        hearFromLeader()
+
+        if request.prevLogIndex > lastIndex {
+            return AppendEntries.Reply(term: currentTerm, success: false, conflictIndex: lastIndex + 1)
+        }
+        // What the snapshot covers is committed, so it matches every leader's log.
+        if let term = logTerm(at: request.prevLogIndex), term != request.prevLogTerm {
+            var first = request.prevLogIndex
+            while first > commitIndex + 1 && entry(at: first - 1).term == term { first -= 1 }
+            return AppendEntries.Reply(term: currentTerm, success: false, conflictTerm: term, conflictIndex: first)
+        }
+
+        let lastNew = request.prevLogIndex + request.entries.count
+        var index = max(request.prevLogIndex, snapshotIndex) + 1
+        if !Habit.alwaysTruncates.isOn {
+            while index <= lastNew && logTerm(at: index) == request.entries[index - request.prevLogIndex - 1].term {
+                index += 1
+            }
+        }
+        if index <= lastNew || (index <= lastIndex && Habit.alwaysTruncates.isOn) {
+            log.removeLast(lastIndex - index + 1)
+            log += request.entries.dropFirst(index - request.prevLogIndex - 1)
+            persist()
+        }
+        commit(upTo: min(request.leaderCommit, lastNew))
+        return AppendEntries.Reply(term: currentTerm, success: true)
+    }
+
+    private func installSnapshot(_ request: InstallSnapshot) -> InstallSnapshot.Reply {
+        if request.term < currentTerm { return InstallSnapshot.Reply(term: currentTerm) }
+        if request.term > currentTerm { becomeFollower(term: request.term) }
+        hearFromLeader()
+
+        let index = request.lastIncludedIndex
+        if index > commitIndex || (index == commitIndex && Habit.redeliversSnapshot.isOn) {
+            compactLog(upTo: index, term: request.lastIncludedTerm, data: request.data)
+            persist(withSnapshot: !Habit.installedSnapshotNotSaved.isOn)
+            commitIndex = index
+            hasSnapshotToApply = true
+            applySignal.continuation.yield()
+        }
+        return InstallSnapshot.Reply(term: currentTerm)
+    }
+
+    // MARK: - Applying
+
+    private func commit(upTo index: Int) {
+        guard index > commitIndex else { return }
+        commitIndex = index
+        applySignal.continuation.yield()
+    }
+
+    private func applier() async {
+        for await _ in applySignal.stream {
+            while hasSnapshotToApply || lastApplied < commitIndex {
+                if hasSnapshotToApply {
+                    hasSnapshotToApply = false
+                    lastApplied = snapshotIndex
+                    await apply(.snapshot(index: snapshotIndex, term: log[0].term, bytes: snapshotData))
+                } else {
+                    lastApplied += 1
+                    let entry = entry(at: lastApplied)
+                    await apply(.command(index: lastApplied, term: entry.term, bytes: entry.command))
+                }
+            }
+        }
+    }
+}

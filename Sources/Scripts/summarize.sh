@@ -32,7 +32,7 @@ summarize() {
                 next=$((SECONDS + 15))
             fi
             ;;
-        testing:Score*)
+        testing:Score* | 'testing:Failures, '* | 'testing:Warnings, '*)
             state=scoring
             printf '\n%s\n' "$line"
             ;;

@@ -1,4 +1,5 @@
 // What scenarios are made of. Graders see members of no module that they don't import (Package.swift, "strictly").
+@_exported import GradePolicy
 @_exported import LabKit
 @_exported import LabRPC
 @_exported import SimulatedWorld

@@ -1,6 +1,7 @@
+import GradePolicy
 import Simulation
 
-/// The one thing that was wrong with a run: which rule was broken, by whom, where and when.
+/// Something that was wrong with a run: which rule was broken, by whom, where and when.
 ///
 /// ```swift
 /// throw LabFailure(.twoLeaders, nodes: [0, 3], term: 4, message: "S0 and S3 both lead term 4. …")
@@ -10,13 +11,34 @@ public struct LabFailure: Error, Sendable, Equatable {
     public struct Kind: RawRepresentable, Sendable, Hashable {
         /// The name in reports and in the results file, such as `twoLeaders`.
         public let rawValue: String
+        /// How much harm it does.
+        public let severity: Severity
 
+        /// A kind that counts as a failure of liveness.
         /// - Parameter rawValue: the name; a hidden test may have kinds of its own.
-        public init(rawValue: String) { self.rawValue = rawValue }
+        public init(rawValue: String) { self.init(rawValue: rawValue, severity: .liveness) }
+
+        /// - Parameters:
+        ///   - rawValue: the name; a hidden test may have kinds of its own.
+        ///   - severity: how much harm it does. A safety violation caps the points of its lab.
+        public init(rawValue: String, severity: Severity) {
+            self.rawValue = rawValue
+            self.severity = severity
+        }
+
+        /// Kinds are equal if their names are.
+        public static func == (left: Kind, right: Kind) -> Bool { left.rawValue == right.rawValue }
+
+        /// Hashes the name alone.
+        public func hash(into hasher: inout Hasher) { hasher.combine(rawValue) }
     }
 
     /// Which rule was broken.
     public let kind: Kind
+    /// How much harm it does.
+    public var severity: Severity { kind.severity }
+    /// The number of the requirement that was broken, if the check names one. Otherwise the rubric finds it.
+    package var requirement: String?
     /// The numbers of the servers involved.
     public package(set) var nodes: [Int]
     /// The term in question, where there is one.
@@ -73,6 +95,13 @@ public struct LabFailure: Error, Sendable, Equatable {
             message: failure.message)
     }
 
+    /// The same failure, citing a requirement. Use it where a test checks two requirements with the same kind.
+    package func citing(_ requirement: String?) -> LabFailure {
+        var failure = self
+        failure.requirement = requirement
+        return failure
+    }
+
     /// Whether it is about how code behaved on its machine, which nothing that is unwritten excuses.
     package var isOfConduct: Bool {
         switch SimulationFailure.Kind(rawValue: kind.rawValue) {
@@ -81,43 +110,4 @@ public struct LabFailure: Error, Sendable, Equatable {
         default: true
         }
     }
-}
-
-extension LabFailure.Kind {
-    /// More bytes on a disk than allowed.
-    public static let stateTooLarge = Self(rawValue: "stateTooLarge")
-    /// Fewer bytes on the disks than what was promised to clients takes.
-    public static let stateTooSmall = Self(rawValue: "stateTooSmall")
-    /// A server knew after a crash what was not on its disk (Figure 2, persistent state).
-    public static let stateOutsideDisk = Self(rawValue: "stateOutsideDisk")
-    /// A server forgot in a crash what it had told others (Figure 2, persistent state).
-    public static let notDurable = Self(rawValue: "notDurable")
-    /// The cluster did not work again although every fault had ended.
-    public static let notRecovered = Self(rawValue: "notRecovered")
-    /// A server remembers more and more.
-    public static let memoryGrows = Self(rawValue: "memoryGrows")
-    /// Something took longer than it may.
-    public static let tooSlow = Self(rawValue: "tooSlow")
-    /// An operation ended that can't have ended.
-    public static let unexpectedAnswer = Self(rawValue: "unexpectedAnswer")
-    /// More messages than allowed.
-    public static let tooManyRPCs = Self(rawValue: "tooManyRPCs")
-    /// Fewer messages than possible.
-    public static let tooFewRPCs = Self(rawValue: "tooFewRPCs")
-    /// Fewer bytes than possible.
-    public static let tooFewBytes = Self(rawValue: "tooFewBytes")
-    /// More bytes than allowed.
-    public static let tooManyBytes = Self(rawValue: "tooManyBytes")
-    /// `run()` threw an error.
-    public static let runThrew = Self(rawValue: "runThrew")
-    /// The kit was used in a way that can't work.
-    public static let misuse = Self(rawValue: "misuse")
-    /// The run blocked its thread, in real time.
-    public static let blocked = Self(rawValue: "blocked")
-    /// The code under test crashed the process.
-    public static let crashed = Self(rawValue: "crashed")
-    /// Two runs of one seed went differently.
-    public static let nondeterminism = Self(rawValue: "nondeterminism")
-    /// The test itself threw an error.
-    public static let testError = Self(rawValue: "testError")
 }

@@ -24,6 +24,9 @@ public final class World: @unchecked Sendable {
     /// What else was odd and may explain a failure, in the order in which it was noticed.
     package private(set) var hints: [String] = []
 
+    /// What the run has found without ending.
+    package var findings: Findings = Findings()
+
     /// How many servers fewer there are than the test says, in a run that was made smaller.
     package var serversLeftOut = 0
 
@@ -92,7 +95,7 @@ public final class World: @unchecked Sendable {
 
     // MARK: - Running
 
-    /// Runs a test in this world, to its end or its first failure.
+    /// Runs a test in this world, until it is over or a finding ends it.
     /// - Returns: the failure, if there was one.
     package func run(_ body: @escaping @Sendable () async throws -> Void) -> LabFailure? {
         // Servers, network and world hold each other; without this no run would ever be freed.
@@ -101,30 +104,27 @@ public final class World: @unchecked Sendable {
             directory.runDidEnd()
             messages.close()
         }
-        var failure: LabFailure
         do {
             try simulator.run(on: tester, body)
             return nil
         } catch let error as LabFailure {
-            failure = error
+            return dated(error)
         } catch let error as SimulationFailure {
-            failure = LabFailure(error)
+            return dated(LabFailure(error))
         } catch {
-            failure = LabFailure(.testError, message: "the test itself threw an error: \(error)")
+            return dated(LabFailure(.testError, message: "the test itself threw an error: \(error)"))
         }
-        failure.virtualTime = simulator.now.seconds
-        // What is said when a wait was in vain was wrong since it began.
+    }
+
+    /// A failure that is noticed now, with its times filled in.
+    func dated(_ failure: LabFailure) -> LabFailure {
+        var failure = failure
+        failure.virtualTime = now.seconds
+        // What is reported when a wait runs out was wrong since the wait began.
         if failure.since == nil, !failure.isOfRule, let vainWait, vainWait.end == now {
             failure.since = vainWait.start
         }
         return failure
-    }
-
-    /// Ends the run: a rule is broken that holds at every step, whatever a test does.
-    public func fail(_ failure: LabFailure) {
-        var failure = failure
-        failure.isOfRule = true
-        simulator.stop(with: failure)
     }
 
     /// Remembers something that is no failure by itself, once, for the report of one.

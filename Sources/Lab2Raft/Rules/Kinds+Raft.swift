@@ -2,69 +2,69 @@ import SimulatedWorld
 
 extension LabFailure.Kind {
     /// Two leaders in one term (Election Safety, section 5.2 of the Raft paper).
-    public static let twoLeaders = Self(rawValue: "twoLeaders")
+    public static let twoLeaders = Self(rawValue: "twoLeaders", severity: .safety)
     /// No leader although a majority could talk.
     public static let noLeader = Self(rawValue: "noLeader")
     /// A leader where there can't be one.
-    public static let unexpectedLeader = Self(rawValue: "unexpectedLeader")
+    public static let unexpectedLeader = Self(rawValue: "unexpectedLeader", severity: .safety)
     /// Servers that can talk disagree on the term.
     public static let termsDisagree = Self(rawValue: "termsDisagree")
     /// The term changed though nothing failed.
-    public static let unstableTerm = Self(rawValue: "unstableTerm")
+    public static let unstableTerm = Self(rawValue: "unstableTerm", severity: .convention)
     /// A command was not committed in time.
     public static let noAgreement = Self(rawValue: "noAgreement")
     /// `start` answered wrongly.
-    public static let wrongSubmission = Self(rawValue: "wrongSubmission")
+    public static let wrongSubmission = Self(rawValue: "wrongSubmission", severity: .safety)
     /// Something was committed that can't have been.
-    public static let unexpectedCommit = Self(rawValue: "unexpectedCommit")
+    public static let unexpectedCommit = Self(rawValue: "unexpectedCommit", severity: .safety)
     /// Two servers applied different commands at one index (State Machine Safety, section 5.4.3).
-    public static let applyMismatch = Self(rawValue: "applyMismatch")
+    public static let applyMismatch = Self(rawValue: "applyMismatch", severity: .safety)
     /// Two servers count different entries as committed at one index (State Machine Safety, section 5.4.3).
-    public static let commitMismatch = Self(rawValue: "commitMismatch")
+    public static let commitMismatch = Self(rawValue: "commitMismatch", severity: .safety)
     /// A server applied what it doesn't count as committed (section 5.3).
-    public static let appliedUncommitted = Self(rawValue: "appliedUncommitted")
+    public static let appliedUncommitted = Self(rawValue: "appliedUncommitted", severity: .safety)
     /// A leader changed entries of its own log (Leader Append-Only, section 5.3).
-    public static let leaderRewroteLog = Self(rawValue: "leaderRewroteLog")
+    public static let leaderRewroteLog = Self(rawValue: "leaderRewroteLog", severity: .safety)
     /// A log took an entry that the leader of the term does not have (section 5.3).
-    public static let foreignEntry = Self(rawValue: "foreignEntry")
+    public static let foreignEntry = Self(rawValue: "foreignEntry", severity: .safety)
     /// Logs with a common entry differ before it (Log Matching, section 5.3).
-    public static let logMismatch = Self(rawValue: "logMismatch")
+    public static let logMismatch = Self(rawValue: "logMismatch", severity: .safety)
     /// A leader lacks a committed entry (Leader Completeness, section 5.4).
-    public static let incompleteLeader = Self(rawValue: "incompleteLeader")
+    public static let incompleteLeader = Self(rawValue: "incompleteLeader", severity: .safety)
     /// A term shrank, in time or along a log (section 5.1).
-    public static let termWentBack = Self(rawValue: "termWentBack")
+    public static let termWentBack = Self(rawValue: "termWentBack", severity: .safety)
     /// A term began that is not the next one, or the first server of all began in another term than 0 (section 5.2).
-    public static let termSkipped = Self(rawValue: "termSkipped")
+    public static let termSkipped = Self(rawValue: "termSkipped", severity: .convention)
     /// A candidate did not follow the leader of its term (section 5.2).
-    public static let leaderNotFollowed = Self(rawValue: "leaderNotFollowed")
+    public static let leaderNotFollowed = Self(rawValue: "leaderNotFollowed", severity: .convention)
     /// A server did not adopt a newer term that it was told of (section 5.1).
-    public static let termIgnored = Self(rawValue: "termIgnored")
+    public static let termIgnored = Self(rawValue: "termIgnored", severity: .convention)
     /// A commit index shrank, points past the log, or covers an entry that was removed (section 5.3).
-    public static let commitWentBack = Self(rawValue: "commitWentBack")
+    public static let commitWentBack = Self(rawValue: "commitWentBack", severity: .safety)
     /// A server voted for two candidates in one term, or forgot a vote (section 5.2).
-    public static let votedTwice = Self(rawValue: "votedTwice")
+    public static let votedTwice = Self(rawValue: "votedTwice", severity: .safety)
     /// A vote for a server that was no candidate of that term (section 5.2).
-    public static let voteNotAskedFor = Self(rawValue: "voteNotAskedFor")
+    public static let voteNotAskedFor = Self(rawValue: "voteNotAskedFor", severity: .convention)
     /// A leader that hears a majority stopped leading within its term (section 5.1, Figure 4).
-    public static let leaderSteppedDown = Self(rawValue: "leaderSteppedDown")
+    public static let leaderSteppedDown = Self(rawValue: "leaderSteppedDown", severity: .convention)
     /// A candidate gave up without a reason (section 5.2, Figure 4).
-    public static let candidacyGivenUp = Self(rawValue: "candidacyGivenUp")
+    public static let candidacyGivenUp = Self(rawValue: "candidacyGivenUp", severity: .convention)
     /// An election began before the election time-out was over (section 5.2).
-    public static let electionTooSoon = Self(rawValue: "electionTooSoon")
+    public static let electionTooSoon = Self(rawValue: "electionTooSoon", severity: .convention)
     /// A leader without the votes of a majority (section 5.2).
-    public static let unelectedLeader = Self(rawValue: "unelectedLeader")
+    public static let unelectedLeader = Self(rawValue: "unelectedLeader", severity: .safety)
     /// A vote for a candidate whose log is behind the voter's (section 5.4.1).
-    public static let votedForOutdated = Self(rawValue: "votedForOutdated")
+    public static let votedForOutdated = Self(rawValue: "votedForOutdated", severity: .safety)
     /// A leader committed what no majority stores (section 5.3).
-    public static let committedTooEarly = Self(rawValue: "committedTooEarly")
+    public static let committedTooEarly = Self(rawValue: "committedTooEarly", severity: .safety)
     /// A leader committed an entry of an older term by counting its copies (section 5.4.2, Figure 8).
-    public static let committedOldTerm = Self(rawValue: "committedOldTerm")
+    public static let committedOldTerm = Self(rawValue: "committedOldTerm", severity: .safety)
     /// A snapshot that stands for something else than it should (section 7).
-    public static let wrongSnapshot = Self(rawValue: "wrongSnapshot")
+    public static let wrongSnapshot = Self(rawValue: "wrongSnapshot", severity: .safety)
     /// A server sent, in a term that it does not lead, what only the leader of a term sends (section 5.2).
-    public static let falseLeader = Self(rawValue: "falseLeader")
+    public static let falseLeader = Self(rawValue: "falseLeader", severity: .safety)
     /// A server skipped or repeated an index.
-    public static let applyOrder = Self(rawValue: "applyOrder")
+    public static let applyOrder = Self(rawValue: "applyOrder", severity: .safety)
     /// A command that had been applied is gone.
-    public static let lostCommand = Self(rawValue: "lostCommand")
+    public static let lostCommand = Self(rawValue: "lostCommand", severity: .safety)
 }

@@ -14,12 +14,20 @@ extension Scenario {
         if let end = experiment.end {
             world.simulator.schedule(End(of: world.simulator), at: VirtualTime(nanoseconds: end))
         }
-        let (_, failure) = hold(in: world)
+        let (_, finding, _) = hold(in: world)
+        let failure = finding?.failure
         let simulator = world.simulator
         let steps = book?.lastStep ?? simulator.steps
         let isCut =
             failure?.kind == .givenUp
             || experiment.steps.map { failure?.kind == .tooManySteps && steps >= $0 } == true
+        // A slip that fails the test has not ended the run, but an experiment is about the moment when it happened.
+        let slip = isCut || failure?.severity.isSlip == true ? chargedSlip(in: world) : nil
+        if let slip, judge.target == nil {
+            var untilSlip = self
+            untilSlip.judge.target = slip.kind
+            return untilSlip.run(experiment)
+        }
         return Outcome(
             failure: isCut ? nil : failure.map(Outcome.Failure.init),
             steps: steps, end: simulator.now.nanoseconds, digest: simulator.trace.digest.description,
@@ -27,6 +35,10 @@ extension Scenario {
             events: TraceReport.plainEvents(experiment.events, in: simulator.trace, names: world.names),
             lastChoices: (book?.names(ofStep: steps - 1) ?? []).map { $0.words(world.names) }.uniqued(),
             script: experiment.wantsScript ? book?.script : nil, spare: book?.spare ?? [:])
+    }
+
+    private func chargedSlip(in world: World) -> LabFailure? {
+        judge.verdict(ending: nil, tolerated: world.findings.tolerated).failure?.failure
     }
 }
 

@@ -8,6 +8,9 @@ package protocol Cluster: AnyObject, Sendable {
     /// Whether the service that the servers run is the solution's, and not the cluster's own stand-in.
     static var hasOwnService: Bool { get }
 
+    /// The lab's requirements.
+    static var rubric: Rubric { get }
+
     /// Where a setup says how many servers there are, if a test makes sense with fewer; nil if it doesn't.
     static var serversOfSetup: WritableKeyPath<Setup, Int>? { get }
 
@@ -36,6 +39,7 @@ package protocol Cluster: AnyObject, Sendable {
 }
 
 extension Cluster {
+    package static var rubric: Rubric { .kit }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { nil }
     package var whatWasWaitedFor: LabFailure? { nil }
     package var verdict: LabFailure? { nil }

@@ -10,7 +10,8 @@ struct FailureBudget {
     /// Counts a run.
     /// - Returns: whether the remaining seeds are to be left out.
     mutating func isSpent(after result: RunResult) -> Bool {
-        guard result.failure != nil else { return false }
+        // After a slip the other seeds still run, because one of them may show something worse.
+        guard result.wasEnded else { return false }
         (steps, failures) = (steps + result.steps, failures + 1)
         return LabEnvironment.current.failures.map { failures >= $0 } ?? (steps >= Self.mostSteps)
     }

@@ -28,6 +28,13 @@ struct LabEnvironment: Sendable {
     /// The seeds that this process runs for another one; nil if it is no worker.
     package let share: Share?
 
+    /// Which tests count, and which findings fail them.
+    package let profile: Profile
+    /// The percentage of a lab's points that an unsafe solution can get.
+    package let safetyCap: Int
+    /// The files for what `Survey` writes; nil if nobody asks.
+    let survey, audit: String?
+
     /// How many events the first seed of a test shows, also if it passes; nil to show those of failures only.
     package let events: Int?
 
@@ -75,6 +82,17 @@ struct LabEnvironment: Sendable {
         let jobs = try read(
             "LAB_JOBS", as: "a number of processes", "1 to 1000, such as LAB_JOBS=1 for this process alone"
         ) { Self.number($0, in: 1...1000) }
+        safetyCap =
+            try read("LAB_SAFETY_CAP", as: "a percentage", "0 to 100, such as LAB_SAFETY_CAP=60") {
+                Self.number($0, in: 0...100).map { Int($0) }
+            } ?? Profile.defaultSafetyCap
+        guard let profile = Profile(variable: variables["LAB_PROFILE"]) else {
+            let name = variables["LAB_PROFILE", default: ""].debugDescription
+            throw Problem(description: "LAB_PROFILE=\(name) is not a profile: write mit, standard or strict.")
+        }
+        self.profile = profile
+        survey = variables[SurveyLine.variable].flatMap { $0.isEmpty ? nil : $0 }
+        audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         share = try read(Share.variable, as: "a share", "1 to n - 1, a slash, and n", Self.share)
         self.reruns = Int(reruns ?? 1)
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
@@ -98,9 +116,9 @@ struct LabEnvironment: Sendable {
     }
 
     #if os(Linux)
-        private static let isLinux = true
+        static let isLinux: Bool = true
     #else
-        private static let isLinux = false
+        static let isLinux: Bool = false
     #endif
 
     /// Reads a share, such as `1/4`.

@@ -38,17 +38,38 @@ open class LabTestCase: XCTestCase {
         timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (Subject) async throws -> Void
     ) {
-        let scenario = Scenario(cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, body: body)
+        let (test, environment) = (testName, LabEnvironment.current)
+        let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? Subject.rubric
+        if let file = environment.survey {
+            Logbook.prepare()
+            return Survey.describe(test, declared: points, rubric: rubric, to: file)
+        }
+        let judge = Judge(test: test, rubric: rubric, profile: environment.profile)
+        let scenario = Scenario(
+            cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
         if let bench = ExperimentBench.current {
             return bench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : scenario.run($0) }
         }
-        let replay = LabEnvironment.current.replay?.run
-        grade(points: points, file: file, line: line) { seed, traceEnd, isRecorded in
+        let worth = rubric.points(of: TestName(test), declared: points, in: environment.profile)
+        guard worth != nil || runsWithoutPoints(test) else { return }
+        let replay = environment.replay?.run
+        grade(by: judge, points: worth ?? 0, file: file, line: line) { seed, traceEnd, isRecorded in
             let choices = replay?.choices.map {
                 ChoiceBook(seed: seed, plan: ChoicePlan(script: $0), isKept: false)
             }
             return scenario.run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: choices)
         }
+    }
+
+    /// Decides about a test that the profile does not have: it runs only if it was picked by name.
+    private func runsWithoutPoints(_ test: String) -> Bool {
+        let environment = LabEnvironment.current
+        guard environment.share == nil else { return false }
+        Logbook.prepare()
+        if environment.replay != nil || SelectedTests.isPicked(test) { return true }
+        ScoreObserver.leftOut += 1
+        print("\(TestName(test).method) is left out: the profile \(environment.profile.label) does not have it")
+        return false
     }
 
     /// The first seed is run twice, to see whether both runs go the same way, if the first took no more steps than
@@ -61,10 +82,10 @@ open class LabTestCase: XCTestCase {
     ///   - run: runs a seed; the events that it shows are the latest until a time, or of the whole run. All of it may
     ///     be written down.
     private func grade(
-        points: Int, file: StaticString, line: UInt,
+        by judge: Judge, points: Int, file: StaticString, line: UInt,
         run: (_ seed: UInt64, _ traceEnd: VirtualTime?, _ isRecorded: Bool) -> RunResult
     ) {
-        let test = testName
+        let test = judge.name
         let environment = LabEnvironment.current
         func runSeed(at place: Int) -> RunResult {
             let seed = environment.seeds[place]
@@ -77,12 +98,13 @@ open class LabTestCase: XCTestCase {
             if isShared { Workers.work(on: share, of: test, run: runSeed) }
             return
         }
-        var logbook = Logbook(of: test, points: points)
+        var logbook = Logbook(judge: judge, points: points)
         // Who replays a run wants no other.
         if let replay = environment.replay, replay.run.test != test { return }
         let results = runSeeds(noting: &logbook, runSeed)
-        logbook.testDidEnd(results)
-        if var first = results.first(where: { $0.failure != nil }) {
+        logbook.testDidEnd()
+        let worst = results.compactMap(\.finding?.citation).min()
+        if let worst, var first = results.first(where: { $0.finding?.citation == worst }) {
             // If the failure was noticed long after its cause, the seed runs again, with the trace of that time.
             if let end = first.failure?.lastEvent { first.events = run(first.seed, end, false).events }
             first.picture = logbook.drawPictures(of: results) { run($0, nil, true) }
@@ -91,8 +113,30 @@ open class LabTestCase: XCTestCase {
         } else {
             print(Report.passed(results, test: test))
             if environment.events != nil { print(Report.events(of: results[0], among: results.count)) }
+            if SelectedTests.filter == [test] { printWarnings(of: results, test: test, run: run) }
             // Should a later test crash the process, what was printed so far must not be lost.
             fflush(nil)
+        }
+    }
+
+    /// Reports each warning of a test in full, once.
+    private func printWarnings(
+        of results: [RunResult], test: String,
+        run: (_ seed: UInt64, _ traceEnd: VirtualTime?, _ isRecorded: Bool) -> RunResult
+    ) {
+        var shown: Set<Citation> = []
+        for result in results {
+            for citation in result.warnings.map(\.citation) where shown.insert(citation).inserted {
+                // A worker hands over too little of a warning for a report.
+                guard let warning = run(result.seed, nil, false).warnings.first(where: { $0.citation == citation })
+                else { continue }
+                var again = run(result.seed, warning.failure.lastEvent, false)
+                (again.failure, again.citation, again.events) = (
+                    warning.failure, citation, again.warningEvents[citation] ?? []
+                )
+                again.warnings = []
+                print("\n" + Report.failed([], first: again, test: test, verb: "has a warning"))
+            }
         }
     }
 
@@ -111,7 +155,7 @@ open class LabTestCase: XCTestCase {
             logbook.note(result)
             result.record = nil
             results.append(result)
-            if place == 0, isShared, result.failure == nil { Workers.current.start(after: test, steps: result.steps) }
+            if place == 0, isShared, !result.wasEnded { Workers.current.start(after: test, steps: result.steps) }
             if failures.isSpent(after: result) { break }
         }
         // They may still be busy with the seeds that were left out.

@@ -5,23 +5,23 @@ import XCTest
 /// What is noted of a test beside its report: how far it is, what came of each run, and what to say if lab code takes
 /// the process down. No run depends on it.
 struct Logbook {
-    private let test: String
-    private let points: Int
+    private var entry: Gradebook.Entry
     private var progress: Progress
 
-    /// - Parameters:
-    ///   - test: `Target.Class/method`.
-    ///   - points: what the test is worth, if all its seeds pass.
-    init(of test: String, points: Int) {
-        Self.preparation
-        self.test = test
-        self.points = points
-        progress = Progress(of: test, seeds: LabEnvironment.current.seeds.count)
-        FatalEnding.testWillBegin(test, points: points)
+    private var test: String { entry.test }
+
+    /// - Parameter points: what the test is worth, if all its seeds pass.
+    init(judge: Judge, points: Int) {
+        Self.prepare()
+        entry = Gradebook.Entry(test: judge.name, points: points, isMITs: judge.isMITs, position: judge.position)
+        progress = Progress(of: judge.name, seeds: LabEnvironment.current.seeds.count)
+        FatalEnding.testWillBegin(entry, judge: judge)
         ScoreRelay.current?.save(Gradebook.current.withLock { $0.entries }, isFinished: false)
     }
 
-    /// What must be ready before the first test of the process runs.
+    /// Makes ready what the first test of the process needs. Later calls do nothing.
+    static func prepare() { preparation }
+
     private static let preparation: Void = {
         let environment = LabEnvironment.current
         LabEnvironment.demand {
@@ -51,11 +51,12 @@ struct Logbook {
     /// The run of a seed is about to begin.
     mutating func runWillBegin(_ seed: UInt64) {
         progress.willRun(seed)
-        FatalEnding.runWillBegin(test: test, seed: seed, points: points)
+        FatalEnding.runWillBegin(seed, after: entry)
     }
 
     /// Writes down what came of a run, if somebody wants it.
-    func note(_ result: RunResult) {
+    mutating func note(_ result: RunResult) {
+        entry.add(result)
         let environment = LabEnvironment.current
         do {
             try RecordFiles.save(result, of: test)
@@ -64,17 +65,18 @@ struct Logbook {
         }
         guard let path = environment.results else { return }
         do {
-            try ResultsFile.append(result, test: test, points: points, to: path)
+            try ResultsFile.append(result, test: test, points: entry.points, to: path)
         } catch {
             XCTFail("LAB_RESULTS=\(path) can't be written any more: \(error)")
         }
     }
 
     /// All runs of the test are over.
-    func testDidEnd(_ results: [RunResult]) {
+    func testDidEnd() {
         progress.end()
         FatalEnding.runsDidEnd()
-        Gradebook.current.withLock { $0.record(results, of: test, points: points) }
+        Gradebook.current.withLock { $0.entries.append(entry) }
+        Journal.current?.append(entry)
     }
 
     // MARK: - Pictures

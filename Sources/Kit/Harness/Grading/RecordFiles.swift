@@ -73,6 +73,7 @@ extension RunResult {
         let time = failure.lastEvent?.nanoseconds ?? nanoseconds(failure.virtualTime)
         return .fields([
             ("kind", .text(failure.kind.rawValue)), ("t", .number(Int(time))),
+            ("severity", .text(failure.severity.rawValue)), ("requirement", .optional(finding?.citation.requirement)),
             ("since", .optional(failure.since.map { Int($0.nanoseconds) })),
             ("on", .list(failure.nodes.map { .text(names[$0]) })),
             ("term", .optional(failure.term)), ("index", .optional(failure.index)),

@@ -46,16 +46,24 @@ enum Report {
     ///   - first: the one to explain.
     ///   - leftOut: how many seeds were not run, because those that failed took long.
     ///   - test: `Target.Class/method`.
-    package static func failed(_ results: [RunResult], first: RunResult, leftOut: Int = 0, test: String) -> String {
-        guard let failure = first.failure else { return "" }
+    ///   - verb: what the first line says of the test.
+    package static func failed(
+        _ results: [RunResult], first: RunResult, leftOut: Int = 0, test: String, verb: String = "failed"
+    ) -> String {
+        guard let failure = first.failure, let citation = first.finding?.citation else { return "" }
         let failures = results.filter { $0.failure != nil }
         var facts = [("what", failure.message)]
+        if let number = citation.requirement {
+            facts.append(("rule", "Requirement \(number): \(citation.sentence ?? "")"))
+        }
         if let beginning = first.beginning { facts.append(("begin", beginning.sentence)) }
         if let question = failure.question { facts.append(("ask", question)) }
         if let section = failure.section {
             let place = section.first?.isNumber == true ? "section \(section)" : section
             facts.append(("paper", "\(place) of \(first.paper)"))
         }
+        // An earlier slip is often the cause.
+        facts += first.warnings.prefix(3).map { ("also", words(for: $0)) }
         facts += first.hints.map { ("hint", $0) }
         if !failure.nodes.isEmpty {
             facts.append(("who", failure.nodes.map { first.names[$0] }.joined(separator: ", ")))
@@ -76,7 +84,7 @@ enum Report {
         if leftOut > 0 {
             facts.append(("rest", "\(leftOut) more seeds were not run: those that failed are enough"))
         }
-        var lines = ["\(test) failed: \(failure.kind.rawValue)", ""]
+        var lines = ["\(test) \(verb): \(failure.kind.rawValue) (\(citation.severity.rawValue))", ""]
         lines += facts.flatMap { paragraph($0.0, $0.1.plain) }
         if !failure.picture.isEmpty { lines += [""] + failure.picture.map { "  " + $0.plain } }
         if !first.events.isEmpty {
@@ -88,7 +96,9 @@ enum Report {
         // Where nothing is written yet, nothing has happened that one could look at.
         if first.beginning == nil, first.isOfCourse {
             lines += ["", "  See all that happened:", TestCommand.show(test, seed: first.seed).line]
-            if !failure.isOfConduct, LabEnvironment.current.replay == nil {
+            if !failure.isOfConduct, results.contains(where: { $0.failure != nil }),
+                LabEnvironment.current.replay == nil
+            {
                 lines += ["", "  See when it went wrong:", TestCommand.explain(test, seed: first.seed).line]
             }
         }
@@ -96,7 +106,22 @@ enum Report {
         return lines.joined(separator: "\n")
     }
 
+    /// A finding that did not decide the test.
+    private static func words(for finding: Finding) -> String {
+        let (failure, number) = (finding.failure, finding.citation.requirement.map { ", \($0)" } ?? "")
+        let time = decimal(failure.virtualTime, 3)
+        return "\(failure.kind.rawValue) (\(failure.severity.rawValue)\(number)) at \(time) s: \(failure.message) "
+            + (failure.question ?? "")
+    }
+
     // MARK: - Layout
+
+    /// A text that is wrapped to the width of a report. Its later lines are indented a little more.
+    static func wrapped(_ text: String, indent: Int) -> [String] {
+        ColumnText.wrapped(text.plain, to: LineWidth.ofText - indent - 2).enumerated().map {
+            String(repeating: " ", count: indent + ($0.offset == 0 ? 0 : 2)) + $0.element
+        }
+    }
 
     /// An event's line, which goes on below itself where the terminal ends.
     private static func folded(_ event: String) -> [String] {
@@ -133,100 +158,6 @@ enum Report {
 
     private static func bytes(_ count: Double) -> String {
         count < 10_000 ? whole(count) + " B" : decimal(count / 1000, 1) + " kB"
-    }
-}
-
-/// Turns the end of a trace into lines for people.
-enum TraceReport {
-    /// How many lines a failure shows, if nobody asks for another number.
-    static let usualLength = 30
-    /// How many of the events that differ in numbers only have lines of their own.
-    private static let alike = 3
-
-    private struct Line {
-        let sentence: String
-        /// The first and the last event that it stands for, as numbers of the trace, and how many there are.
-        var first, last, count: Int
-        /// Whether the events differ in numbers.
-        let isOfMany: Bool
-    }
-
-    /// The last events that involve any of these servers; of all servers if none is named.
-    ///
-    /// What happened several times in the same words is shown once, at its last time: heartbeats would hide everything
-    /// else. Of what happened many times with other numbers the last ones are shown, and all before them as one, at the
-    /// time of the first.
-    /// - Parameters:
-    ///   - length: how many lines; nil for the usual number.
-    ///   - names: the names of the machines.
-    ///   - end: the time of the last event to show; nil for all.
-    static func lastEvents(
-        _ length: Int? = nil, in trace: Trace, names: MachineNames, about nodes: [Int], until end: VirtualTime? = nil
-    ) -> [String] {
-        let events = trace.events
-        let length = length ?? usualLength
-        var lines: [Line] = []
-        var places: [String: Int] = [:]
-        var shapes: [String: Int] = [:]
-        for number in events.indices.reversed()
-        where isShown(events[number], about: nodes) && (end.map { events[number].time <= $0 } ?? true) {
-            let sentence = sentence(for: events[number], names)
-            if let place = places[sentence] {
-                lines[place].count += 1
-                continue
-            }
-            let shape = shape(of: events[number], sentence, names)
-            let isOfMany = shapes[shape, default: 0] == alike
-            let key = isOfMany ? shape : sentence
-            if let place = places[key] {
-                lines[place] = Line(
-                    sentence: sentence, first: number, last: lines[place].last, count: lines[place].count + 1,
-                    isOfMany: true)
-            } else if lines.count < length {
-                places[key] = lines.count
-                if !isOfMany { shapes[shape, default: 0] += 1 }
-                lines.append(Line(sentence: sentence, first: number, last: number, count: 1, isOfMany: isOfMany))
-            } else {
-                break
-            }
-        }
-        return lines.sorted { $0.first < $1.first }.map { text(of: $0, events) }
-    }
-
-    /// The last events of all machines, one a line.
-    static func plainEvents(_ length: Int, in trace: Trace, names: MachineNames) -> [String] {
-        trace.events.suffix(length).map { "\($0.time)  \(sentence(for: $0, names))" }
-    }
-
-    private static func text(of line: Line, _ events: [TraceEvent]) -> String {
-        let text = "\(events[line.first].time)  \(line.sentence)"
-        guard line.count > 1 else { return text }
-        return line.isOfMany
-            ? "\(text)  (and \(line.count - 1) more until \(events[line.last].time), with other numbers)"
-            : "\(text)  (\(line.count) times)"
-    }
-
-    private static func isShown(_ event: TraceEvent, about nodes: [Int]) -> Bool {
-        nodes.isEmpty || nodes.contains { $0 == event.subject || $0 == event.object }
-    }
-
-    private static func sentence(for event: TraceEvent, _ names: MachineNames) -> String {
-        let sentence = beginning(of: event, names)
-        if let text = event.text { return "\(sentence) \(text)" }
-        if let detail = event.detail { return "\(sentence): \(detail.describe(event.kind))" }
-        return sentence
-    }
-
-    /// The sentence without the numbers that follow the names of the machines.
-    private static func shape(of event: TraceEvent, _ sentence: String, _ names: MachineNames) -> String {
-        let beginning = beginning(of: event, names)
-        let rest = sentence.utf8.dropFirst(beginning.utf8.count).filter { !(0x30...0x39).contains($0) }
-        return beginning + String(decoding: rest, as: UTF8.self)
-    }
-
-    private static func beginning(of event: TraceEvent, _ names: MachineNames) -> String {
-        let names = [event.subject ?? MachineNames.tester, event.object].compactMap { $0 }.map { names[$0] }
-        return ([names[0], "\(event.kind.verb)"] + names.dropFirst()).joined(separator: " ")
     }
 }
 

@@ -21,7 +21,11 @@ enum ResultsFile {
     /// Appends one result, in a single write at the end of the file: processes that test in parallel may share it.
     /// - Throws: what the file system says.
     package static func append(_ result: RunResult, test: String, points: Int, to path: String) throws {
-        let text = try line(for: result, test: test, points: points)
+        try append(line(for: result, test: test, points: points), to: path)
+    }
+
+    /// Appends a line in a single write.
+    static func append(_ text: Data, to path: String) throws {
         let descriptor = open(path, O_WRONLY | O_APPEND | O_CREAT, 0o644)
         guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
         try FileHandle(fileDescriptor: descriptor, closeOnDealloc: true).write(contentsOf: text)
@@ -29,19 +33,29 @@ enum ResultsFile {
 
     /// One result as a line of JSON, with its line end.
     package static func line(for result: RunResult, test: String, points: Int) throws -> Data {
-        let line = ResultLine(
+        var line = ResultLine(
             test: test, seed: result.seed, passed: result.failure == nil, points: points,
             virtualSeconds: result.virtualSeconds, servers: result.servers, rpcs: result.rpcs, bytes: result.bytes,
             commits: result.commits, digest: result.digest, wallMilliseconds: result.wallMilliseconds,
-            failure: result.failure.map {
-                ResultLine.Failure(
-                    kind: $0.kind.rawValue, nodes: $0.nodes, term: $0.term, index: $0.index,
-                    virtualTime: $0.virtualTime, section: $0.section, message: $0.message, question: $0.question)
-            },
+            failure: result.finding.map(ResultLine.Failure.init),
             proof: result.failure == nil
                 ? LabEnvironment.current.order?.proof(of: test, seed: result.seed) : nil)
+        line.warnings = result.warnings.isEmpty ? nil : result.warnings.map(ResultLine.Failure.init)
+        line.profile = LabEnvironment.current.profile.label
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         return try encoder.encode(line) + Data("\n".utf8)
+    }
+}
+
+extension ResultLine.Failure {
+    fileprivate init(_ finding: Finding) {
+        let failure = finding.failure
+        self.init(
+            kind: failure.kind.rawValue, nodes: failure.nodes, term: failure.term, index: failure.index,
+            virtualTime: failure.virtualTime, section: failure.section, message: failure.message,
+            question: failure.question)
+        severity = finding.citation.severity
+        (requirement, requirementText) = (finding.citation.requirement, finding.citation.sentence)
     }
 }

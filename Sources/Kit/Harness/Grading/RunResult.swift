@@ -40,6 +40,20 @@ package struct RunResult: Sendable {
     package var picture: String?
     /// Whether `labs` can show the run.
     var isOfCourse: Bool = true
+    /// The requirement that the failure breaks.
+    var citation: Citation?
+    /// The findings that do not decide the test.
+    package var warnings: [Finding] = []
+    /// The last events before each warning, in a run that was repeated to find them.
+    var warningEvents: [Citation: [String]] = [:]
+
+    /// The failure with its requirement.
+    package var finding: Finding? {
+        failure.map { failure in citation.map { Finding(failure, $0) } ?? Judge.strict.cite(failure) }
+    }
+
+    /// Whether a failure ended the run. A slip does not, unless the profile is strict.
+    var wasEnded: Bool { failure.map { !$0.severity.isSlip || LabEnvironment.current.profile == .strict } ?? false }
 }
 
 extension RunResult {
@@ -82,7 +96,7 @@ extension RunResult {
                 runs.\(outcome)
                 """)
         failure.virtualTime = min(virtualSeconds, second.virtualSeconds)
-        result.failure = failure
+        (result.failure, result.citation) = (failure, nil)
         return result
     }
 }

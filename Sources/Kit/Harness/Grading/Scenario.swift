@@ -6,6 +6,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
     private let isUnreliable: Bool
     private let timeLimit: Duration
     private let stepLimit: Int
+    /// Decides what each finding does to the run.
+    var judge: Judge
     private let body: @Sendable (Subject) async throws -> Void
 
     /// - Parameters:
@@ -15,15 +17,17 @@ package struct Scenario<Subject: Cluster>: Sendable {
     ///   - timeLimit: the virtual time in which the scenario must be over.
     ///   - stepLimit: the most steps that it may take; more means that messages multiply. By default more than five
     ///     times what the longest run of the reference takes.
+    ///   - judge: decides what each finding does to the run.
     ///   - body: what is done.
     package init(
         _ cluster: Subject.Type, _ setup: Subject.Setup, isUnreliable: Bool = false, timeLimit: Duration,
-        stepLimit: Int = 1_000_000, body: @escaping @Sendable (Subject) async throws -> Void
+        stepLimit: Int = 1_000_000, judge: Judge = .strict, body: @escaping @Sendable (Subject) async throws -> Void
     ) {
         self.setup = setup
         self.isUnreliable = isUnreliable
         self.timeLimit = timeLimit
         self.stepLimit = stepLimit
+        self.judge = judge
         self.body = body
     }
 
@@ -40,8 +44,19 @@ package struct Scenario<Subject: Cluster>: Sendable {
         let clock = ContinuousClock()
         let start = clock.now
         let world = world(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: choices)
-        let (cluster, failure) = hold(in: world)
-        return RunResult(seed: seed, failure: failure, world: world, cluster.figures, wall: clock.now - start)
+        let audit = LabEnvironment.current.audit
+        if audit != nil { world.findings.bounds = [] }
+        let (cluster, failure, warnings) = hold(in: world)
+        if let audit, let bounds = world.findings.bounds { Survey.audit(bounds, judge: judge, to: audit) }
+        var result = RunResult(
+            seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
+        (result.citation, result.warnings) = (failure?.citation, warnings)
+        for warning in warnings where traceEnd != nil {
+            result.warningEvents[warning.citation] = TraceReport.lastEvents(
+                LabEnvironment.current.events, in: world.simulator.trace, names: world.names,
+                about: warning.failure.nodes, until: warning.failure.lastEvent)
+        }
+        return result
     }
 
     /// - Parameter steps: after how many steps the run is stopped, if that is before its own limit.
@@ -55,8 +70,9 @@ package struct Scenario<Subject: Cluster>: Sendable {
     }
 
     /// Runs the scenario in a world.
-    /// - Returns: what it ran against, and what was wrong.
-    func hold(in world: World) -> (Subject, LabFailure?) {
+    /// - Returns: what it ran against, the finding that fails the test, and all other findings.
+    func hold(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
+        world.findings.isTolerated = judge.tolerates
         FatalEnding.world = world
         defer { FatalEnding.world = nil }
         var setup = setup
@@ -65,20 +81,31 @@ package struct Scenario<Subject: Cluster>: Sendable {
             setup[keyPath: servers] -= world.serversLeftOut
         }
         let cluster = Subject(setup, in: world)
+        let hasRunOut = Flag()
         world.simulator.didRunOut = { [weak cluster] in
+            hasRunOut.isSet = true
             if let failure = cluster?.whatWasWaitedFor { world.simulator.stop(with: failure) }
         }
-        let body = body
+        let (body, isRecovering) = (body, Flag())
         var failure = world.run {
             cluster.start()
-            try await body(cluster)
-            try await cluster.recover()
+            do { try await body(cluster) } catch is ScenarioEnded {}
+            isRecovering.isSet = true
+            do { try await cluster.recover() } catch is ScenarioEnded {}
+        }
+        if hasRunOut.isSet, let repeated = Repetitions.sentence(about: world) { failure?.message += " \(repeated)" }
+        var tolerated = world.findings.tolerated
+        // MIT's tests end before the recovery.
+        if let late = failure, isRecovering.isSet, judge.isExcused(late) {
+            tolerated.append(late)
+            failure = nil
         }
         if failure == nil {
             failure = cluster.verdict
             failure?.virtualTime = world.now.seconds
             failure?.isOfRule = true
         }
-        return (cluster, failure)
+        let verdict = judge.verdict(ending: failure, tolerated: tolerated)
+        return (cluster, verdict.failure, verdict.warnings)
     }
 }

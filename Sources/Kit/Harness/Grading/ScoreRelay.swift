@@ -17,7 +17,7 @@ struct ScoreRelay {
 
     /// Nil if this process runs all tests itself.
     static let current: ScoreRelay? = ProcessInfo.processInfo.environment["LAB_TEST_TARGETS"].map { list in
-        let named = Set(SelectedTests.filter.map { String($0.prefix { $0 != "." }) })
+        let named = Set(SelectedTests.original.map { String($0.prefix { $0 != "." }) })
         let program = SelectedTests.program
         return ScoreRelay(
             target: String(program.lastPathComponent.dropLast(runnerSuffix.count)),

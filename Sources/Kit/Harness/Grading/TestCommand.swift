@@ -37,7 +37,7 @@ struct TestCommand {
 
     /// The line for a shell.
     package var line: String {
-        var words = ["LAB_SOLUTION", "LAB_ONLY"].compactMap { name in
+        var words = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PROFILE"].compactMap { name in
             setting(name).map { "\(name)=\(Self.quoted($0))" }
         }
         words += variables

@@ -36,7 +36,7 @@ struct Workers {
         let environment = LabEnvironment.current
         guard environment.jobs > 1, !tests.contains(test) else { return }
         end()
-        let following = SelectedTests.following(test)
+        let following = SelectedTests.following(test).filter(SelectedTests.isGrader)
         let (runsNow, runsLater) = (environment.seeds.count - 1, environment.seeds.count * following.count)
         let work = runsNow * steps + runsLater * Self.stepsOfARun
         let count = min(environment.jobs, runsNow + runsLater, work / Self.stepsOfAProcess)
@@ -121,5 +121,9 @@ extension RunResult {
             bytes: line.bytes, commits: line.commits, digest: line.digest, steps: 0,
             wallMilliseconds: line.wallMilliseconds, options: "", names: MachineNames(), hints: [], paper: "",
             beginning: nil, events: [])
+        warnings = (line.warnings ?? []).map { warning in
+            let kind = LabFailure.Kind(rawValue: warning.kind, severity: warning.citation.severity)
+            return Finding(LabFailure(kind, message: warning.message), warning.citation)
+        }
     }
 }

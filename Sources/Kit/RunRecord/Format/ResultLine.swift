@@ -1,3 +1,5 @@
+import GradePolicy
+
 /// A line of the results file: what came of one (test, seed), as an object of JSON.
 package struct ResultLine: Codable, Sendable {
     /// `Target.Class/method`.
@@ -16,6 +18,10 @@ package struct ResultLine: Codable, Sendable {
     package let wallMilliseconds: Double
     /// What was wrong; nil if it passed.
     package let failure: Failure?
+    /// The findings that do not decide the test; nil if there are none.
+    package var warnings: [Failure]?
+    /// The profile and its version, such as `standard 1`.
+    package var profile: String?
     /// Of a run that was ordered and passed (`RunOrder`).
     package let proof: String?
 
@@ -31,6 +37,14 @@ package struct ResultLine: Codable, Sendable {
         package let section: String?
         package let message: String
         package let question: String?
+        package var severity: Severity?
+        /// The number of the requirement that was broken, and its sentence.
+        package var requirement, requirementText: String?
+
+        /// A line without a severity counts as a failure of liveness.
+        package var citation: Citation {
+            Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
+        }
 
         package init(
             kind: String, nodes: [Int], term: Int?, index: Int?, virtualTime: Double, section: String?, message: String,

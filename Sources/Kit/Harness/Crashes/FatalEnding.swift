@@ -3,16 +3,17 @@ import Simulation
 import Synchronization
 
 /// Says which test and seed it was, which server, when and after which events, when lab code takes the whole process
-/// down: by blocking the thread for good, or by a trap, such as an index out of range or an unwrapped nil. The tests
-/// that were to follow don't run.
+/// down: by blocking the thread for good, or by a trap, such as an index out of range or an unwrapped nil. A new
+/// process then runs the remaining tests.
 ///
 /// The crash may have come in the middle of an allocation, so the process itself can only write what was prepared
 /// before the run. A copy of it, with the same memory, tries to write the whole report; if it fails, nothing is lost.
 enum FatalEnding {
     private struct Running {
-        let test: String
-        let seed: UInt64
-        let points: Int
+        /// The runs of the test before this one.
+        var entry: Gradebook.Entry
+        let judge: Judge
+        var seed: UInt64 = 0
     }
 
     /// The signals that a trap, a wild pointer or an overflowing stack end in.
@@ -29,6 +30,9 @@ enum FatalEnding {
     private static let isArmed = Atomic(false)
     nonisolated(unsafe) private static var notice = SignalSafeBytes()
     nonisolated(unsafe) private static var resultsLine = SignalSafeBytes()
+    nonisolated(unsafe) private static var journalLine: SignalSafeBytes = SignalSafeBytes()
+    /// Nil if this process simply dies, because `labs grade` starts the next one itself.
+    nonisolated(unsafe) private static var successor: Successor?
     /// Ends with a zero, as the system wants it; empty if there is no results file.
     nonisolated(unsafe) private static var resultsPath = SignalSafeBytes()
     /// What each signal did before, by its number.
@@ -37,28 +41,39 @@ enum FatalEnding {
     /// Begins its work, once in a process.
     static func install() {
         Watchdog.patience = LabEnvironment.current.patience
+        successor = Journal.current.map(Successor.init)
         Watchdog.onAlarm(reportBlocked)
         catchSignals()
     }
 
     /// Prepares for the worst before a test's first run.
-    static func testWillBegin(_ test: String, points: Int) {
+    static func testWillBegin(_ entry: Gradebook.Entry, judge: Judge) {
         let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil))
         let path = LabEnvironment.current.results
-        let line = path == nil ? nil : try? ResultsFile.line(for: result, test: test, points: points)
+        let line = path == nil ? nil : try? ResultsFile.line(for: result, test: entry.test, points: entry.points)
+        var crashed = entry
+        crashed.add(result)
         lastWords = LastWords(
-            notice: SeedText(text(of: result, test), writing: LabEnvironment.name(ofSeed:)),
-            resultsLine: SeedText(String(decoding: line ?? Data(), as: UTF8.self), writing: \.description))
+            notice: SeedText(text(of: result, entry.test), writing: LabEnvironment.name(ofSeed:)),
+            resultsLine: SeedText(String(decoding: line ?? Data(), as: UTF8.self), writing: \.description),
+            journalLine: SeedText(Journal.line(crashed), writing: \.description))
         isArmed.store(false, ordering: .sequentiallyConsistent)
+        running.withLock { $0 = Running(entry: entry, judge: judge) }
         resultsPath.replace(with: path.map { Array($0.utf8) + [0] } ?? [])
+        successor?.prepare(toFollow: entry.test)
     }
 
     /// Prepares for the worst before a run begins.
-    static func runWillBegin(test: String, seed: UInt64, points: Int) {
-        running.withLock { $0 = Running(test: test, seed: seed, points: points) }
+    /// - Parameter entry: the runs of the test so far.
+    static func runWillBegin(_ seed: UInt64, after entry: Gradebook.Entry) {
+        running.withLock {
+            $0?.entry = entry
+            $0?.seed = seed
+        }
         isArmed.store(false, ordering: .sequentiallyConsistent)
         notice.replace(with: lastWords?.notice.naming(seed).utf8 ?? "".utf8)
         resultsLine.replace(with: lastWords?.resultsLine.naming(seed).utf8 ?? "".utf8)
+        journalLine.replace(with: lastWords?.journalLine.naming(seed).utf8 ?? "".utf8)
         isArmed.store(true, ordering: .sequentiallyConsistent)
     }
 
@@ -83,7 +98,7 @@ enum FatalEnding {
             .crashed, nodes: machine.map { $0 < 0 ? [] : [$0] } ?? [],
             message: """
                 \(whose): an index out of range, an unwrapped nil, an overflow or a recursion without end. The lines \
-                above say where. The tests after this one do not run.
+                above say where.
                 """)
     }
 
@@ -93,7 +108,7 @@ enum FatalEnding {
             message: """
                 \(machine.map { name(of: $0, in: world) } ?? "the test") has blocked the thread for \
                 \(Watchdog.patience) real seconds: look for a semaphore, a lock, sleep() or an endless loop without an \
-                await. Such a thread can't be freed, so the tests after this one do not run.
+                await.
                 """)
     }
 
@@ -117,21 +132,35 @@ enum FatalEnding {
             record: world?.recorder?.finish())
     }
 
-    /// The report, and what the tests before came to.
     private static func text(of result: RunResult, _ test: String) -> String {
-        let score = Gradebook.current.withLock { $0.scoreSoFar(seeds: LabEnvironment.current.seeds.count) }
-        return "\nerror: \(Report.failed([result], first: result, test: test))\n" + (score.map { $0 + "\n" } ?? "")
+        "\nerror: \(Report.failed([result], first: result, test: test))\n"
     }
 
-    private static func report(_ failure: LabFailure, of world: World?) {
-        guard let running = running.withLock({ $0 }) else { return }
-        let result = result(seed: running.seed, of: world, failure)
+    /// - Parameter earlier: the failure that had ended the run, if one had.
+    private static func report(_ failure: LabFailure, of world: World?, after earlier: LabFailure? = nil) {
+        guard var running = running.withLock({ $0 }) else { return }
+        let test = running.entry.test
+        var result = result(seed: running.seed, of: world, failure)
+        result.warnings = world?.findings.tolerated.map(running.judge.cite) ?? []
+        // A crash must not hide a safety violation from the cap.
+        if let cause = earlier.map(running.judge.cite)?.citation, cause.severity == .safety {
+            result.citation = Citation(
+                kind: failure.kind.rawValue, severity: .safety, requirement: cause.requirement, sentence: cause.sentence
+            )
+        }
         var bytes = SignalSafeBytes()
-        bytes.replace(with: text(of: result, running.test).utf8)
+        bytes.replace(with: text(of: result, test).utf8)
         bytes.write(to: STDOUT_FILENO)
-        _ = try? RecordFiles.save(result, of: running.test)
-        guard let path = LabEnvironment.current.results else { return }
-        try? ResultsFile.append(result, test: running.test, points: running.points, to: path)
+        _ = try? RecordFiles.save(result, of: test)
+        if let path = LabEnvironment.current.results {
+            try? ResultsFile.append(result, test: test, points: running.entry.points, to: path)
+        }
+        running.entry.add(result)
+        Journal.current?.append(running.entry)
+        Workers.current.end()
+        guard let successor, !successor.hasTests else { return }
+        Gradebook.current.withLock { $0.entries.append(running.entry) }
+        if ScoreRelay.current == nil { ScoreObserver.printScore(isOver: true) } else { testRunnerWillExit() }
     }
 
     // MARK: - A copy of the process
@@ -154,18 +183,25 @@ enum FatalEnding {
             body()
             _exit(0)
         }
+        return status(of: child) == 0
+    }
+
+    /// Waits for a child process.
+    private static func status(of child: pid_t) -> Int32 {
         var status: Int32 = -1
         while waitpid(child, &status, 0) < 0, errno == EINTR {}
-        return status == 0
+        return status
     }
 
     // MARK: - A blocked thread
 
     private static let reportBlocked: @Sendable (Int?) -> Void = { machine in
+        fflush(nil)
         // In the copy the blocked thread is gone, and what it worked on stands still.
         if !inCopy(fork, { report(block(by: machine, in: world), of: world) }) {
             report(block(by: machine, in: nil), of: nil)
         }
+        successor?.takeOver()
     }
 
     // MARK: - A crash
@@ -193,29 +229,46 @@ enum FatalEnding {
     }
 
     /// Runs in a process that is broken, perhaps in the middle of an allocation: if its copy can't tell more, it writes
-    /// what was prepared, and neither takes nor frees memory. Then the signal takes the course it would have taken.
-    private static let reportCrash: @convention(c) (Int32) -> Void = { signal in
-        if FatalEnding.isArmed.exchange(false, ordering: .sequentiallyConsistent),
-            !FatalEnding.inCopy(FatalEnding.forkInHandler, { FatalEnding.reportCrashInFull() })
-        {
-            FatalEnding.notice.write(to: STDOUT_FILENO)
-            if let path = FatalEnding.resultsPath.start {
-                FatalEnding.resultsLine.write(to: open(path, O_WRONLY | O_APPEND))
+    /// what was prepared, and neither takes nor frees memory.
+    private static let reportCrash: @convention(c) (Int32) -> Void = { FatalEnding.handleCrash(by: $0) }
+
+    private static func handleCrash(by signal: Int32) {
+        guard isArmed.exchange(false, ordering: .sequentiallyConsistent) else { return passOn(signal) }
+        // A copy dies in the usual way, so that Swift prints the backtrace.
+        if successor != nil, let child = forkInHandler?(), child >= 0 {
+            guard child > 0 else {
+                alarm(60)
+                return passOn(signal)
             }
+            _ = status(of: child)
         }
-        sigaction(signal, FatalEnding.earlierActions + Int(signal), nil)
+        if !inCopy(forkInHandler, { reportCrashInFull() }) {
+            notice.write(to: STDOUT_FILENO)
+            if let path = resultsPath.start { resultsLine.write(to: open(path, O_WRONLY | O_APPEND)) }
+            if let successor { journalLine.write(to: successor.journal) }
+        }
+        successor?.takeOver()
+        passOn(signal)
+    }
+
+    /// Lets the signal take its usual course once the handler returns.
+    private static func passOn(_ signal: Int32) {
+        sigaction(signal, earlierActions + Int(signal), nil)
         raise(signal)
     }
 
     private static func reportCrashInFull() {
+        // What is still buffered belongs before the report, which is written directly.
+        fflush(nil)
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
         var failure = crash(by: machine, in: world)
         // Code that goes on after it has broken a rule may crash while all tasks are brought to their ends.
-        if case .failure(let first as LabFailure)? = world?.simulator.ending {
-            failure.message = "\(first.message) That had ended the run (\(first.kind.rawValue)) when \(failure.message)"
-            failure.question = first.question
+        guard case .failure(let first as LabFailure)? = world?.simulator.ending else {
+            return report(failure, of: world)
         }
-        report(failure, of: world)
+        failure.message = "\(first.message) That had ended the run (\(first.kind.rawValue)) when \(failure.message)"
+        failure.question = first.question
+        report(failure, of: world, after: first)
     }
 }
 
@@ -223,55 +276,5 @@ enum FatalEnding {
 private struct LastWords {
     let notice: SeedText
     let resultsLine: SeedText
-}
-
-/// A text that names a seed here and there, made once for all seeds of a test: to make a report takes a thirtieth of
-/// what a short run takes.
-private struct SeedText {
-    /// Stands for the seed until that is known.
-    static let placeholder = UInt64.max
-
-    private let parts: [String]
-    private let write: (UInt64) -> String
-
-    /// - Parameters:
-    ///   - text: names the placeholder where it means the seed.
-    ///   - write: how it writes seeds.
-    init(_ text: String, writing write: @escaping (UInt64) -> String) {
-        parts = text.components(separatedBy: write(Self.placeholder))
-        self.write = write
-    }
-
-    func naming(_ seed: UInt64) -> String {
-        parts.joined(separator: write(seed))
-    }
-}
-
-/// Bytes that a signal handler may read: they lie in memory of their own, which stays where it is until the next
-/// `replace`, and reading them counts no references.
-private struct SignalSafeBytes {
-    private var buffer = UnsafeMutableBufferPointer<UInt8>(start: nil, count: 0)
-    private var count = 0
-
-    /// Puts other bytes in their place. No handler may read meanwhile.
-    mutating func replace(with bytes: some Collection<UInt8>) {
-        count = bytes.count
-        if count > buffer.count {
-            buffer.deallocate()
-            buffer = .allocate(capacity: count)
-        }
-        // Without memory there is nowhere to put even nothing.
-        if count > 0 { _ = buffer.update(fromContentsOf: bytes) }
-    }
-
-    /// The bytes as a string of C; nil if there are none.
-    var start: UnsafePointer<CChar>? {
-        guard count > 0, let address = buffer.baseAddress else { return nil }
-        return UnsafeRawPointer(address).assumingMemoryBound(to: CChar.self)
-    }
-
-    /// Writes all bytes, as far as the file takes them.
-    func write(to descriptor: Int32) {
-        _ = Foundation.write(descriptor, buffer.baseAddress, count)
-    }
+    let journalLine: SeedText
 }

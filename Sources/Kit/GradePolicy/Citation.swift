@@ -1,0 +1,29 @@
+/// What a run found, as summaries and score sheets cite it.
+package struct Citation: Codable, Hashable, Sendable {
+    /// The kind of failure, such as `twoLeaders`.
+    package let kind: String
+    package let severity: Severity
+    /// The number of the requirement that was broken, and its sentence. Nil if a test has a rule of its own.
+    package let requirement, sentence: String?
+
+    package init(kind: String, severity: Severity, requirement: String?, sentence: String?) {
+        (self.kind, self.severity, self.requirement, self.sentence) = (kind, severity, requirement, sentence)
+    }
+
+    /// For example `safety, 2A.3 (twoLeaders): At most one server leads a term.`
+    package var line: String {
+        guard let requirement else { return "\(severity.rawValue) (\(kind))" }
+        return "\(severity.rawValue), \(requirement) (\(kind))" + (sentence.map { ": \($0)" } ?? "")
+    }
+}
+
+extension Citation: Comparable {
+    /// By severity, then in the order of the requirements: the kit's own first, and unnumbered findings last.
+    package static func < (left: Citation, right: Citation) -> Bool { left.rank < right.rank }
+
+    private var rank: (Severity, Int, String, Int, String) {
+        let pieces = requirement?.split(separator: ".") ?? []
+        let lab = pieces.first.map { Int($0.prefix(while: \.isNumber)) ?? 0 } ?? .max
+        return (severity, lab, String(pieces.first ?? ""), pieces.last.flatMap { Int($0) } ?? 0, kind)
+    }
+}

@@ -1,0 +1,63 @@
+/// A lab's requirements, and how each profile counts its tests.
+package struct Rubric: Codable, Sendable {
+    /// The lab's folder, such as `Lab2Raft`.
+    package let lab: String
+    package let requirements: [Requirement]
+    /// The tests that MIT's tester has too.
+    package let mitTests: [String]
+    /// The tests whose points in the standard profile differ from those in their source.
+    package let standardPoints: [String: Int]
+    /// The tests that only the standard profile has.
+    package let standardOnly: [String]
+    /// The rubrics whose requirements still hold here, the nearest first.
+    package let buildsOn: [Rubric]
+
+    package init(
+        lab: String, buildsOn: [Rubric], requirements: [Requirement], mitTests: [String] = [],
+        standardPoints: [String: Int] = [:], standardOnly: [String] = []
+    ) {
+        (self.lab, self.buildsOn, self.requirements) = (lab, buildsOn, requirements)
+        (self.mitTests, self.standardPoints, self.standardOnly) = (mitTests, standardPoints, standardOnly)
+    }
+
+    /// Its own requirements, and then those that it builds on.
+    package var allRequirements: [Requirement] { requirements + buildsOn.flatMap(\.allRequirements) }
+
+    /// Where a test comes in the order of the requirements. Nil if it is not one of the lab's own tests.
+    package func position(of test: TestName) -> Int? {
+        guard requirements.contains(where: { $0.part == test.part }) else { return nil }
+        return requirements.flatMap(\.tests).firstIndex(where: test.matches)
+    }
+
+    package func isMITs(_ test: TestName) -> Bool {
+        position(of: test) != nil && mitTests.contains(where: test.matches)
+    }
+
+    /// What a test is worth. A test that somebody has added is worth the same in every profile.
+    /// - Parameter declared: the points in its source.
+    /// - Returns: nil if the profile does not have the test.
+    package func points(of test: TestName, declared: Int, in profile: Profile) -> Int? {
+        guard position(of: test) != nil else { return declared }
+        return switch profile {
+        case .mit: isMITs(test) ? declared : nil
+        case .standard: standardPoints.first { test.matches($0.key) }?.value ?? declared
+        case .strict: standardOnly.contains(where: test.matches) ? nil : declared
+        }
+    }
+
+    /// The requirement that a kind of failure breaks in a test: one that names the test, or else a general one.
+    /// - Parameter isOfInvariant: whether an invariant found it, in which case a general requirement comes first.
+    package func requirement(brokenBy kind: String, in test: TestName, isOfInvariant: Bool) -> Requirement? {
+        let candidates = allRequirements.filter { $0.kinds.contains(kind) }
+        let own = position(of: test) == nil ? [] : requirements.filter { $0.kinds.contains(kind) }
+        let named = own.filter { ($0.tests + $0.alsoIn).contains(where: test.matches) }
+        let general = (named + candidates).first(where: \.isGeneral)
+        return isOfInvariant ? general ?? named.first : named.first ?? general
+    }
+
+    /// Whether a test is about a requirement, so that a slip against it fails the test.
+    package func charges(_ number: String, in test: TestName) -> Bool {
+        position(of: test) != nil
+            && requirements.contains { $0.number == number && $0.tests.contains(where: test.matches) }
+    }
+}

@@ -1,0 +1,18 @@
+/// How much harm a finding does. The most serious comes first.
+public enum Severity: String, CaseIterable, Codable, Comparable, Sendable {
+    /// A safety property of the protocol, linearizability or durability is violated.
+    case safety
+    /// There is no progress, or the code crashes, hangs or cannot be run.
+    case liveness
+    /// The solution needs too many messages, bytes or milliseconds.
+    case efficiency
+    /// A rule about timers or roles is broken, without harm to safety or progress in this run.
+    case convention
+
+    /// Whether such a finding lets the run go on.
+    public var isSlip: Bool { self > .liveness }
+
+    public static func < (left: Severity, right: Severity) -> Bool {
+        allCases.firstIndex(of: left) ?? 0 < allCases.firstIndex(of: right) ?? 0
+    }
+}

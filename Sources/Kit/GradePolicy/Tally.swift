@@ -1,0 +1,80 @@
+/// Adds up the points of graded tests, and caps each lab in which a run violated safety.
+package struct Tally: Sendable {
+    /// What one test contributes.
+    package struct Item: Sendable {
+        let part: String
+        let earned, worth: Int
+        let isPassed, isUnsafe, isMITs: Bool
+
+        /// - Parameters:
+        ///   - part: such as `Lab2A`.
+        ///   - isUnsafe: whether any of its runs violated safety.
+        ///   - isMITs: whether it is one of MIT's tests.
+        package init(part: String, earned: Int, worth: Int, isPassed: Bool, isUnsafe: Bool, isMITs: Bool) {
+            (self.part, self.earned, self.worth) = (part, earned, worth)
+            (self.isPassed, self.isUnsafe, self.isMITs) = (isPassed, isUnsafe, isMITs)
+        }
+    }
+
+    /// The sum of some tests.
+    package struct Sum: Sendable {
+        package let name: String
+        package fileprivate(set) var earned: Int
+        package let worth, passed, tests: Int
+
+        fileprivate init(_ name: String, _ items: [Item]) {
+            self.name = name
+            (earned, worth) = (items.reduce(0) { $0 + $1.earned }, items.reduce(0) { $0 + $1.worth })
+            (passed, tests) = (items.count(where: \.isPassed), items.count)
+        }
+
+        /// For example `Lab2A: 5 of 16 points, 1 of 4 tests`.
+        package var line: String {
+            "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
+        }
+    }
+
+    /// The parts in order, after the cap.
+    package private(set) var parts: [Sum]
+    /// All parts together, after the cap.
+    package private(set) var total: Sum
+    /// MIT's tests, before the cap. Nil unless the profile is `standard` and some were graded.
+    package let mit: Sum?
+    /// A sentence for each lab that lost points to the cap.
+    package private(set) var caps: [String] = []
+
+    /// - Parameter safetyCap: a percentage. Only the standard profile applies it.
+    package init(_ items: [Item], profile: Profile, safetyCap: Int) {
+        parts = Dictionary(grouping: items, by: \.part).sorted { $0.key < $1.key }.map { Sum($0.key, $0.value) }
+        total = Sum("all", items)
+        let mits = items.filter(\.isMITs)
+        mit = profile == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
+        guard profile == .standard else { return }
+        for lab in Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) }).sorted() { cap(lab, at: safetyCap) }
+    }
+
+    /// Scales the lab's parts down together, so that they still add up to the total.
+    private mutating func cap(_ lab: String, at percent: Int) {
+        let indices = parts.indices.filter { Self.lab(of: parts[$0].name) == lab }
+        let earned = indices.reduce(0) { $0 + parts[$1].earned }
+        let limit = indices.reduce(0) { $0 + parts[$1].worth } * percent / 100
+        guard earned > limit else { return }
+        var before = 0
+        for index in indices {
+            let after = before + parts[index].earned
+            parts[index].earned = after * limit / earned - before * limit / earned
+            before = after
+        }
+        total.earned -= earned - limit
+        caps.append("\(lab) is capped at \(percent) % because a run violated safety: \(limit) points, not \(earned).")
+    }
+
+    /// `Lab2` for `Lab2A`. Tests that belong to no part are a lab of their own.
+    private static func lab(of part: String) -> String {
+        let number = part.dropFirst(3).prefix(while: \.isNumber)
+        return part.hasPrefix("Lab") && !number.isEmpty ? "Lab\(number)" : part
+    }
+}
+
+/// For example `1 seed` or `10 seeds`.
+package func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }

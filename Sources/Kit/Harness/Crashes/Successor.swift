@@ -1,0 +1,49 @@
+import Foundation
+
+/// The process that runs the remaining tests after a crash. It is prepared in advance, because a signal handler cannot
+/// allocate memory.
+struct Successor {
+    private typealias Strings = UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>
+
+    /// The descriptor of the journal.
+    let journal: Int32
+    /// Whether any grader follows the current test.
+    private(set) var hasTests: Bool = false
+    private let program: UnsafeMutablePointer<CChar>?
+    private let arguments: Strings
+    private let environment: Strings
+
+    init(_ journal: Journal) {
+        self.journal = journal.descriptor
+        program = strdup(SelectedTests.program.path)
+        arguments = Self.strings([CommandLine.arguments[0], ""])
+        // One backtrace is enough, and each takes seconds.
+        let variables = ProcessInfo.processInfo.environment
+            .merging([Journal.variable: "\(journal.descriptor)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
+        environment = Self.strings(variables.map { "\($0.key)=\($0.value)" })
+    }
+
+    /// - Parameter test: the test that is about to run.
+    mutating func prepare(toFollow test: String) {
+        let following = SelectedTests.following(test)
+        hasTests = following.contains(where: SelectedTests.isGrader)
+        free(arguments[1])
+        arguments[1] = strdup(following.joined(separator: ","))
+    }
+
+    /// Replaces this process, or ends it as a failed test run if no tests remain. Returns only if that fails.
+    func takeOver() {
+        guard hasTests, let program else { _exit(1) }
+        var none = sigset_t()
+        sigemptyset(&none)
+        pthread_sigmask(SIG_SETMASK, &none, nil)
+        execve(program, arguments, environment)
+    }
+
+    /// A list of C strings that ends with a null pointer.
+    private static func strings(_ texts: [String]) -> Strings {
+        let list = Strings.allocate(capacity: texts.count + 1)
+        list.initialize(from: texts.map { strdup($0) } + [nil], count: texts.count + 1)
+        return list
+    }
+}

@@ -1,0 +1,113 @@
+import Foundation
+
+/// What `swift test` prints at the end: the failures in the order in which to fix them, the warnings, the score, and
+/// the next command. It claims nothing about tests that did not run.
+struct Summary {
+    /// The tests in which one requirement was broken, in the order of the hand-out.
+    private typealias Group = (citation: Citation, tests: [(entry: Gradebook.Entry, runs: Gradebook.Occurrences)])
+
+    let entries: [Gradebook.Entry]
+    /// How many seeds each test was to run.
+    let seeds: Int
+    var profile: Profile = .standard
+    var safetyCap: Int = Profile.defaultSafetyCap
+    /// Whether all tests that were asked for have run.
+    var isOver: Bool = true
+
+    /// Nil if no test ran.
+    var text: String? {
+        guard !entries.isEmpty else { return nil }
+        let failures = groups { $0.worst.map { [$0] } ?? [] }
+        var lines = [""] + section(of: failures) + section(ofWarnings: groups(by: \.warnings)) + score
+        if isOver, let (why, command) = nextStep(after: failures.first) { lines += ["Next, \(why):", command.line] }
+        return lines.joined(separator: "\n")
+    }
+
+    private func groups(by occurrences: (Gradebook.Entry) -> [Gradebook.Occurrences]) -> [Group] {
+        let ordered = entries.sorted {
+            ($0.part, $0.position ?? .max, $0.test) < ($1.part, $1.position ?? .max, $1.test)
+        }
+        let all = ordered.flatMap { entry in occurrences(entry).map { (entry: entry, runs: $0) } }
+        return Dictionary(grouping: all, by: \.runs.citation).sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    }
+
+    private func section(of failures: [Group]) -> [String] {
+        guard !failures.isEmpty else { return [] }
+        return ["Failures, in the order in which to fix them"]
+            + failures.flatMap { citation, tests in
+                let shown = tests.prefix(3).map { entry, occurrences in
+                    let method = TestName(entry.test).method
+                    return occurrences.runs == entry.seeds
+                        ? "\(method)" : "\(method) (\(occurrences.runs) of \(entry.seeds))"
+                }
+                let more = tests.count > 3 ? " and \(tests.count - 3) more" : ""
+                return Report.wrapped(citation.line, indent: 2) + ["      \(shown.joined(separator: ", "))\(more)"]
+            }
+    }
+
+    private func section(ofWarnings warnings: [Group]) -> [String] {
+        guard !warnings.isEmpty else { return [] }
+        return ["Warnings, which cost no points"]
+            + warnings.flatMap { citation, tests in
+                let runs = counted(tests.reduce(0) { $0 + $1.runs.runs }, "run")
+                // A test that passes shows the warning's own report.
+                let example = tests.first { $0.entry.failures.isEmpty } ?? tests[0]
+                return Report.wrapped(citation.line, indent: 2) + [
+                    "      in \(runs) of \(counted(tests.count, "test")). Replay one with:",
+                    TestCommand.replay(example.entry.test, seed: example.runs.seed).line,
+                ]
+            }
+    }
+
+    private var score: [String] {
+        let items = entries.map { entry in
+            Tally.Item(
+                part: entry.part, earned: entry.failures.isEmpty ? entry.points : 0, worth: entry.points,
+                isPassed: entry.failures.isEmpty, isUnsafe: entry.worst?.citation.severity == .safety,
+                isMITs: entry.isMITs)
+        }
+        let tally = Tally(items, profile: profile, safetyCap: safetyCap)
+        let sums = tally.parts + (tally.parts.count > 1 ? [tally.total] : []) + [tally.mit].compactMap(\.self)
+        return [
+            "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
+        ]
+            + (sums.map(\.line) + tally.caps).map { "  \($0)" }
+    }
+
+    // MARK: - The next step
+
+    private func nextStep(after failure: Group?) -> (why: String, command: TestCommand)? {
+        if let first = failure?.tests.first {
+            return ("replay the first of these failures", .replay(first.entry.test, seed: first.runs.seed))
+        }
+        let ran = Set(entries.map(\.part)).sorted()
+        if seeds < LabEnvironment.defaultSeedCount {
+            let filter = entries.count == 1 ? entries[0].test : common(ran)
+            return ("more seeds than \(seeds)", TestCommand(filter: filter))
+        }
+        if entries.count == 1 { return ("all tests of this part", TestCommand(filter: ran[0])) }
+        if seeds < 100 {
+            return ("many seeds, before you believe it", TestCommand(variables: ["LAB_SEEDS=100"], filter: common(ran)))
+        }
+        let parts = Self.allParts
+        guard let last = ran.last.flatMap(parts.firstIndex), last + 1 < parts.count else { return nil }
+        return ("the next part", TestCommand(filter: parts[last + 1]))
+    }
+
+    /// A filter for all of these parts: `Lab2` for `Lab2A` and `Lab2B`.
+    private func common(_ parts: [String]) -> String {
+        let prefix = parts.dropFirst().reduce(parts[0]) { $0.commonPrefix(with: $1) }
+        return prefix == "Lab" ? "Lab[0-9]" : prefix
+    }
+
+    /// All parts, in the order in which people do them: `Tests/<Lab>/2A` holds the graders of `Lab2A`.
+    private static var allParts: [String] {
+        let root = URL(fileURLWithPath: #filePath).pathComponents.dropLast(5).joined(separator: "/")
+        let tests = URL(fileURLWithPath: root).appendingPathComponent("Tests")
+        let labs = (try? FileManager.default.contentsOfDirectory(atPath: tests.path)) ?? []
+        let folders = labs.flatMap { lab in
+            (try? FileManager.default.contentsOfDirectory(atPath: tests.appendingPathComponent(lab).path)) ?? []
+        }
+        return folders.filter { $0.first?.isNumber == true }.map { "Lab\($0)" }.sorted()
+    }
+}

@@ -1,0 +1,92 @@
+import GradePolicy
+import Simulation
+
+/// The findings that a run went on after, and the bounds that it enforced.
+package struct Findings {
+    /// A bound as a requirement states it, with the failure for exceeding it.
+    package struct Bound: Hashable {
+        package let text: String
+        package let kind: LabFailure.Kind
+        package let requirement: String?
+    }
+
+    /// Whether the run goes on after a finding. The harness decides that by the profile.
+    package var isTolerated: (LabFailure) -> Bool = { _ in false }
+    /// The first finding of each kind and requirement, in order.
+    package fileprivate(set) var tolerated: [LabFailure] = []
+    /// Nil unless somebody compares the bounds with the requirements.
+    package var bounds: Set<Bound>?
+}
+
+/// Ends a scenario after a slip that it cannot continue from. The cluster must still recover.
+package struct ScenarioEnded: Error {}
+
+extension World {
+    /// Ends the run: a rule is broken that holds at every step, whatever a test does.
+    public func fail(_ failure: LabFailure) {
+        var failure = failure
+        failure.isOfRule = true
+        simulator.stop(with: failure)
+    }
+
+    /// Reports that an invariant is broken. This ends the run, unless the profile tolerates the finding.
+    package func violate(_ failure: LabFailure) {
+        var failure = failure
+        failure.isOfRule = true
+        if !tolerates(failure) { simulator.stop(with: failure) }
+    }
+
+    /// Reports what a test's check has found. The test goes on if the profile tolerates the finding.
+    /// - Throws: the failure otherwise. Only a lab's own tests tolerate findings of their own checks.
+    package func report(_ failure: LabFailure) throws(LabFailure) {
+        guard tolerates(failure) else { throw failure }
+    }
+
+    /// Like `report`, for a scenario that cannot continue: `throw world.endScenario(with: failure)`.
+    package func endScenario(with failure: LabFailure) -> any Error {
+        tolerates(failure) ? ScenarioEnded() : failure
+    }
+
+    private func tolerates(_ failure: LabFailure) -> Bool {
+        guard simulator.ending == nil, findings.isTolerated(failure) else { return false }
+        if !findings.tolerated.contains(where: { $0.kind == failure.kind && $0.requirement == failure.requirement }) {
+            var failure = dated(failure)
+            failure.lastEvent = failure.lastEvent ?? now
+            findings.tolerated.append(failure)
+            note("\(failure.kind.rawValue) (\(failure.severity.rawValue)); the run goes on", by: MachineNames.tester)
+        }
+        return true
+    }
+
+    // MARK: - Bounds
+
+    /// Declares a bound that the test is about to enforce. `labs requirements` checks that a requirement states it.
+    /// - Parameters:
+    ///   - unit: follows the number in the requirement's sentence, such as `RPCs` or `bytes`.
+    ///   - kind: the failure for exceeding the bound.
+    ///   - requirement: the number that this failure cites, if it names one.
+    package func enforces(_ bound: Double, _ unit: String, _ kind: LabFailure.Kind, citing requirement: String? = nil) {
+        guard findings.bounds != nil else { return }
+        findings.bounds?.insert(.init(text: "\(bound.withSeparators) \(unit)", kind: kind, requirement: requirement))
+    }
+
+    /// The same for a whole number.
+    package func enforces(_ bound: Int, _ unit: String, _ kind: LabFailure.Kind, citing requirement: String? = nil) {
+        enforces(Double(bound), unit, kind, citing: requirement)
+    }
+
+    /// The same for a time, which a requirement states as `700 ms` below a second, and otherwise as `3.5 s`.
+    package func enforces(_ bound: Duration, _ kind: LabFailure.Kind, citing requirement: String? = nil) {
+        let (unit, name): (Duration, String) = bound < .seconds(1) ? (.milliseconds(1), "ms") : (.seconds(1), "s")
+        enforces(bound / unit, name, kind, citing: requirement)
+    }
+}
+
+extension Double {
+    /// For example `50,000` or `4.5`, in any locale.
+    fileprivate var withSeparators: String {
+        guard self == rounded() else { return "\((self * 1000).rounded() / 1000)" }
+        let digits = Array("\(Int(self))")
+        return digits.indices.map { ($0 > 0 && (digits.count - $0) % 3 == 0 ? "," : "") + String(digits[$0]) }.joined()
+    }
+}

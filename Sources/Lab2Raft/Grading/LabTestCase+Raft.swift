@@ -43,6 +43,7 @@ extension RaftCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .raft }
     package static var hasOwnService: Bool { false }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 

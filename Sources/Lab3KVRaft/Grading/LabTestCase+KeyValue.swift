@@ -47,6 +47,7 @@ extension KVCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .keyValue }
     package static var hasOwnService: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 

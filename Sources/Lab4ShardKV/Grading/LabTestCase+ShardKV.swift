@@ -60,6 +60,7 @@ extension ShardCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .shardKV }
     package static var hasOwnService: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 

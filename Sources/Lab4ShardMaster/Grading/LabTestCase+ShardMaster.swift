@@ -36,6 +36,7 @@ extension MasterCluster: Cluster {
         let isTimed: Bool
     }
 
+    package static var rubric: Rubric { .shardMaster }
     package static var hasOwnService: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 

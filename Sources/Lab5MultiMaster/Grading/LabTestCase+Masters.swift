@@ -45,6 +45,7 @@ extension MultiMasterCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .multiMaster }
     package static var hasOwnService: Bool { true }
 
     package func start() {

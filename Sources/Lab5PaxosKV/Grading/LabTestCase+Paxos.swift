@@ -50,6 +50,7 @@ extension PaxosCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .paxos }
     package static var hasOwnService: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 

@@ -50,6 +50,7 @@ extension ReadCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .reads }
     package static var hasOwnService: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 

@@ -51,6 +51,7 @@ extension MemberCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .membership }
     package static var hasOwnService: Bool { false }
 
     package func start() { servers.startAll() }

@@ -55,6 +55,7 @@ extension CurpCluster: Cluster {
         }
     }
 
+    package static var rubric: Rubric { .curp }
     package static var hasOwnService: Bool { true }
 
     package func start() {

@@ -385,7 +385,7 @@ let libraries: [String: [String]] = [
 /// What must be built. Of all other targets, the package holds only those that these import.
 let wanted: [Target] =
     if let tool = tools[toolName] {
-        [program("labs-\(toolName)", of: ["Common", "Shared"] + tool.folders, imports: tool.imports)]
+        [program("labs-\(toolName)", of: ["Common", "Shared"] + tool.folders, imports: ["GradePolicy"] + tool.imports)]
     } else if allLabs.isEmpty {
         kitTargets.filter { libraries[$0.name] != nil }
     } else {

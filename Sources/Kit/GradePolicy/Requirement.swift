@@ -26,23 +26,3 @@ package struct Requirement: Codable, Sendable {
     /// The part that it belongs to, such as `2A`.
     package var part: Substring { number.prefix { $0 != "." } }
 }
-
-/// The name of a test, taken apart.
-package struct TestName: Sendable {
-    /// `2A` if its target is `Lab2ATests`. Nil for any other target, such as that of a hidden test.
-    package let part: Substring?
-    package let method: Substring
-
-    /// - Parameter name: `Target.Class/method`.
-    package init(_ name: String) {
-        let target = name.prefix { $0 != "." }
-        part = target.hasPrefix("Lab") && target.hasSuffix("Tests") ? target.dropFirst(3).dropLast(5) : nil
-        method = name.split(separator: "/").last ?? ""
-    }
-
-    /// Whether a rubric means this test by `testName` or `3B/testName`.
-    package func matches(_ name: String) -> Bool {
-        guard let part, name.hasSuffix(method) else { return false }
-        return name == method || name == "\(part)/\(method)"
-    }
-}

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 import RunRecord
 
 /// The built test bundle, run as a process of its own.
@@ -162,8 +163,26 @@ struct Grader {
         return Run(process: process, file: file, tests: tests)
     }
 
-    /// The names of all tests of the lab in the bundle.
+    /// The names of the lab's tests that the profile has.
     func tests() throws -> [String] {
+        guard Profile.chosen != .standard else { return try listedTests() }
+        let tests = try survey().filter { $0.points[Profile.chosen.rawValue] != nil }.map(\.test)
+        guard !tests.isEmpty else {
+            throw CommandError("the profile \(Profile.chosen.label) has no tests of \(lab ?? "any lab").", status: 2)
+        }
+        return tests
+    }
+
+    /// What the lab's tests say about themselves, without running.
+    func survey() throws -> [SurveyLine] {
+        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
+        defer { try? FileManager.default.removeItem(at: file) }
+        _ = try start(listedTests(), environment: [SurveyLine.variable: file.path]).finish()
+        let lines = ((try? Data(contentsOf: file)) ?? Data()).split(separator: 0x0a)
+        return try lines.map { try JSONDecoder().decode(SurveyLine.self, from: $0) }
+    }
+
+    private func listedTests() throws -> [String] {
         let output = Pipe()
         let process = try process(["--list-tests"], output: output)
         try process.run()

@@ -11,7 +11,7 @@ enum Tool: String, CaseIterable {
         case .student: ["replay", "why", "shrink", "soak", "compare", "watch"]
         case .check: ["check"]
         case .instructor: ["grade", "merge", "release", "cheats"]
-        case .maintainer: ["zoo", "mutants", "determinism", "instructions"]
+        case .maintainer: ["zoo", "mutants", "determinism", "instructions", "requirements"]
         case .bench: ["bench"]
         }
     }

@@ -3,7 +3,7 @@ let usage = """
     usage: labs grade [LAB...] --solution DIR [--seeds N] [--seeds-file FILE] [--hidden DIR] [--jobs N]
                       [--format FORMAT] [--out FILE] [--strict] [--require-sandbox] [--allow NAME]
                       [--points-by-rate] [--hidden-tells rule|name|points] [--isolate] [--home DIR]
-                      [--allow-untested-compiler]
+                      [--allow-untested-compiler] [--profile mit|standard|strict] [--safety-cap PERCENT]
            labs grade [LAB...] --class DIR --to OUT [--shard K/N] [the same options, but --out]
            labs merge FOLDER... --to OUT
            labs release --to DIR
@@ -22,13 +22,15 @@ let usage = """
            labs bench [--graders BUNDLE] [--lab Lab5|Lab6|Lab7|Lab8 | --floor] [--html FILE] [--json FILE]
            labs determinism --graders BUNDLE [--lab LAB] [--pairs N]
            labs instructions --graders BUNDLE [--lab LAB] [--write]
+           labs requirements [LAB] --graders BUNDLE [--audit FILE] [--write] [--publish PROFILE]
            labs zoo FOLDER... [--only PATCH] [--quick] [--shrink] [--release] [--afresh] [--json FILE]
            labs mutants LAB [--list] [--only TEXT] [--unexplained] [--seeds N] [--graders LAB] [--json FILE]
            labs completion bash|zsh
            labs --version
 
     Every command takes --kit DIR, the course's top folder. Without it, labs uses the kit around the current folder,
-    or else the one that it was installed or built with.
+    or else the one that it was installed or built with. Every command that runs tests also takes
+    --profile mit|standard|strict, which is the same as LAB_PROFILE; see HANDOUT, "How tests are scored".
 
     grade         the score of a submission: a directory of the shape of Labs/, inside or outside this repository. LAB
                   is Lab2, Lab3A and so on, all labs if it is left out. See HANDOUT, chapter 8.
@@ -36,6 +38,9 @@ let usage = """
                   was not tested with, unless you pass --allow-untested-compiler.
                   --seeds N runs each test with N seeds (10), drawn anew; --seeds-file FILE with those in a file, which
                   is made if there is none. --out FILE is written again after each test.
+                  --profile chooses the tests and rules (standard). In standard, a lab in which any run violates safety
+                  gets at most --safety-cap PERCENT (75) of its points. A class keeps the profile and the cap with which
+                  it was first graded, unless you name others.
                   --points-by-rate counts runs (200 seeds): of a test that is worth w, p passes of n runs earn
                   w * (2p - n) / n, rounded down, never less than 0. Else a test's runs must all pass.
                   --hidden-tells says what a hidden test tells students: its name and the rule that was broken (rule),
@@ -119,6 +124,10 @@ let usage = """
     instructions  counts the instructions that fixed runs take, with valgrind, and compares them with the counts on
                   file, Tests/<Lab>/instructions.json: a test that takes over 5 % more fails. --write makes these the
                   new counts.
+    requirements  checks that each test, kind of failure and bound of a lab is in a requirement and the other way round,
+                  that the hand-out shows them, and that no published profile has changed. --write brings the hand-out
+                  up to date. --audit FILE takes the bounds from a run with LAB_AUDIT=FILE, instead of running the
+                  tests. --publish PROFILE puts the tests and points of a new version on file.
     zoo           applies each patch of a folder (such as Sources/Lab2Raft/BugZoo) to a copy of the reference, runs the
                   graders of its lab, and prints which tests caught it, or that a right solution passed them. What is
                   known of a patch is kept in .build/zoo until the patch, the reference or the graders change, so a hunt

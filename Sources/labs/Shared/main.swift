@@ -1,9 +1,11 @@
 // The entry of every tool that the launcher starts. The manifest defines the name of each folder that the tool holds.
 
 import Foundation
+import GradePolicy
 
 exit {
     var arguments = Arguments(CommandLine.arguments.dropFirst())
+    try Profile.choose(from: &arguments)
     switch arguments.next() {
     #if Student
         case "replay": return try replay(&arguments)
@@ -25,6 +27,7 @@ exit {
     #if Maintainer
         case "determinism": try determinism(&arguments)
         case "instructions": try instructions(&arguments)
+        case "requirements": try requirements(&arguments)
         case "zoo": try zoo(&arguments)
         case "mutants": try mutants(&arguments)
     #endif

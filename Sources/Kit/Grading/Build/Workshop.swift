@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 
 /// A copy of the kit in which submissions are built, one after the other: the graders' own manifest, flags and sources,
@@ -28,7 +29,7 @@ package final class Workshop {
     private let lock: Int32
 
     private var package: String { "\(home)/package" }
-    private var examFile: String { "\(home)/exam.json" }
+    private var examFile: String { "\(home)/exams.json" }
     /// Says for which labs, and with which compiler, the exam was made.
     private var settingsFile: String { "\(home)/settings.txt" }
     /// The names that its graders use: reading them takes seconds.
@@ -44,8 +45,8 @@ package final class Workshop {
     /// The graders that were built without a submission.
     private var ownBundle: String { "\(home)/own.xctest" }
 
-    /// What a submission is asked.
-    package private(set) var exam = Exam(tests: [])
+    /// The exams by the names of their profiles.
+    private var exams: [String: Exam] = [:]
     /// What keeps runs from the machine.
     package private(set) var sandbox: Sandbox!
 
@@ -69,6 +70,9 @@ package final class Workshop {
     }
 
     deinit { close(lock) }
+
+    /// What a submission is asked.
+    package func exam(of profile: Profile) -> Exam { exams[profile.rawValue] ?? Exam(tests: []) }
 
     // MARK: - The kit
 
@@ -104,13 +108,13 @@ package final class Workshop {
             try? FileManager.default.removeItem(atPath: ownBundle)
             try FileManager.default.copyItem(atPath: bundle, toPath: ownBundle)
             try? FileManager.default.removeItem(atPath: "\(home)/root")
-            let exam = try Exam(
-                surveying: ownBundle, servers: product,
+            let exams = try Exam.survey(
+                ownBundle,
                 hiddenTargets: try FileManager.default.contentsOfDirectory(atPath: "\(package)/Tests/Hidden"),
                 file: "\(home)/exam.jsonl")
-            try JSONEncoder().encode(exam).write(to: URL(fileURLWithPath: examFile), options: .atomic)
+            try JSONEncoder().encode(exams).write(to: URL(fileURLWithPath: examFile), options: .atomic)
         }
-        exam = try JSONDecoder().decode(Exam.self, from: Data(contentsOf: URL(fileURLWithPath: examFile)))
+        exams = try JSONDecoder().decode([String: Exam].self, from: Data(contentsOf: URL(fileURLWithPath: examFile)))
         sandbox = Sandbox(root: try RuntimeRoot("\(home)/root", for: ownBundle), tryingWith: ownBundle)
     }
 

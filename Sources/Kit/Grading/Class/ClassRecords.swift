@@ -21,7 +21,7 @@ package struct ClassRecords {
 
     /// The sheet of a submission that was graded to its end; nil if something has changed since.
     package func sheet(of name: String, fingerprint: String) -> ScoreSheet? {
-        record("\(folder)/records/\(name).json").flatMap {
+        Self.record("\(folder)/records/\(name).json").flatMap {
             $0.fingerprint == fingerprint && $0.sheet.isComplete ? $0.sheet : nil
         }
     }
@@ -42,7 +42,10 @@ package struct ClassRecords {
     }
 
     /// All sheets.
-    package var sheets: [ScoreSheet] {
+    package var sheets: [ScoreSheet] { Self.sheets(in: folder) }
+
+    /// The sheets in a folder, which need not exist.
+    package static func sheets(in folder: String) -> [ScoreSheet] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/records")) ?? []
         return names.filter { $0.hasSuffix(".json") }.sorted().compactMap { record("\(folder)/records/\($0)")?.sheet }
     }
@@ -65,7 +68,7 @@ package struct ClassRecords {
         try Data(ClassTable(sheets).csv.utf8).write(to: URL(fileURLWithPath: "\(folder)/scores.csv"), options: .atomic)
     }
 
-    private func record(_ path: String) -> Record? {
+    private static func record(_ path: String) -> Record? {
         FileManager.default.contents(atPath: path).flatMap { try? JSONDecoder().decode(Record.self, from: $0) }
     }
 }

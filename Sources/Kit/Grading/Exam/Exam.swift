@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 
 /// What a submission is asked: the tests, and what each is worth. It comes from a build without any submission, so that
@@ -12,17 +13,18 @@ package struct Exam: Codable, Equatable, Sendable {
         package let points: Int
         /// Whether only the instructor knows it.
         package let isHidden: Bool
+        /// True if it counts toward MIT's subtotal. Otherwise nil, so that stored exams keep their fingerprints.
+        package let isMITs: Bool?
 
         /// - Parameters:
         ///   - name: `Target.Class/method`
         ///   - points: what it is worth.
         ///   - isHidden: whether only the instructor knows it.
-        package init(name: String, points: Int, isHidden: Bool = false) {
+        ///   - isMITs: whether it counts toward MIT's subtotal.
+        package init(name: String, points: Int, isHidden: Bool = false, isMITs: Bool = false) {
             self.name = name
-            let names = name.prefix { $0 != "/" }.split(separator: ".").map(String.init)
-            part =
-                names.lazy.compactMap { $0.prefixMatch(of: /Lab[0-9]+[A-Z]/) }.first.map { String($0.output) }
-                ?? names.first ?? name
+            part = TestName(name).coursePart
+            self.isMITs = isMITs ? true : nil
             self.points = points
             self.isHidden = isHidden
         }

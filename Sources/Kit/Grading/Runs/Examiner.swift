@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 import Synchronization
 
@@ -18,6 +19,8 @@ package final class Examiner: Sendable {
         package var limit = Duration.seconds(600)
         /// How runs become points, and so when the rest of a test is left out, since it can't earn any more.
         package var scoring = Scoring.allOrNothing
+        /// Which findings fail a test.
+        package var profile: Profile = .standard
 
         /// - Parameters:
         ///   - program: the graders, and the submission.
@@ -143,7 +146,7 @@ package final class Examiner: Sendable {
     private func converse(_ names: [String], seeds: [UInt64], lane: Int) throws -> (Ledger, Conversation.Outcome) {
         var ledger = Ledger(tests: names, seeds: seeds)
         let environment = rules.sandbox.environment(of: rules.program).merging([
-            "LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4",
+            "LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4", "LAB_PROFILE": rules.profile.rawValue,
             "LAB_FAILURES": "\(rules.scoring.failuresThatDecide(of: self.seeds.count))",
         ]) { $1 }
         var conversation = try Conversation(

@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 
 /// What one process reported, as far as it counts: for each (test, seed) that it was asked to run exactly one line, and
@@ -19,6 +20,14 @@ package struct Ledger: Sendable {
         package let message: String
         package let question: String?
         package let section: String?
+        /// Nil in grades that were stored without one, and for a test that was not run.
+        package var severity: Severity?
+        /// The number of the requirement that was broken, and its sentence.
+        package var requirement, requirementText: String?
+
+        package var citation: Citation {
+            Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
+        }
 
         /// The kinds with which lab code takes the whole process down.
         var endedProcess: Bool { ["crashed", "blocked"].contains(kind) }
@@ -31,6 +40,7 @@ package struct Ledger: Sendable {
         let digest: String
         let proof: String?
         let failure: Failure?
+        let warnings: [Failure]?
     }
 
     private struct Pair: Hashable {
@@ -38,9 +48,13 @@ package struct Ledger: Sendable {
         let seed: UInt64
     }
 
+    /// A lab has fewer requirements that a run can break without ending.
+    private static let mostWarnings: Int = 20
+
     private let proofs: [Pair: String]
     private let seedCount: Int
     private var entries: [Pair: Entry] = [:]
+    private var warnings: [Pair: [Citation]] = [:]
     private var counts: [String: Int] = [:]
     /// How many lines belong to no run that was asked for.
     package private(set) var unknown = 0
@@ -92,12 +106,16 @@ package struct Ledger: Sendable {
             if let failure = line.failure { .failed(failure.capped) } else if line.passed, line.proof == proof {
                 .passed(digest: String(line.digest.prefix(16)))
             } else { .unproven }
+        warnings[pair] = line.warnings?.prefix(Self.mostWarnings).map(\.capped.citation)
         counts[line.test, default: 0] += 1
         return line.test
     }
 
     /// What came of a run; nil if nothing is known of it.
     package func entry(_ test: String, _ seed: UInt64) -> Entry? { entries[Pair(test: test, seed: seed)] }
+
+    /// The findings of a run that did not decide its test.
+    package func warnings(_ test: String, _ seed: UInt64) -> [Citation] { warnings[Pair(test: test, seed: seed)] ?? [] }
 
     /// The tests that it has any entry of.
     package var tests: Set<String> { Set(counts.keys) }
@@ -111,6 +129,7 @@ extension Ledger.Failure {
     fileprivate var capped: Ledger.Failure {
         Ledger.Failure(
             kind: String(kind.prefix(64)), message: message.capped, question: question?.capped,
-            section: section.map { String($0.prefix(64)) })
+            section: section.map { String($0.prefix(64)) }, severity: severity,
+            requirement: requirement.map { String($0.prefix(16)) }, requirementText: requirementText?.capped)
     }
 }

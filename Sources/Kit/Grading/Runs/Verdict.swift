@@ -1,25 +1,46 @@
+import GradePolicy
+
 /// What came of one test, all its seeds together.
 package struct Verdict: Codable, Equatable, Sendable {
+    /// A slip that costs no points in this test.
+    package struct Warning: Codable, Equatable, Sendable {
+        package let citation: Citation
+        package var runs: Int
+        /// The first seed with which it happened; for the instructor's eyes.
+        package let seed: UInt64
+
+        /// One for each requirement, in the order in which to fix them.
+        static func merged(_ warnings: [Warning]) -> [Warning] {
+            Dictionary(grouping: warnings, by: \.citation).sorted { $0.key < $1.key }.map { citation, same in
+                Warning(citation: citation, runs: same.reduce(0) { $0 + $1.runs }, seed: same[0].seed)
+            }
+        }
+    }
+
     /// How many seeds passed, of how many.
     package let passes, seeds: Int
-    /// What was wrong first; nil if all passed.
+    /// The first of the most serious failures; nil if all passed.
     package let failure: Ledger.Failure?
     /// The seed with which it was; for the instructor's eyes.
     package let seed: UInt64?
     /// What proved a pass left behind, by seed: equal runs have equal ones.
     package let digests: [UInt64: String]
+    /// Nil if there are none.
+    package let warnings: [Warning]?
 
     /// Whether the test passed: with each seed.
     package var isPassed: Bool { failure == nil && passes == seeds }
 
     init(
-        passes: Int, seeds: Int, _ failure: Ledger.Failure?, seed: UInt64? = nil, digests: [UInt64: String] = [:]
+        passes: Int, seeds: Int, _ failure: Ledger.Failure?, seed: UInt64? = nil, digests: [UInt64: String] = [:],
+        warnings: [Warning] = []
     ) {
         self.passes = passes
         self.seeds = seeds
         self.failure = failure
         self.seed = seed
         self.digests = digests
+        self.warnings = warnings.isEmpty ? nil : Warning.merged(warnings)
     }
 
     /// The verdict on a test that could not be run.
@@ -44,27 +65,38 @@ package struct Verdict: Codable, Equatable, Sendable {
             case .passed(let digest):
                 passes += 1
                 digests[seed] = digest
-            case .failed(let failure): first = first ?? (seed, failure.adding(outcome))
+            case .failed(let failure):
+                if failure.isWorse(than: first?.failure) { first = (seed, failure.adding(outcome)) }
             case .repeated:
                 first = first ?? (seed, .dishonest("Several results of one run were reported, so none counts."))
             case .unproven: first = first ?? (seed, .dishonest("A pass was reported that the run can't prove."))
             case nil: first = first ?? (seed, .missing(outcome))
             }
         }
-        self.init(passes: passes, seeds: seeds.count, first?.failure, seed: first?.seed, digests: digests)
+        let warnings = seeds.flatMap { seed in
+            ledger.warnings(test, seed).map { Warning(citation: $0, runs: 1, seed: seed) }
+        }
+        self.init(
+            passes: passes, seeds: seeds.count, first?.failure, seed: first?.seed, digests: digests, warnings: warnings)
     }
 
     /// The verdict on the runs of both.
     static func + (first: Verdict, second: Verdict) -> Verdict {
-        Verdict(
-            passes: first.passes + second.passes, seeds: first.seeds + second.seeds, first.failure ?? second.failure,
-            seed: first.seed ?? second.seed, digests: first.digests.merging(second.digests) { $1 })
+        let worse = second.failure?.isWorse(than: first.failure) == true ? second : first
+        return Verdict(
+            passes: first.passes + second.passes, seeds: first.seeds + second.seeds, worse.failure, seed: worse.seed,
+            digests: first.digests.merging(second.digests) { $1 },
+            warnings: (first.warnings ?? []) + (second.warnings ?? []))
     }
 }
 
 extension Ledger.Failure {
+    fileprivate func isWorse(than other: Self?) -> Bool {
+        other.map { citation.severity < $0.citation.severity } ?? true
+    }
+
     fileprivate static func dishonest(_ message: String) -> Self {
-        Self(kind: "notProven", message: message, question: nil, section: nil)
+        Self(kind: "notProven", message: message, question: nil, section: nil, severity: .liveness)
     }
 
     /// A run without a result.
@@ -79,7 +111,8 @@ extension Ledger.Failure {
             case (nil, .status(let number)): "The process ended with status \(number) before it gave a result."
             case (nil, nil): "It gave no result yet."
             }
-        return Self(kind: "noResult", message: message, question: nil, section: nil).adding(outcome)
+        return Self(kind: "noResult", message: message, question: nil, section: nil, severity: .liveness).adding(
+            outcome)
     }
 
     /// The same, with the line in which Swift says why a process was ended.
@@ -87,6 +120,8 @@ extension Ledger.Failure {
         guard endedProcess || kind == "noResult",
             let line = outcome?.lastWords.split(separator: "\n").last(where: { $0.contains("Fatal error") })
         else { return self }
-        return Self(kind: kind, message: "\(message) It said: \(line)".capped, question: question, section: section)
+        return Self(
+            kind: kind, message: "\(message) It said: \(line)".capped, question: question, section: section,
+            severity: severity, requirement: requirement, requirementText: requirementText)
     }
 }

@@ -8,7 +8,7 @@ enum AutolabSheet {
     }
 
     static func render(_ sheet: ScoreSheet) throws -> Data {
-        let scores = sheet.parts.map { part in (part.name, part.lines.reduce(0) { $0 + $1.points }) }
+        let scores = sheet.totals.parts.map { ($0.name, $0.earned) }
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         let line = try encoder.encode(

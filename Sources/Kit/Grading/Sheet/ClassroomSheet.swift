@@ -34,9 +34,17 @@ enum ClassroomSheet {
     ///   - date: the time of grading.
     static func render(_ sheet: ScoreSheet, environment: [String: String], date: Date) throws -> Data {
         func value(_ key: String) -> String { (environment["CLASSROOM50_\(key.uppercased())"] ?? "").capped }
-        let tests = sheet.lines.map { line in
-            Result.Test(name: line.test.name, passed: line.isPassed, score: line.points, maximum: line.test.points)
-        }
+        // The format has no room for text, so rows without points carry the profile, the cap and the severities.
+        let totals = sheet.totals
+        let failures = Dictionary(grouping: sheet.lines.compactMap { $0.verdict?.failure }, by: \.citation)
+        let remarks =
+            [("Profile \(sheet.profileLabel)", true)] + (totals.mit.map { [($0.line, true)] } ?? [])
+            + (totals.caps + failures.keys.sorted().map(\.line)).map { ($0, false) }
+            + sheet.warningLines.map { ($0, true) }
+        let tests =
+            sheet.lines.map { line in
+                Result.Test(name: line.test.name, passed: line.isPassed, score: line.points, maximum: line.test.points)
+            } + remarks.map { Result.Test(name: $0.capped, passed: $1, score: 0, maximum: 0) }
         return try JSONSheet.encode(
             Result(
                 classroom: value("classroom"), assignment: value("assignment"),

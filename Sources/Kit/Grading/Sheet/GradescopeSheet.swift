@@ -1,7 +1,7 @@
 import Foundation
 
-/// `results.json` of Gradescope's autograder. Each test shows when grades are published, the score is the sum of the
-/// tests.
+/// `results.json` of Gradescope's autograder. Each test shows when grades are published, and the score overrides
+/// the sum of the tests, which the safety cap may lower.
 enum GradescopeSheet {
     private struct Results: Encodable {
         struct Test: Encodable {
@@ -28,7 +28,7 @@ enum GradescopeSheet {
             Results.Test(
                 name: line.test.name, score: line.points, max_score: line.test.points,
                 status: line.isPassed ? "passed" : "failed", output: sheet.reason(for: line) ?? "",
-                tags: [line.test.part])
+                tags: [line.test.part] + [line.verdict?.failure?.severity?.rawValue].compactMap(\.self))
         }
         return try JSONSheet.encode(Results(score: sheet.points, output: sheet.summary, tests: tests))
     }

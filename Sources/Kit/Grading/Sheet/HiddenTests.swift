@@ -29,14 +29,17 @@ extension ScoreSheet {
 }
 
 extension Verdict {
-    /// The same, without what would tell how the test does it.
+    /// The same, without what would tell how the test does it. The severity stays, because the cap depends on it.
     fileprivate func told(_ words: HiddenTests) -> Verdict {
         let told = failure.map { failure in
             words == .rule
                 ? Ledger.Failure(
-                    kind: failure.kind, message: "A hidden test found it.", question: nil, section: failure.section)
+                    kind: failure.kind, message: "A hidden test found it.", question: nil, section: failure.section,
+                    severity: failure.severity, requirement: failure.requirement,
+                    requirementText: failure.requirementText)
                 : Ledger.Failure(
-                    kind: "failed", message: "What this test looks at is hidden.", question: nil, section: nil)
+                    kind: "failed", message: "What this test looks at is hidden.", question: nil, section: nil,
+                    severity: failure.severity)
         }
         return Verdict(passes: passes, seeds: seeds, told)
     }

@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 
 /// The sheet for programs of one's own: all that is known, seeds included, so for the instructor alone.
@@ -13,13 +14,21 @@ enum JSONSheet {
             let seeds: Int?
             let failedSeed: UInt64?
             let kind: String?
+            let severity: Severity?
+            let requirement: String?
             let reason: String?
+            let warnings: [Verdict.Warning]?
         }
 
         let submission: String
         let points: Int
         let maxPoints: Int
         let seeds: Int
+        let profile: String
+        /// By part, after the cap.
+        let parts: [String: Int]
+        let caps: [String]
+        let mitPoints, mitMaxPoints: Int?
         let complete: Bool
         let refused: [String]?
         let buildErrors: [String]?
@@ -38,11 +47,18 @@ enum JSONSheet {
             Sheet.Test(
                 name: line.test.name, part: line.test.part, points: line.points, maxPoints: line.test.points,
                 passed: line.isPassed, seedsPassed: line.verdict?.passes, seeds: line.verdict?.seeds,
-                failedSeed: line.verdict?.seed, kind: line.verdict?.failure?.kind, reason: sheet.reason(for: line))
+                failedSeed: line.verdict?.seed, kind: line.verdict?.failure?.kind,
+                severity: line.verdict?.failure?.severity,
+                requirement: line.verdict?.failure?.requirement, reason: sheet.reason(for: line),
+                warnings: line.verdict?.warnings)
         }
+        let totals = sheet.totals
         return try encode(
             Sheet(
                 submission: sheet.name, points: sheet.points, maxPoints: sheet.maximum, seeds: sheet.seeds,
+                profile: sheet.profileLabel,
+                parts: Dictionary(uniqueKeysWithValues: totals.parts.map { ($0.name, $0.earned) }),
+                caps: totals.caps, mitPoints: totals.mit?.earned, mitMaxPoints: totals.mit?.worth,
                 complete: sheet.isComplete, refused: refused, buildErrors: errors, notes: sheet.notes, tests: tests))
     }
 

@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 
 /// What a submission came to: the points of each test, and why.
@@ -35,6 +36,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// What an instructor should know: layers of the sandbox that were missing, runs that went differently when they
     /// were repeated.
     package var notes: [String]
+    /// The profile and its version, and the cap. Grades that were stored without them follow `strict 1`.
+    private let profileVersion: String?
+    package let safetyCap: Int?
     /// Whether all tests have a verdict.
     package var isComplete = false
 
@@ -45,15 +49,18 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     ///   - notes: what is known before it began.
     ///   - scoring: how runs become points.
     ///   - hiddenTests: what hidden tests tell.
+    ///   - profile: the one that the exam is of.
+    ///   - safetyCap: the percentage of a lab's points that an unsafe submission can get.
     package init(
         _ name: String, exam: Exam, seeds: Int, notes: [String], scoring: Scoring = .allOrNothing,
-        hiddenTests: HiddenTests = .rule
+        hiddenTests: HiddenTests = .rule, profile: Profile = .standard, safetyCap: Int = Profile.defaultSafetyCap
     ) {
         self.name = name.capped
         lines = exam.tests.map { Line(test: $0, verdict: nil, scoring: scoring) }
         self.seeds = seeds
         self.hiddenTests = hiddenTests
         self.notes = notes
+        (profileVersion, self.safetyCap) = (profile.label, safetyCap)
     }
 
     /// Enters what is known by now.
@@ -61,15 +68,36 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         lines = lines.map { Line(test: $0.test, verdict: verdicts[$0.test.name] ?? $0.verdict, scoring: $0.scoring) }
     }
 
+    /// The profile and its version, such as `standard 1`.
+    package var profileLabel: String { profileVersion ?? "strict 1" }
+    package var profile: Profile { Profile(rawValue: String(profileLabel.prefix { $0 != " " })) ?? .strict }
+
+    /// The points of each part and of all, after the cap.
+    package var totals: Totals {
+        let items = lines.map { line in
+            Totals.Item(
+                part: line.test.part, earned: line.points, worth: line.test.points, isPassed: line.isPassed,
+                isUnsafe: line.verdict?.failure?.severity == .safety, isMITs: line.test.isMITs == true)
+        }
+        return Totals(items, profile: profile, safetyCap: safetyCap ?? Profile.defaultSafetyCap)
+    }
+
     /// The points that were earned.
-    package var points: Int { lines.reduce(0) { $0 + $1.points } }
+    package var points: Int { totals.total.earned }
     /// The points that could be earned.
     package var maximum: Int { lines.reduce(0) { $0 + $1.test.points } }
 
-    /// For each part, in order, its lines.
-    package var parts: [(name: String, lines: [Line])] {
-        Dictionary(grouping: lines, by: \.test.part).sorted { $0.key < $1.key }.map { (name: $0.key, lines: $0.value) }
+    /// The tests that did not pass, in the order in which to fix them. Those without a result come last.
+    var failedLines: [Line] {
+        let judged = lines.compactMap { line in line.verdict?.failure.map { (line, $0.citation) } }
+        return judged.sorted { $0.1 < $1.1 }.map(\.0) + lines.filter { !$0.isPassed && $0.verdict?.failure == nil }
     }
+
+    /// The severity of the most serious failure; nil if none is known.
+    package var worstSeverity: Severity? { lines.compactMap { $0.verdict?.failure?.severity }.min() }
+
+    /// The warnings of all tests, one for each requirement.
+    var warnings: [Verdict.Warning] { Verdict.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] }) }
 
     /// Why a test doesn't have all points; nil if it has them.
     package func reason(for line: Line) -> String? {
@@ -80,7 +108,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         case nil: break
         }
         guard let verdict = line.verdict, let failure = verdict.failure else { return "It has not been run yet." }
-        var text = "\(failure.kind): \(failure.message)"
+        var text = "\(failure.kind)\(failure.severity.map { " (\($0.rawValue))" } ?? ""): \(failure.message)"
+        if let number = failure.requirement { text += "\nRequirement \(number): \(failure.requirementText ?? "")" }
         if let section = failure.section { text += "\nPaper: \(section)" }
         if let question = failure.question { text += "\nAsk yourself: \(question)" }
         if line.scoring == .byRate {

@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 
 /// How a score sheet is written.
@@ -30,10 +31,21 @@ package enum SheetFormat: String, CaseIterable, Sendable {
 }
 
 extension ScoreSheet {
+    /// The points, and how they were counted.
+    var headline: String {
+        "\(points) of \(maximum) points, with \(counted(seeds, "seed")) for each test (profile \(profileLabel))"
+    }
+
+    /// A sentence for each warning.
+    var warningLines: [String] {
+        warnings.map { "Warning in \(counted($0.runs, "run")), which costs no points there: \($0.citation.line)" }
+    }
+
     /// The points, and what stood in the way of them, for whoever handed the submission in.
     var summary: String {
-        let score = "\(points) of \(maximum) points, with \(seeds) \(seeds == 1 ? "seed" : "seeds") for each test."
-        return (obstacle.map { ([score] + $0.sentences).joined(separator: "\n") } ?? score).capped
+        let totals = totals
+        let details = obstacle?.sentences ?? totals.caps + (totals.mit.map { [$0.line + "."] } ?? []) + warningLines
+        return (["\(headline)."] + details).joined(separator: "\n").capped
     }
 }
 

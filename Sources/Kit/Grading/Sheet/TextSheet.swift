@@ -1,32 +1,30 @@
+import GradePolicy
+
 /// The sheet for people.
 enum TextSheet {
     static func render(_ sheet: ScoreSheet) -> String {
-        var lines = [
-            "\(sheet.name): \(sheet.points) of \(sheet.maximum) points, with \(sheet.seeds) "
-                + "\(sheet.seeds == 1 ? "seed" : "seeds") for each test"
-        ]
+        var lines = ["\(sheet.name): \(sheet.headline)"]
         switch sheet.obstacle {
         case .refused(let reasons): lines += ["  refused:"] + reasons.map { "    " + indented($0) }
         case .doesNotBuild(let sentence, let errors):
             lines += ["  \(indented(sentence))"] + errors.dropFirst().map { "    " + indented($0) }
-        case nil:
-            for part in sheet.parts { lines += section(part.name, part.lines, sheet) }
+        case nil: lines += results(of: sheet)
         }
         lines += sheet.notes.map { "  note: \(indented($0))" }
         if !sheet.isComplete { lines.append("  note: this is not complete: grading is not over, or was interrupted") }
         return lines.joined(separator: "\n") + "\n"
     }
 
-    private static func section(_ part: String, _ entries: [ScoreSheet.Line], _ sheet: ScoreSheet) -> [String] {
-        let earned = entries.reduce(0) { $0 + $1.points }
-        let points = entries.reduce(0) { $0 + $1.test.points }
-        let passed = entries.filter(\.isPassed).count
-        let summary = "  \(part): \(earned) of \(points) points, \(passed) of \(entries.count) tests"
-        return [summary]
-            + entries.filter { !$0.isPassed }.map { entry in
-                let method = entry.test.name.split(separator: "/").last ?? ""
-                return "    \(method) (\(entry.test.points)): \(indented(sheet.reason(for: entry) ?? ""))"
-            }
+    private static func results(of sheet: ScoreSheet) -> [String] {
+        let totals = sheet.totals
+        let sums = totals.parts + [totals.mit].compactMap(\.self)
+        let failures = sheet.failedLines.map { line in
+            "    \(line.test.part) \(TestName(line.test.name).method) (\(line.test.points)): "
+                + indented(sheet.reason(for: line) ?? "")
+        }
+        return (totals.caps + sums.map(\.line)).map { "  \($0)" }
+            + (failures.isEmpty ? [] : ["  Failures, in the order in which to fix them"]) + failures
+            + sheet.warningLines.map { "  \(indented($0))" }
     }
 
     private static func indented(_ text: String) -> String {

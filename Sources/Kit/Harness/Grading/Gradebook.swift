@@ -29,7 +29,7 @@ struct Gradebook: Sendable {
         }
 
         /// The part of the course that it belongs to, such as `Lab2A`.
-        var part: String { Gradebook.part(of: test) }
+        var part: String { TestName(test).coursePart }
         /// The failure to fix first; nil if the test passed.
         var worst: Occurrences? { failures.min { $0.citation < $1.citation } }
 
@@ -73,20 +73,5 @@ struct Gradebook: Sendable {
         if let first = beginners[beginning] { return first }
         beginners[beginning] = test
         return nil
-    }
-
-    /// `Lab2A`: what the target, or the class of a hidden test, begins with; else the target.
-    static func part(of test: String) -> String {
-        let names = test.prefix { $0 != "/" }.split(separator: ".").map(String.init)
-        return names.lazy.compactMap(part(beginning:)).first ?? names.first ?? test
-    }
-
-    /// `Lab`, a number and a capital, if a name begins so. A regular expression took as long as a short test.
-    private static func part(beginning name: String) -> String? {
-        let number = name.dropFirst(3).prefix(while: \.isNumber)
-        guard name.hasPrefix("Lab"), !number.isEmpty, name[number.endIndex...].first?.isUppercase == true else {
-            return nil
-        }
-        return String(name[...number.endIndex])
     }
 }

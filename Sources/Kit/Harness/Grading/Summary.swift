@@ -61,17 +61,17 @@ struct Summary {
 
     private var score: [String] {
         let items = entries.map { entry in
-            Tally.Item(
+            Totals.Item(
                 part: entry.part, earned: entry.failures.isEmpty ? entry.points : 0, worth: entry.points,
                 isPassed: entry.failures.isEmpty, isUnsafe: entry.worst?.citation.severity == .safety,
                 isMITs: entry.isMITs)
         }
-        let tally = Tally(items, profile: profile, safetyCap: safetyCap)
-        let sums = tally.parts + (tally.parts.count > 1 ? [tally.total] : []) + [tally.mit].compactMap(\.self)
+        let totals = Totals(items, profile: profile, safetyCap: safetyCap)
+        let sums = totals.parts + (totals.parts.count > 1 ? [totals.total] : []) + [totals.mit].compactMap(\.self)
         return [
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
         ]
-            + (sums.map(\.line) + tally.caps).map { "  \($0)" }
+            + (sums.map(\.line) + totals.caps).map { "  \($0)" }
     }
 
     // MARK: - The next step

@@ -65,6 +65,9 @@ package struct ResultLine: Codable, Sendable {
         (self.failure, self.proof) = (failure, proof)
     }
 
+    /// The failure, or else the first warning.
+    package var finding: Failure? { failure ?? warnings?.first }
+
     /// Whether lab code took the process down with this run, so that no test after it ran there.
     package var endedProcess: Bool { ["crashed", "blocked"].contains(failure?.kind) }
 }

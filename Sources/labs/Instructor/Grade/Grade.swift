@@ -17,6 +17,12 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         }
         let screen = options.allowed.contains("all") ? nil : try workshop.screen(allowing: options.allowed)
         let grading = SubmissionGrading(workshop: workshop, labs: labs, options: options, screen: screen, notes: notes)
+        guard !grading.exam.tests.isEmpty else {
+            let labs = options.labs.joined(separator: ", ")
+            throw CommandError(
+                "the profile \(options.profile.label) has no tests of \(labs): choose another with --profile.",
+                status: 2)
+        }
         switch options.subject {
         case .solution(let solution):
             let name = URL(fileURLWithPath: solution).standardizedFileURL.lastPathComponent

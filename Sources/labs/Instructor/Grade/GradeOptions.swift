@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 import Grading
 
@@ -32,9 +33,19 @@ struct GradeOptions {
     let allowed: Set<String>
     let scoring: Scoring
     let hiddenTests: HiddenTests
+    let profile: Profile
+    /// The percentage of a lab's points that an unsafe submission can get.
+    let safetyCap: Int
 
     init(_ arguments: inout Arguments) throws {
         subject = try Self.subject(&arguments)
+        // Grades must not move because a default has changed, or because an option was forgotten the second time.
+        let earlier: ScoreSheet? =
+            if case .all(_, let out, _) = subject { ClassRecords.sheets(in: out).first } else { nil }
+        profile = Profile.named ?? earlier?.profile ?? .standard
+        safetyCap =
+            try arguments.number("--safety-cap", in: 0...100) ?? Profile.namedSafetyCap() ?? earlier?.safetyCap
+            ?? Profile.defaultSafetyCap
         var hidden: [String] = []
         while let folder = try arguments.option("--hidden") { hidden.append(folder) }
         self.hidden = hidden

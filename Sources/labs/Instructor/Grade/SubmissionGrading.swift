@@ -17,7 +17,7 @@ struct SubmissionGrading {
         let findings: [Finding]
     }
 
-    private var exam: Exam { workshop.exam.limited(to: options.labs) }
+    var exam: Exam { workshop.exam(of: options.profile).limited(to: options.labs) }
 
     /// The folders that are read: of the labs that are asked for, and of those that they build on.
     var folders: [String] {
@@ -33,6 +33,8 @@ struct SubmissionGrading {
             let rules =
                 options.allowed.sorted() + [options.scoring.rawValue, options.hiddenTests.rawValue]
                 + (options.isolatedLab == nil ? [] : ["isolated"])
+                // Grades that name no profile are those of strict 1.
+                + (options.profile == .strict ? [] : [options.profile.label, "\(options.safetyCap)"])
             return try encoder.encode(exam) + encoder.encode(options.seeds) + Data(rules.joined(separator: ",").utf8)
         }
     }
@@ -40,7 +42,7 @@ struct SubmissionGrading {
     private func emptySheet(_ name: String, notes: [String]) -> ScoreSheet {
         ScoreSheet(
             name, exam: exam, seeds: options.seeds.count, notes: notes, scoring: options.scoring,
-            hiddenTests: options.hiddenTests)
+            hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
     }
 
     /// Grades the submission in a directory.
@@ -80,6 +82,7 @@ struct SubmissionGrading {
             if options.isolatedLab != nil { rules.patience = .seconds(600) }
             rules.limit = .seconds(60 * options.minutes)
             rules.scoring = options.scoring
+            rules.profile = options.profile
             let count = exam.tests.count
             let examiner = Examiner(exam, seeds: options.seeds, rules: rules, isGivenUp: { Interruption.isAsked }) {
                 verdicts in

@@ -80,7 +80,7 @@ struct ReleaseProof {
 
     /// Without what whoever releases it has set for themselves.
     private static let environment = [
-        "LAB_SOLUTION": "", "LAB_ONLY": "", "LAB_SEEDS": "1", "LAB_SEED": "", "LAB_FAILURES": "",
+        "LAB_SOLUTION": "", "LAB_ONLY": "", "LAB_SEEDS": "1", "LAB_SEED": "", "LAB_FAILURES": "", "LAB_PROFILE": "",
     ]
 
     /// A student's first build works, and warns of nothing.

@@ -72,8 +72,8 @@ final class Chase {
 
     private func failure(in run: Grader.Run, isOver: Bool) throws -> Verdict.Killer? {
         let news = run.results(from: &offset)
-        if let failed = news.first(where: { !$0.passed }) {
-            return Verdict.Killer(test: failed.test, seed: failed.seed, property: failed.failure?.kind ?? "unknown")
+        if let failed = news.first(where: { $0.finding != nil }) {
+            return Verdict.Killer(test: failed.test, seed: failed.seed, property: failed.finding?.kind ?? "unknown")
         }
         if !news.isEmpty { (results, lastNews) = (results + news, Date()) }
         let end: String

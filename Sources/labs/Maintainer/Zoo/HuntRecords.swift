@@ -12,7 +12,7 @@ struct HuntRecords {
     init(configuration: String, isQuick: Bool, isShrinking: Bool) {
         let environment = ProcessInfo.processInfo.environment
         settings =
-            ["LAB_SEED", "LAB_SEEDS", "LAB_WATCHDOG"].map { "\($0)=\(environment[$0] ?? "")" }
+            ["LAB_SEED", "LAB_SEEDS", "LAB_WATCHDOG", "LAB_PROFILE"].map { "\($0)=\(environment[$0] ?? "")" }
             .joined(separator: " ") + " " + configuration + (isQuick ? " quick" : "")
             + (isShrinking ? " shrunk" : "")
     }

@@ -1,3 +1,5 @@
+import GradePolicy
+
 /// What came of hunting one variant of the reference.
 struct HuntResult: Codable {
     /// One test that found something.
@@ -9,6 +11,11 @@ struct HuntResult: Codable {
         let seedsTried: Int
         /// The property that was violated.
         let property: String
+        let severity: Severity?
+        /// The number of the requirement that the finding cites.
+        let requirement: String?
+        /// Whether the test passed all the same, because the finding is a slip that other tests are about.
+        let isWarning: Bool
     }
 
     let bug: String
@@ -46,10 +53,11 @@ struct HuntResult: Codable {
         tests = runs.count
         seeds = runs.values.map(\.count).max() ?? 0
         let found = runs.compactMap { test, runs in
-            runs.firstIndex { !$0.passed }.map { index in
-                Killer(
-                    test: test, seed: runs[index].seed, seedsTried: index + 1,
-                    property: runs[index].failure?.kind ?? "unknown")
+            (runs.firstIndex { !$0.passed } ?? runs.firstIndex { $0.finding != nil }).map { index in
+                let finding = runs[index].finding
+                return Killer(
+                    test: test, seed: runs[index].seed, seedsTried: index + 1, property: finding?.kind ?? "unknown",
+                    severity: finding?.severity, requirement: finding?.requirement, isWarning: runs[index].passed)
             }
         }
         let expected = expectedTest

@@ -39,7 +39,7 @@ enum KillTable {
     }
 
     private static func place(_ killer: HuntResult.Killer) -> String {
-        "seed \(killer.seed) by \(short(killer.test)) (\(killer.property))"
+        "seed \(killer.seed) by \(short(killer.test)) (\(killer.property)\(killer.isWarning ? ", a warning" : ""))"
     }
 
     /// The last line.

@@ -67,14 +67,14 @@ struct VariantHunt {
     private mutating func finish(_ report: (HuntResult, Bool) -> Void) throws {
         guard let ended = hunt else { return }
         var outcome = try ended.grader.finish(ended.runs, environment: Self.environment)
-        if isQuick, case .caught = ended.variant.promise, outcome.results.allSatisfy(\.passed) {
+        if isQuick, case .caught = ended.variant.promise, outcome.results.allSatisfy({ $0.finding == nil }) {
             let others = try ended.grader.startAll(environment: Self.environment)
             hunt = Hunt(variant: ended.variant, grader: ended.grader, runs: others, start: ended.start)
             outcome = try ended.grader.finish(others, environment: Self.environment)
         }
         hunt = nil
         var hunted = HuntResult(ended.variant, outcome: outcome, seconds: Date().timeIntervalSince(ended.start))
-        if isShrinking, let killer = hunted.killers.first {
+        if isShrinking, let killer = hunted.killers.first(where: { !$0.isWarning }) {
             hunted.shrunk = ShrunkRun(of: killer, in: ended.grader.bundle)
         }
         try records.keep(hunted, of: ended.variant)

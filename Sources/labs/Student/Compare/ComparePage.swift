@@ -1,3 +1,4 @@
+import GradePolicy
 import Experiments
 import Foundation
 
@@ -55,7 +56,8 @@ struct ComparePage {
                 + "\(Self.escaped(test.rule ?? ""))</li>"
         }
         return """
-            <h2>Points</h2>
+            <h2>Points (profile \(report.yours.profile))</h2>
+            \(report.yours.caps.map { "<p>\(Self.escaped($0))</p>" }.joined())
             <table><tr><th>Part</th><th>yours</th><th>\(Self.escaped(report.with))</th></tr>
             \(rows.joined(separator: "\n"))</table>
             \(failures.isEmpty ? "" : "<p>Tests that fail with yours only:</p><ul>\(failures.joined())</ul>")

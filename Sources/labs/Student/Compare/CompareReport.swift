@@ -1,3 +1,4 @@
+import GradePolicy
 import Experiments
 import Foundation
 import RunRecord
@@ -34,13 +35,17 @@ struct CompareReport: Encodable {
     // MARK: - Text
 
     var text: String {
-        var lines = ["\(lab), \(counted(seeds, "seed")) for each test", "", row("points", "yours", with)]
+        var lines = [
+            "\(lab), \(counted(seeds, "seed")) for each test (profile \(yours.profile))", "",
+            row("points", "yours", with),
+        ]
         let others = Dictionary(uniqueKeysWithValues: other.parts.map { ($0.name, $0) })
         for part in yours.parts {
             let points = others[part.name].map { "\($0.earned) of \($0.points)" } ?? "-"
             let earned = "\(part.earned) of \(part.points)"
             lines.append(row("  \(part.name)", earned, points, isWorse: part.earned < others[part.name]?.earned ?? 0))
         }
+        lines += yours.caps.map { "    \($0)" }
         for test in onlyYoursFail.prefix(8) {
             let method = test.name.split(separator: "/").last ?? ""
             let seed = String(test.seed ?? 0, radix: 16)

@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import GradePolicy
 
 /// The points that a solution has, test by test.
 struct Score: Encodable {
@@ -16,7 +17,17 @@ struct Score: Encodable {
         let seed: UInt64?
     }
 
+    /// One part of the lab, such as `Lab2A`, with the points that the solution has there and could have.
+    struct Part: Encodable {
+        let name: String
+        let earned, points: Int
+    }
+
     let tests: [Test]
+    let parts: [Part]
+    /// Why a lab has fewer points than its tests.
+    let caps: [String]
+    let profile: String = Profile.chosen.label
 
     /// Runs all tests of a lab.
     init(of bundle: String, _ options: CompareOptions, _ note: ProgressNote, _ what: String) throws {
@@ -33,16 +44,9 @@ struct Score: Encodable {
                 name: name, points: runs.first?.points ?? 0, seeds: runs.count,
                 failures: runs.filter { !$0.passed }.count, rule: failed?.failure?.kind, seed: failed?.seed)
         }
-    }
-
-    /// The parts of the lab, such as `Lab2A`, with the points that it has there and could have.
-    var parts: [(name: String, earned: Int, points: Int)] {
-        Dictionary(grouping: tests) { String($0.name.prefix { $0 != "." }.replacing(/Tests$/, with: "")) }
-            .sorted { $0.key < $1.key }
-            .map { part, tests in
-                let earned = tests.filter { $0.failures == 0 }.reduce(0) { $0 + $1.points }
-                return (part, earned, tests.reduce(0) { $0 + $1.points })
-            }
+        let totals = Totals(results, seeds: options.seeds)
+        parts = totals.parts.map { Part(name: $0.name, earned: $0.earned, points: $0.worth) }
+        caps = totals.caps
     }
 }
 

@@ -106,10 +106,12 @@ private final class Worker: @unchecked Sendable {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: bundle)
         process.arguments = [test]
-        process.environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("LAB_") }
-            .merging(["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]) {
-                $1
-            }
+        process.environment = ProcessInfo.processInfo.environment.filter {
+            !$0.key.hasPrefix("LAB_") || $0.key == "LAB_PROFILE"
+        }
+        .merging(["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]) {
+            $1
+        }
         process.standardInput = orders
         process.standardOutput = FileHandle.nullDevice
         process.standardError = outcomes

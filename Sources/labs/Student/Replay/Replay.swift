@@ -45,7 +45,8 @@ private func headline(of run: RecordedRun) -> String {
 private func words(for failure: RecordValue) -> [String] {
     let section = failure["section"]?.text.map { "See section \($0) of \(failure["paper"]?.text ?? "the paper")." }
     let time = failure["t"]?.number.map { String(format: "%.6f s", Double($0) / 1e9) } ?? ""
-    return ["", "\(time)  \(failure["kind"]?.text ?? "")"]
+    let cited = [failure["severity"]?.text, failure["requirement"]?.text].compactMap(\.self).joined(separator: ", ")
+    return ["", "\(time)  \(failure["kind"]?.text ?? "")\(cited.isEmpty ? "" : " (\(cited))")"]
         + [failure["message"]?.text, failure["question"]?.text, section].compactMap(\.self).flatMap {
             ColumnText.wrapped($0, to: min(Terminal.width, 100) - 2).map { "  \($0)" }
         }

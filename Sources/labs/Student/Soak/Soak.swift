@@ -1,3 +1,4 @@
+import GradePolicy
 import Experiments
 import Foundation
 
@@ -47,9 +48,6 @@ private func checkMemory(_ peaks: [Int?]) throws {
             "memory grew from \(megabytes(earlier)) to \(megabytes(last)) MB: something is never freed.")
     }
 }
-
-/// `1 test`, `2 tests`.
-func counted(_ count: Int, _ word: String) -> String { "\(count) \(word)\(count == 1 ? "" : "s")" }
 
 /// How `labs soak` was called.
 struct SoakOptions {

@@ -1,3 +1,4 @@
+import GradePolicy
 import Experiments
 import Foundation
 import Synchronization

@@ -1,3 +1,4 @@
+import GradePolicy
 import Foundation
 import RunRecord
 
@@ -53,25 +54,33 @@ struct WatchScreen {
 
     // MARK: - Lines
 
+    /// The most serious failure of each test, in the order in which to fix them.
     private var failures: [(test: String, first: ResultLine)] {
-        tests.compactMap { test in results.first { $0.test == test && !$0.passed }.map { (test, $0) } }
+        let worst = tests.compactMap { test in
+            results.filter { $0.test == test }.compactMap { run in run.failure.map { (run, $0.citation) } }.min {
+                $0.1 < $1.1
+            }
+        }
+        return worst.sorted { $0.1 < $1.1 }.map { ($0.0.test, $0.0) }
     }
 
     private var text: [String] {
-        let byTest = Dictionary(grouping: results, by: \.test)
-        let passed = byTest.filter { $0.value.count >= seeds && $0.value.allSatisfy(\.passed) }
-        let points = passed.values.reduce(0) { $0 + ($1.first?.points ?? 0) }
-        let failures = failures
-        let over = passed.count + failures.count
+        let (totals, failures) = (Totals(results, seeds: seeds), failures)
+        let passed = totals.total.passed
         var lines = [
-            "\(lab)   \(counted(points, "point")) so far   \(passed.count) passed, \(failures.count) failed, "
-                + "\(tests.count - over) to come"
+            "\(lab)   \(counted(totals.total.earned, "point")) so far   \(passed) passed, \(failures.count) failed, "
+                + "\(tests.count - passed - failures.count) to come   (profile \(Profile.chosen.label))"
         ]
+        let warnings = Set(results.flatMap { $0.warnings ?? [] }.map(\.citation)).sorted().map(\.kind)
+        lines += (totals.caps + (warnings.isEmpty ? [] : ["warnings: " + warnings.joined(separator: ", ")])).map {
+            "  \($0)"
+        }
         // Three lines for each, and some around them.
-        let most = max(1, (Terminal.height - 6) / 4)
+        let most = max(1, (Terminal.height - 5 - lines.count) / 4)
         for (test, first) in failures.prefix(most) {
             let method = test.split(separator: "/").last ?? test[...]
-            lines += ["", marked("  \(method): \(first.failure?.kind ?? "")")]
+            let cited = [first.failure?.severity?.rawValue, first.failure?.requirement].compactMap(\.self)
+            lines += ["", marked("  \(method): \(first.failure?.kind ?? "") (\(cited.joined(separator: ", ")))")]
             let words = ColumnText.wrapped((first.failure?.message ?? "").plain, to: Terminal.width - 6)
             lines += words.prefix(1).map { "    \($0)\(words.count > 1 ? " ..." : "")" }
             lines.append("    swift run labs replay \(method) --seed 0x\(String(first.seed, radix: 16))")

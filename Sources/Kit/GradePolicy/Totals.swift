@@ -1,5 +1,5 @@
 /// Adds up the points of graded tests, and caps each lab in which a run violated safety.
-package struct Tally: Sendable {
+package struct Totals: Sendable {
     /// What one test contributes.
     package struct Item: Sendable {
         let part: String

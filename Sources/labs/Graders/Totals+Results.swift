@@ -1,0 +1,17 @@
+import GradePolicy
+import RunRecord
+
+extension Totals {
+    /// The score of some runs, by the profile and the cap that the environment names.
+    /// - Parameter seeds: how many runs a test must pass.
+    init(_ results: [ResultLine], seeds: Int) {
+        let items = Dictionary(grouping: results, by: \.test).map { test, runs in
+            let isPassed = runs.count >= seeds && runs.allSatisfy(\.passed)
+            return Item(
+                part: TestName(test).coursePart, earned: isPassed ? runs[0].points : 0, worth: runs[0].points,
+                isPassed: isPassed, isUnsafe: runs.contains { $0.failure?.severity == .safety }, isMITs: false)
+        }
+        // The graders refuse a cap that is no percentage, so there are no results then.
+        self.init(items, profile: .chosen, safetyCap: (try? Profile.namedSafetyCap()) ?? Profile.defaultSafetyCap)
+    }
+}

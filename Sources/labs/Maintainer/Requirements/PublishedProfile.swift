@@ -1,0 +1,31 @@
+import Foundation
+import GradePolicy
+
+/// The tests and points of a profile's version, as they are on file. A change would move grades in mid-semester.
+struct PublishedProfile {
+    private let profile: Profile
+    /// `test points`, as the graders have them now.
+    private let lines: [String]
+
+    init(_ profile: Profile, _ survey: [SurveyLine]) {
+        self.profile = profile
+        lines = survey.compactMap { line in line.points[profile.rawValue].map { "\(line.test) \($0)" } }.sorted()
+    }
+
+    private var path: String { Kit.path("Tests/Project/Profiles/\(profile.rawValue)-\(profile.version).txt") }
+
+    var problems: [String] {
+        let text = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
+        let published = Set(text.split(separator: "\n").map(String.init))
+        let changes =
+            published.subtracting(lines).sorted().map { "- \($0)" }
+            + lines.filter { !published.contains($0) }.map { "+ \($0)" }
+        guard !changes.isEmpty else { return [] }
+        let advice = "the profile \(profile.label) differs from \(path). Undo this, or publish it as a new version:"
+        return [([advice] + changes.prefix(10)).joined(separator: "\n    ")]
+    }
+
+    func write() throws {
+        try lines.map { $0 + "\n" }.joined().write(toFile: path, atomically: true, encoding: .utf8)
+    }
+}

@@ -1,0 +1,58 @@
+import Foundation
+import GradePolicy
+
+/// `labs requirements`: holds the labs' requirements against their tests, their pages and the published profiles.
+func requirements(_ arguments: inout Arguments) throws {
+    guard let bundle = try arguments.option("--graders") else {
+        throw CommandError("--graders BUNDLE is missing; labs --help says how.", status: 2)
+    }
+    let auditFile = try arguments.option("--audit")
+    let isWriting = arguments.flag("--write")
+    let published: Profile? = try arguments.choice("--publish")
+    let lab = arguments.next()
+    try arguments.finish()
+    if let lab {
+        try Kit.check(lab: lab)
+        guard published == nil else { throw CommandError("--publish needs all labs: leave \(lab) out.", status: 2) }
+    }
+    let grader = Grader(bundle: bundle, lab: lab.map(CourseLab.number))
+    let survey = try grader.survey()
+    let rubrics = survey.compactMap(\.rubric)
+    if let test = survey.first(where: { line in rubrics.contains { $0.lab == line.lab && $0.buildsOn.isEmpty } })?.test
+    {
+        throw CommandError("\(test) has only the kit's requirements: give its cluster a rubric (Sources/README.md).")
+    }
+    let audit = try auditFile.map(bounds(in:)) ?? bounds(of: grader)
+    if let published { try PublishedProfile(published, survey).write() }
+    var problems = lab == nil ? Profile.allCases.flatMap { PublishedProfile($0, survey).problems } : []
+    for rubric in rubrics {
+        let tests = survey.filter { $0.lab == rubric.lab }
+        let check = RubricCheck(rubric: rubric, tests: tests, audit: audit, all: rubrics)
+        let page = RequirementsPage(rubric: rubric, tests: tests, path: "Sources/\(rubric.lab)/HANDOUT.md")
+        problems += (check.problems + (try page.check(isWriting: isWriting))).map { "\(rubric.lab): \($0)" }
+        print(
+            "\(rubric.lab): \(counted(rubric.requirements.count, "requirement")), \(counted(tests.count, "test")); "
+                + "slips can cost \(check.slipPoints) of \(check.points) points")
+    }
+    if lab == nil, let first = rubrics.first, let kit = sequence(first: first, next: \.buildsOn.last).map(\.self).last {
+        problems += try RequirementsPage(rubric: kit, tests: [], path: "HANDOUT.md").check(isWriting: isWriting)
+    }
+    guard problems.isEmpty else { throw CommandError(problems.joined(separator: "\nerror: ")) }
+}
+
+/// The bounds that the tests enforce with one seed.
+private func bounds(of grader: Grader) throws -> Set<AuditLine> {
+    let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
+    defer { try? FileManager.default.removeItem(at: file) }
+    try Data().write(to: file)
+    let environment = [AuditLine.variable: file.path, "LAB_SEED": "1", "LAB_RERUNS": "0", "LAB_PROFILE": ""]
+    try grader.run(processes: 2, environment: environment)
+    return try bounds(in: file.path)
+}
+
+private func bounds(in path: String) throws -> Set<AuditLine> {
+    guard let data = FileManager.default.contents(atPath: path),
+        let lines = try? Set(data.split(separator: 0x0a)).map({ try JSONDecoder().decode(AuditLine.self, from: $0) })
+    else { throw CommandError("\(path) is not a file that the graders wrote for LAB_AUDIT.", status: 2) }
+    return Set(lines)
+}

@@ -1,0 +1,122 @@
+import Foundation
+import GradePolicy
+
+/// Compares a lab's requirements with its tests, in both directions.
+struct RubricCheck {
+    let rubric: Rubric
+    let tests: [SurveyLine]
+    /// The bounds that any test enforces.
+    let audit: Set<AuditLine>
+    /// The rubrics of all labs that are checked.
+    let all: [Rubric]
+
+    /// The percentage of a lab's points that slips may cost.
+    private static let slipShare: Int = 15
+
+    /// The lab's points in the standard profile.
+    var points: Int { points(of: tests) }
+
+    /// What a safe and live solution can lose.
+    var slipPoints: Int {
+        let names = rubric.requirements.filter(\.severity.isSlip).flatMap(\.tests)
+        return points(of: tests.filter { names.contains(where: TestName($0.test).matches) })
+    }
+
+    var problems: [String] { form + names + kinds + bounds + share }
+
+    private func points(of tests: [SurveyLine]) -> Int {
+        tests.reduce(0) { $0 + $1.points[Profile.standard.rawValue, default: 0] }
+    }
+
+    private var form: [String] {
+        var counts: [Substring: Int] = [:]
+        return rubric.requirements.flatMap { requirement -> [String] in
+            counts[requirement.part, default: 0] += 1
+            let (number, expected) = (requirement.number, "\(requirement.part).\(counts[requirement.part, default: 0])")
+            return [
+                number == expected ? nil : "\(number) should have the number \(expected).",
+                requirement.sentence.hasSuffix(".") && !requirement.sentence.contains(". ")
+                    ? nil : "\(number) is not one sentence.",
+                !requirement.severity.isSlip || (1...2).contains(requirement.tests.count)
+                    ? nil : "\(number) is about a slip, so it must have one or two tests.",
+                requirement.isGeneral || !(requirement.tests + requirement.alsoIn).isEmpty
+                    ? nil : "no test checks \(number).",
+            ].compactMap(\.self)
+        }
+    }
+
+    private var names: [String] {
+        let named =
+            rubric.requirements.flatMap { $0.tests + $0.alsoIn } + rubric.mitTests + rubric.standardPoints.keys
+            + rubric.standardOnly
+        let wrong = Set(named).sorted().compactMap { name -> String? in
+            let count = tests.count { TestName($0.test).matches(name) }
+            return count == 1 ? nil : "the name \(name) fits \(counted(count, "test")), not one."
+        }
+        return wrong
+            + tests.filter { rubric.position(of: TestName($0.test)) == nil }.map {
+                "\($0.test) is about no requirement."
+            }
+    }
+
+    private var kinds: [String] {
+        let sources = ["Sources/\(rubric.lab)/Grading", "Sources/\(rubric.lab)/Rules"] + graderFolders
+        let raised = sources.flatMap { Kit.swiftSources(in: Kit.path($0)) }.flatMap { text in
+            text.matches(of: /LabFailure\(\s*\.([a-zA-Z]+),/).map { String($0.1) }
+        }
+        // A later lab may be the only one to use a check of this one.
+        let later = all.filter { $0.lab == rubric.lab || $0.allRequirements.contains(where: isOwn) }
+        let known = Set(later.flatMap(\.allRequirements).flatMap(\.kinds))
+        let general = Dictionary(grouping: rubric.requirements.filter(\.isGeneral).flatMap(\.kinds), by: \.self)
+        return Set(raised).subtracting(known).sorted().map {
+            "no requirement of it or of a later lab has the kind \($0)."
+        }
+            + general.filter { $0.value.count > 1 }.keys.sorted().map {
+                "several general requirements have the kind \($0)."
+            }
+    }
+
+    private func isOwn(_ requirement: Requirement) -> Bool {
+        rubric.requirements.contains { $0.number == requirement.number }
+    }
+
+    private var graderFolders: [String] {
+        Set(tests.compactMap { TestName($0.test).part }).map { "Tests/\(rubric.lab)/\($0)" }
+    }
+
+    private var bounds: [String] {
+        let own = Set(tests.map(\.test))
+        let unstated = audit.filter { own.contains($0.test) && !Self.states($0.bound, in: $0.citation.sentence ?? "") }
+            .map { line in
+                "\(TestName(line.test).method) enforces \(line.bound) (\(line.citation.kind)), which "
+                    + (line.citation.requirement.map { "\($0) does not state." } ?? "no requirement states.")
+            }
+        let unenforced = rubric.requirements.flatMap { requirement in
+            let enforced = audit.filter { $0.citation.requirement == requirement.number }.map(\.bound)
+            return Self.numbers(in: requirement.sentence)
+                .filter { number in !enforced.contains { $0.hasPrefix(number + " ") } }
+                .map { "\(requirement.number) states \($0), which no test enforces." }
+        }
+        return unstated.sorted() + unenforced
+    }
+
+    /// Whether a sentence has a bound, and not just the end of a longer number.
+    private static func states(_ bound: String, in sentence: String) -> Bool {
+        (" " + sentence).replacingOccurrences(of: "(", with: " ").contains(" " + bound)
+    }
+
+    /// The numbers in digits that are not the name of something.
+    private static func numbers(in sentence: String) -> [String] {
+        let names: Set<Substring> = ["figure", "section", "lab", "rule", "term", "index", "configuration"]
+        let words = sentence.lowercased().split { " ()".contains($0) }
+        return words.indices.compactMap { index in
+            guard index == 0 || !names.contains(words[index - 1]) else { return nil }
+            return words[index].wholeMatch(of: /([0-9]+(?:[.,][0-9]+)*)[.,;:]?/).map { String($0.1) }
+        }
+    }
+
+    private var share: [String] {
+        slipPoints * 100 <= points * Self.slipShare
+            ? [] : ["slips can cost more than \(Self.slipShare) % of the points: lower some with standardPoints."]
+    }
+}

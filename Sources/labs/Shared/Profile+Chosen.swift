@@ -1,0 +1,28 @@
+import Foundation
+import GradePolicy
+
+extension Profile {
+    /// The profile that `--profile` or `LAB_PROFILE` names; nil if neither does.
+    static var named: Profile? { ProcessInfo.processInfo.environment["LAB_PROFILE"].flatMap(Profile.init(rawValue:)) }
+
+    static var chosen: Profile { named ?? .standard }
+
+    /// Takes `--profile NAME`, and hands it to the graders through the environment.
+    /// - Throws: `CommandError` if the option or the variable names no profile.
+    static func choose(from arguments: inout Arguments) throws {
+        if let profile: Profile = try arguments.choice("--profile") { setenv("LAB_PROFILE", profile.rawValue, 1) }
+        let name = ProcessInfo.processInfo.environment["LAB_PROFILE"] ?? ""
+        guard Profile(variable: name) == nil else { return }
+        throw CommandError(
+            "LAB_PROFILE=\(name.debugDescription) is not a profile: write mit, standard or strict.", status: 2)
+    }
+
+    /// The percentage that `LAB_SAFETY_CAP` names; nil if it is not set.
+    /// - Throws: `CommandError` if it is no percentage.
+    static func namedSafetyCap() throws -> Int? {
+        guard let text = ProcessInfo.processInfo.environment["LAB_SAFETY_CAP"], !text.isEmpty else { return nil }
+        if let percent = Int(text), (0...100).contains(percent) { return percent }
+        throw CommandError(
+            "LAB_SAFETY_CAP=\(text.debugDescription) is not a percentage: write a number from 0 to 100.", status: 2)
+    }
+}

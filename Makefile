@@ -44,6 +44,8 @@ help:
 	@echo "make zoo [LAB=Lab2 | ZOO=DIR] [QUICK=1] [SHRINK=1] [AFRESH=1] [JSON=FILE]   plant known bugs in the reference, let graders hunt them"
 	@echo "make right [LAB=Lab2 | RIGHT=DIR] [SEEDS=500]   right solutions of other shapes, which the graders must let pass"
 	@echo "make mutants LAB=Lab2 [JSON=FILE]   make every small change to the reference, let graders hunt each"
+	@echo "make requirements [WRITE=1]            check the requirements against the tests and the hand-out; WRITE updates its tables"
+	@echo "make calibration [SEEDS=10]            grade typical student solutions, whose points must follow their harm"
 	@echo "make scores                            labs grade, tried with submissions and a class of all kinds"
 	@echo "make shards                            a class graded in shares by Slurm and GNU parallel, where these are installed"
 	@echo "make cheats [CHEATS=DIR]               grade hostile submissions, none of which may get more than it deserves"
@@ -157,6 +159,16 @@ right:
 mutants:
 	$(BUILD_LABS)
 	.build/reference/debug/labs mutants $(or $(LAB),Lab2) $(JSON:%=--json '%')
+
+.PHONY: requirements
+requirements:
+	$(BUILD_GRADERS)
+	$(BUILD_LABS)
+	.build/reference/debug/labs requirements $(LAB) --graders .build/reference/debug/QuorumPackageTests.xctest $(if $(WRITE),--write)
+
+.PHONY: calibration
+calibration:
+	Tests/Project/calibration.sh --all $(or $(SEEDS),10)
 
 .PHONY: scores
 scores:

@@ -25,4 +25,4 @@ jobs:
         if: always()
         shell: bash
         run: |
-          { echo '```'; sed -n '/^Score/,$p' labs.txt; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
+          { echo '```'; sed -nE '/^(Failures, |Warnings, |Score)/,$p' labs.txt; echo '```'; } >>"$GITHUB_STEP_SUMMARY"

@@ -5,7 +5,7 @@ set -u
 cd "$(dirname "$0")/../.."
 export SWIFT_DETERMINISTIC_HASHING=1
 unset LAB_SOLUTION LAB_ONLY LAB_SEED LAB_SEEDS LAB_RESULTS LAB_FAILURES LAB_WATCHDOG LAB_EVENTS LAB_TRACE LAB_PICTURES
-unset LAB_RERUNS LAB_REPLAY LAB_JOBS LAB_GUEST LAB_SERVERS LAB_TOOL
+unset LAB_RERUNS LAB_REPLAY LAB_JOBS LAB_GUEST LAB_SERVERS LAB_TOOL LAB_PROFILE LAB_SAFETY_CAP LAB_SURVEY LAB_AUDIT
 
 logs=.build/project-logs
 mkdir -p "$logs"
@@ -103,22 +103,6 @@ check "no line of Swift is over 120 columns" columns.log short_lines
 knows_no_lab() { ! grep -rniE 'raft|shard|paxos|curp' Sources/Kit/Harness Sources/Kit/SimulatedWorld; }
 check "the harness knows no lab" harness.log knows_no_lab
 
-# --- The hand-out: each of its demands has a test and a bug
-
-check "each demand of the hand-out is held by a test, and has a bug" demands.log Tests/Project/demands.sh
-tail -n 1 "$logs/demands.log"
-# A table in which something is wrong: each line says what.
-wrong=Tests/Project/WrongDemands
-refused "a quotation that the hand-out does not have" demands-quotation.log \
-    "demand 6.1 quotes what chapter 6 of $wrong/HANDOUT.md does not say: Every server votes as it likes." \
-    Tests/Project/demands.sh "$wrong"
-for text in "there is no test or kind of failure Lab2A/testNothing" "there is no bug Lab2Raft/no-such-bug" \
-    "demand 6.2 has no line that begins with Bugs or Why" "this line is not understood: Test: testNothing" \
-    "the bug Lab2Raft/votes-twice is in no demand"; do
-    check "it says: $text" demands-text.log grep -qF -- "$text" "$logs/demands-quotation.log"
-done
-
-check "the hand-out gives each test the points that its grader gives" points.log Tests/Project/points.sh
 check "README counts the tests, points, bugs and right solutions that there are" counts.log Tests/Project/counts.sh
 
 # --- The reference: framework tests and graders
@@ -143,7 +127,9 @@ check "it builds without a warning" warnings-reference.log \
     no_warnings "$logs/build-reference.log" "${modules[@]}"
 
 log=$logs/test-reference.log
-env LAB_SOLUTION=reference swift test --build-system native --skip-build --disable-swift-testing "${reference[@]}" >"$log" 2>&1
+audit=$PWD/$logs/audit.jsonl
+rm -f "$audit"
+env LAB_SOLUTION=reference LAB_AUDIT="$audit" swift test --build-system native --skip-build --disable-swift-testing "${reference[@]}" >"$log" 2>&1
 status=$?
 grep -E '[a-z] passed: ' "$log"
 executed=$(grep -oE 'Executed [0-9]+ tests?' "$log" | tail -n 1 | grep -oE '[0-9]+' || echo 0)
@@ -158,6 +144,9 @@ if [ "$status" -ne 0 ]; then
     if [ "$broken" -eq 0 ]; then failed=$((failed + 1)); fi
     grep -vE "^Test (Case|Suite)" "$log" | tail -n 150 | sed 's/^/    /'
 fi
+
+check "the reference has no warning" warnings-of-runs.log test "$(grep -c '^Warnings, ' "$log")" -eq 0
+check "requirements, tests, pages and published profiles agree" requirements.log Tests/Project/requirements.sh "$audit"
 
 # --- Bad input: one clear line, and a status that isn't zero
 
@@ -524,6 +513,9 @@ if [[ "$(sed 's/[[:space:]]*$//' HANDOUT.md)" == *"$example"* ]]; then
 else
     fail "HANDOUT does not show Tests/Project/HiddenExample/Lab2AHiddenLeaderTests.swift word for word"
 fi
+
+check "typical solutions get the points that they deserve" calibration.log Tests/Project/calibration.sh
+cat "$logs/calibration.log"
 
 # --- Other ways to build and to use the kit
 

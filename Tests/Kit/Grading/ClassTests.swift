@@ -72,8 +72,8 @@ final class ClassTests: XCTestCase {
         let table = ClassTable([evil, ScoreSheet("bob", exam: exam, seeds: 1, notes: [])])
         XCTAssertEqual(
             table.csv,
-            "submission,Lab2A,points,maximum,complete,remark\r\n"
-                + "'=cmd|'/c calc'!A1,0,0,5,yes,\"Refused: \"\"a\"\", b\"\r\nbob,0,0,5,no,\r\n")
+            "submission,Lab2A,points,maximum,complete,remark,profile,severity\r\n"
+                + "'=cmd|'/c calc'!A1,0,0,5,yes,\"Refused: \"\"a\"\", b\",standard 1,\r\nbob,0,0,5,no,,standard 1,\r\n")
         XCTAssertTrue(table.text.contains("bob"), table.text)
     }
 

@@ -62,13 +62,13 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(sheet.points, 8)
         XCTAssertEqual(sheet.maximum, 18)
         XCTAssertEqual(refused().points, 0)
-        XCTAssertEqual(sheet.parts.map(\.name), ["Lab2A", "Lab2B"])
+        XCTAssertEqual(sheet.totals.parts.map(\.name), ["Lab2A", "Lab2B"])
     }
 
     func testText() throws {
         let text = TextSheet.render(try sheet())
-        XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test\n"), text)
-        XCTAssertTrue(text.contains("Lab2A: 8 of 8 points, 1 of 1 tests"), text)
+        XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test (profile standard 1)\n"), text)
+        XCTAssertTrue(text.contains("Lab2A: 8 of 8 points, 1 of 1 test\n"), text)
         XCTAssertTrue(text.contains("testBasicAgree (4): runThrew: \\u{1b}[31m"), text)
         XCTAssertTrue(text.contains("testBackup (6): It has not been run yet."), text)
         XCTAssertTrue(text.contains("this is not complete"), text)
@@ -125,7 +125,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(json["max-score"] as? Int, 18)
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
         XCTAssertEqual(Set(tests[0].keys), ["test-name", "passed", "score", "max-score"])
-        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false])
+        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false, true, false])
     }
 
     func testPrairieLearn() throws {

@@ -8,6 +8,15 @@ import XCTest
 
 /// LAB_SEED, LAB_SEEDS, LAB_REPLAY, LAB_RESULTS, LAB_WATCHDOG and LAB_EVENTS.
 final class EnvironmentTests: XCTestCase {
+    func testTheProfileAndTheCap() throws {
+        XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": ""]).profile, .standard)
+        XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "mit"]).profile, .mit)
+        XCTAssertEqual(try LabEnvironment(["LAB_SAFETY_CAP": "0"]).safetyCap, 0)
+        for variables in [["LAB_PROFILE": "MIT"], ["LAB_SAFETY_CAP": "101"], ["LAB_SAFETY_CAP": "75%"]] {
+            XCTAssertThrowsError(try LabEnvironment(variables))
+        }
+    }
+
     func testDefaults() throws {
         let environment = try LabEnvironment([:])
         XCTAssertEqual(environment.seeds, Array(1...10))

@@ -34,7 +34,7 @@ final class ReportTests: XCTestCase {
         let first = sampleResult(failure: sampleFailure, events: ["3.200000 s  S0 crashes", "3.250000 s  S2 asks S0"])
         let results = [sampleResult(seed: 1), first, sampleResult(seed: 0x2b, failure: sampleFailure)]
         let lines = """
-            Lab2ATests.ElectionTests/testReElection failed: applyMismatch
+            Lab2ATests.ElectionTests/testReElection failed: applyMismatch (safety)
 
               what   S2 applied 'b' at index 7, where S0 had applied 'a'. How could that be?
               who    S0, S2
@@ -63,9 +63,11 @@ final class ReportTests: XCTestCase {
     func testAFailureThatKnowsLittle() {
         let first = sampleResult(failure: LabFailure(.testError, message: "oops"), events: ["0.000000 s  S0 starts"])
         let lines = """
-            T.C/m failed: testError
+            T.C/m failed: testError (liveness)
 
               what   oops
+              rule   Requirement Kit.4: The code uses the kit as documented, and `run()` throws only when it is
+                     cancelled.
               when   0.000000 s of virtual time
               run    seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, true clocks
 
@@ -96,7 +98,7 @@ final class ReportTests: XCTestCase {
     }
 
     func testHintsFollowTheMessage() {
-        let first = sampleResult(failure: LabFailure(.testError, message: "oops"), hints: ["a", "b"])
+        let first = sampleResult(failure: LabFailure(.noLeader, message: "oops"), hints: ["a", "b"])
         let text = Report.failed([first], first: first, test: "T.C/m")
         XCTAssert(text.contains("  what   oops\n  hint   a\n  hint   b\n  when"), text)
     }

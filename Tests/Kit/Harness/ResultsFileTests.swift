@@ -16,7 +16,7 @@ final class ResultsFileTests: XCTestCase {
         let expected: NSDictionary = [
             "test": "Lab2ATests.ElectionTests/testX", "seed": 0x2a, "passed": true, "points": 8,
             "virtualSeconds": 12.5, "servers": 3, "rpcs": 1200, "bytes": 45_678, "commits": 7,
-            "digest": "00000000000000ff", "wallMilliseconds": 3.25,
+            "digest": "00000000000000ff", "wallMilliseconds": 3.25, "profile": "standard 1",
         ]
         XCTAssertEqual(line as NSDictionary, expected)
     }
@@ -26,7 +26,7 @@ final class ResultsFileTests: XCTestCase {
         let line = try XCTUnwrap(lines(of: path).first)
         XCTAssertEqual(line["passed"] as? Bool, false)
         let expected: NSDictionary = [
-            "kind": "applyMismatch", "nodes": [0, 2], "term": 4, "index": 7, "virtualTime": 3.25,
+            "kind": "applyMismatch", "severity": "safety", "nodes": [0, 2], "term": 4, "index": 7, "virtualTime": 3.25,
             "message": "S2 applied 'b' at index 7, where S0 had applied 'a'. How could that be?",
         ]
         XCTAssertEqual(line["failure"] as? NSDictionary, expected)
@@ -36,7 +36,8 @@ final class ResultsFileTests: XCTestCase {
         let failure = LabFailure(.testError, message: "a \"quoted\"\nmessage / 2")
         try ResultsFile.append(sampleResult(failure: failure), test: "T.C/m", points: 0, to: path)
         let entry = try XCTUnwrap(lines(of: path).first?["failure"] as? [String: Any])
-        XCTAssertEqual(Set(entry.keys), ["kind", "nodes", "virtualTime", "message"])
+        XCTAssertEqual(
+            Set(entry.keys), ["kind", "nodes", "virtualTime", "message", "severity", "requirement", "requirementText"])
         XCTAssertEqual(entry["message"] as? String, failure.message)
     }
 

@@ -22,9 +22,22 @@ func sampleResult(seed: UInt64 = 0x2a, failure: LabFailure? = nil, hints: [Strin
 
 extension LabFailure.Kind {
     static let noLeader = Self(rawValue: "noLeader")
-    static let votedTwice = Self(rawValue: "votedTwice")
-    static let applyMismatch = Self(rawValue: "applyMismatch")
+    static let votedTwice = Self(rawValue: "votedTwice", severity: .safety)
+    static let applyMismatch = Self(rawValue: "applyMismatch", severity: .safety)
+    static let tooSoon = Self(rawValue: "tooSoon", severity: .convention)
     static let wrongValue = Self(rawValue: "wrongValue")
+}
+
+extension Rubric {
+    static let sample = Rubric(
+        lab: "Lab9Sample", buildsOn: [.kit],
+        requirements: [
+            Requirement(
+                "9A.1", "Somebody leads.", kinds: [.noLeader], isGeneral: true, tests: ["testPlain", "testOwn"]),
+            Requirement("9A.2", "Nobody is early.", kinds: [.tooSoon], isGeneral: true, tests: ["testTimers"]),
+            Requirement("9A.3", "It is quick.", kinds: [.tooSlow], tests: ["testSpeed"], alsoIn: ["testPlain"]),
+            Requirement("9A.10", "One vote a term.", kinds: [.votedTwice], isGeneral: true, tests: ["testNew"]),
+        ], mitTests: ["testPlain"], standardPoints: ["testSpeed": 1], standardOnly: ["testNew"])
 }
 
 extension Beginning {

@@ -17,10 +17,8 @@ final class ScoreRelayTests: XCTestCase {
 
     private func run(_ target: String, isFinished: Bool = true) {
         let relay = relay(target)
-        var book = Gradebook(entries: relay.earlierEntries)
-        book.record([], of: "\(target).T/test", points: 1)
         XCTAssertFalse(relay.isLast)
-        relay.save(book.entries, isFinished: isFinished)
+        relay.save(relay.earlierEntries + [.init(test: "\(target).T/test", points: 1)], isFinished: isFinished)
     }
 
     func testTheLastRunnerHasAllTests() {

@@ -40,11 +40,10 @@ final class ChildProcessTests: XCTestCase {
         XCTAssertEqual(child.status, 1)
         let replay = TestCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
         let score = """
-
-            Score, with 2 seeds for each test
+                  testFails
+            Score, with 2 seeds for each test (profile standard 1)
               GradingRaftTests: 4 of 8 points, 1 of 2 tests
-                noLeader: testFails
-            Next, the shortest run that failed:
+            Next, replay the first of these failures:
             \(replay)
 
             """
@@ -167,7 +166,7 @@ struct Child {
         process.executableURL = URL(fileURLWithPath: CommandLine.arguments[0])
         process.arguments = ["GradingRaftTests.ChildFixtures/\(method)"]
         let inherited = ProcessInfo.processInfo.environment.filter { name, _ in
-            !["LAB_SEED", "LAB_SEEDS", "LAB_RESULTS", "LAB_WATCHDOG", "LAB_EVENTS"].contains(name)
+            !["LAB_SEED", "LAB_SEEDS", "LAB_RESULTS", "LAB_WATCHDOG", "LAB_EVENTS", "LAB_AUDIT"].contains(name)
         }
         process.environment = inherited.merging(variables) { $1 }.merging([ChildFixtures.key: "1"]) { $1 }
         let (output, errors) = (temporaryPath(), temporaryPath())

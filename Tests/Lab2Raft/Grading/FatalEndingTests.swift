@@ -16,7 +16,7 @@ final class FatalEndingTests: XCTestCase {
     /// Takes long, because the watchdog measures real time.
     func testABlockedThread() throws {
         let child = try Child("testBlocks", ["LAB_SEEDS": "2", "LAB_RESULTS": results, "LAB_WATCHDOG": "2"])
-        XCTAssertEqual(child.status, 70)
+        XCTAssertEqual(child.status, 1)
         XCTAssert(child.output.contains("GradingRaftTests.ChildFixtures/testBlocks failed: blocked"), child.output)
         try child.assertEndsWithReplay(of: "testBlocks", seed: 1)
         let line = try XCTUnwrap(lines(of: results).first)
@@ -34,11 +34,11 @@ final class FatalEndingTests: XCTestCase {
     }
 
     func testACrashOfTheProcess() throws {
-        for (method, signals) in [("testTraps", [SIGILL, SIGTRAP]), ("testOverflowsTheStack", [SIGSEGV, SIGBUS])] {
+        for method in ["testTraps", "testOverflowsTheStack"] {
             try? FileManager.default.removeItem(atPath: results)
             let child = try Child(
                 "testFails,GradingRaftTests.ChildFixtures/\(method)", ["LAB_SEEDS": "2", "LAB_RESULTS": results])
-            XCTAssert(signals.contains(child.status), "status \(child.status)")
+            XCTAssertEqual(child.status, 1)
             XCTAssert(child.output.contains("GradingRaftTests.ChildFixtures/\(method) failed: crashed"), child.output)
             try child.assertEndsWithReplay(of: method, seed: 1)
             let lines = try lines(of: results)
@@ -53,15 +53,22 @@ final class FatalEndingTests: XCTestCase {
                 failure["message"] as? String,
                 "S1 crashed the whole process: an index out of range, an unwrapped nil, an overflow or a "
                     + "recursion without "
-                    + "end. The lines above say where. The tests after this one do not run.")
+                    + "end. The lines above say where.")
             XCTAssert(child.output.contains("  when   1.000000 s of virtual time"), child.output)
             XCTAssert(child.output.contains("s  S1 notes: is about to fail\n"), child.output)
-            XCTAssert(
-                child.output.hasSuffix(
-                    "Score so far, with 2 seeds for each test\n  GradingRaftTests: 0 of 4 points, 0 of 1 test\n   "
-                        + " noLeader: testFails\n"
-                ), child.output)
+            XCTAssert(child.output.contains("  GradingRaftTests: 0 of 8 points, 0 of 2 tests\n"), child.output)
         }
+    }
+
+    func testTheOtherTestsRunAfterACrash() throws {
+        let methods = ["testBlocks", "testBreaksTheMemory", "testOverflowsTheStack", "testPasses"]
+        let child = try Child(
+            methods.joined(separator: ",GradingRaftTests.ChildFixtures/"),
+            ["LAB_SEEDS": "2", "LAB_RESULTS": results, "LAB_WATCHDOG": "2"])
+        XCTAssertEqual(child.status, 1)
+        XCTAssertEqual(try lines(of: results).map { $0["passed"] as? Bool }, [false, false, false, true, true])
+        XCTAssertEqual(child.output.components(separatedBy: "\nScore").count, 2, child.output)
+        XCTAssert(child.output.contains("  GradingRaftTests: 4 of 16 points, 1 of 4 tests\n"), child.output)
     }
 
     /// A rule is broken, and the code goes on from there while its tasks are brought to their ends: the rule is what to

@@ -48,6 +48,7 @@ enum FatalEnding {
 
     /// Prepares for the worst before a test's first run.
     static func testWillBegin(_ entry: Gradebook.Entry, judge: Judge) {
+        successor?.prepare(toFollow: entry.test)
         let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil))
         let path = LabEnvironment.current.results
         let line = path == nil ? nil : try? ResultsFile.line(for: result, test: entry.test, points: entry.points)
@@ -60,7 +61,6 @@ enum FatalEnding {
         isArmed.store(false, ordering: .sequentiallyConsistent)
         running.withLock { $0 = Running(entry: entry, judge: judge) }
         resultsPath.replace(with: path.map { Array($0.utf8) + [0] } ?? [])
-        successor?.prepare(toFollow: entry.test)
     }
 
     /// Prepares for the worst before a run begins.
@@ -133,7 +133,12 @@ enum FatalEnding {
     }
 
     private static func text(of result: RunResult, _ test: String) -> String {
-        "\nerror: \(Report.failed([result], first: result, test: test))\n"
+        // XCTest cannot say this any more, and editors and scripts look for its line.
+        let name = test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
+        let rest =
+            successor?.hasTests == true ? "The other tests run in a new process; XCTest counts only those.\n" : ""
+        return "\nerror: \(Report.failed([result], first: result, test: test))\n"
+            + "Test Case '\(name)' failed (0.0 seconds)\n\(rest)"
     }
 
     /// - Parameter earlier: the failure that had ended the run, if one had.

@@ -23,8 +23,8 @@ enum Repetitions {
         guard let start = events.first?.time, !repeated.isEmpty else { return nil }
         let clauses = repeated.prefix(3).map { calls in
             let reply = calls.lastReply.map { "the last reply was \($0)" } ?? "it got no reply"
-            return
-                "\(world.names[calls.caller]) sent \(calls.method) \(calls.count) times, last as \(calls.last), and \(reply)"
+            let sent = "\(world.names[calls.caller]) sent \(calls.method) \(calls.count) times"
+            return "\(sent), last as \(calls.last), and \(reply)"
         }
         return "In the last \((world.now - start).inSeconds) s, \(clauses.joined(separator: "; "))."
     }

@@ -38,6 +38,14 @@ public final class CounterCluster<Server: CounterServer>: @unchecked Sendable {
 }
 
 extension CounterCluster: Cluster {
+    package static var rubric: Rubric {
+        Rubric(
+            lab: "Lab9Counter", buildsOn: [.kit],
+            requirements: [
+                Requirement("9A.1", "A count survives a crash.", kinds: [.miscounted], tests: ["testCrashes"])
+            ])
+    }
+
     package static var hasOwnService: Bool { true }
     package func start() { servers.startAll() }
     package func recover() async throws { try check() }

@@ -13,5 +13,5 @@ struct NothingIsTakenBack {
 
 extension LabFailure.Kind {
     /// A count is not what was counted.
-    public static let miscounted = Self(rawValue: "miscounted")
+    public static let miscounted = Self(rawValue: "miscounted", severity: .safety)
 }

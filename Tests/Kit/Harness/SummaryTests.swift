@@ -1,0 +1,117 @@
+import XCTest
+
+@testable import Harness
+@testable import SimulatedWorld
+
+/// The score at the end, and what is said only once.
+final class SummaryTests: XCTestCase {
+    private var book = Gradebook()
+
+    func testNothingThatRan() {
+        XCTAssertNil(summary().text)
+    }
+
+    func testFailuresFollowSeverityAndThenTheHandOut() {
+        record("Lab9ATests.A/testTimers", points: 1, failed: Array(1...10), kind: .tooSoon)
+        record("Lab9ATests.A/testOwn", points: 4, failed: [3, 7])
+        record("Lab9ATests.B/testPlain", points: 6, failed: Array(1...10))
+        record("Lab9ATests.B/testNew", points: 1, failed: [2], kind: .votedTwice)
+        record("Lab9ATests.B/testSpeed", points: 5, failed: [], warned: [4, 5])
+        XCTAssertEqual(
+            summary().text,
+            """
+
+            Failures, in the order in which to fix them
+              safety, 9A.10 (votedTwice): One vote a term.
+                  testNew (1 of 10)
+              liveness, 9A.1 (noLeader): Somebody leads.
+                  testPlain, testOwn (2 of 10)
+              convention, 9A.2 (tooSoon): Nobody is early.
+                  testTimers
+            Warnings, which cost no points
+              convention, 9A.2 (tooSoon): Nobody is early.
+                  in 2 runs of 1 test. Replay one with:
+            \(TestCommand.replay("Lab9ATests.B/testSpeed", seed: 4).line)
+            Score, with 10 seeds for each test (profile standard 1)
+              Lab9A: 5 of 17 points, 1 of 5 tests
+              MIT's tests: 0 of 6 points, 0 of 1 test
+            Next, replay the first of these failures:
+            \(TestCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
+            """)
+    }
+
+    func testManyFailuresOfOneRule() throws {
+        for name in ["A", "B", "C", "D", "E"] { record("Lab2BTests.T/test\(name)", points: 1, failed: Array(1...10)) }
+        let text = try XCTUnwrap(summary().text)
+        XCTAssert(text.contains("    testA, testB, testC and 2 more\n"), text)
+    }
+
+    func testASafetyViolationCapsItsLabAndNoOther() throws {
+        record("Lab2BTests.T/testA", points: 60, failed: [])
+        record("Lab2ATests.T/testB", points: 38, failed: [])
+        record("HiddenTests.Lab2AHiddenTests/testC", points: 2, failed: [1], kind: .votedTwice)
+        record("Lab3ATests.T/testD", points: 10, failed: [])
+        var summary = summary()
+        summary.isOver = false
+        let score = """
+            Score so far, with 10 seeds for each test (profile standard 1)
+              Lab2A: 29 of 40 points, 1 of 2 tests
+              Lab2B: 46 of 60 points, 1 of 1 test
+              Lab3A: 10 of 10 points, 1 of 1 test
+              all: 85 of 110 points, 3 of 4 tests
+              Lab2 is capped at 75 % because a run violated safety: 75 points, not 98.
+            """
+        XCTAssertEqual(summary.text?.hasSuffix(score), true, summary.text ?? "")
+        summary.safetyCap = 10
+        XCTAssertEqual(summary.text?.contains("all: 20 of 110"), true)
+        for profile in [Profile.strict, .mit] {
+            summary.profile = profile
+            XCTAssertEqual(summary.text?.hasSuffix("all: 108 of 110 points, 3 of 4 tests"), true)
+        }
+    }
+
+    func testTheNextStepOfWhoHasPassed() {
+        record("Lab2BTests.ReplicationTests/testA", points: 5, failed: [])
+        XCTAssertEqual(next(seeds: 1), TestCommand(filter: "Lab2BTests.ReplicationTests/testA").line)
+        XCTAssertEqual(next(seeds: 10), TestCommand(filter: "Lab2B").line)
+        record("Lab2BTests.ReplicationTests/testB", points: 5, failed: [])
+        XCTAssertEqual(next(seeds: 10), TestCommand(variables: ["LAB_SEEDS=100"], filter: "Lab2B").line)
+        XCTAssertEqual(next(seeds: 100), TestCommand(filter: "Lab2C").line)
+        record("Lab2ATests.ElectionTests/testC", points: 5, failed: [])
+        XCTAssertEqual(next(seeds: 10), TestCommand(variables: ["LAB_SEEDS=100"], filter: "Lab2").line)
+        record("Lab3ATests.KeyValueTests/testD", points: 5, failed: [])
+        XCTAssertEqual(next(seeds: 10)?.hasSuffix("--filter 'Lab[0-9]'"), true)
+    }
+
+    func testNothingComesAfterTheLastPart() {
+        for name in ["A", "B"] { record("Lab9BTests.CounterTests/test\(name)", points: 5, failed: []) }
+        XCTAssertEqual(summary(seeds: 100).text?.contains("Next"), false)
+    }
+
+    func testTheFirstTestWithoutABeginning() {
+        XCTAssertNil(book.firstTest(without: .election, or: "a"))
+        XCTAssertEqual(book.firstTest(without: .election, or: "b"), "a")
+        XCTAssertNil(book.firstTest(without: .log, or: "c"))
+    }
+
+    private func record(
+        _ test: String, points: Int, failed: [UInt64], kind: LabFailure.Kind = .noLeader, warned: [UInt64] = []
+    ) {
+        let judge = Judge(test: test, rubric: .sample, profile: .standard)
+        var entry = Gradebook.Entry(test: test, points: points, isMITs: judge.isMITs, position: judge.position)
+        for seed in UInt64(1)...10 {
+            var result = sampleResult(
+                seed: seed, failure: failed.contains(seed) ? LabFailure(kind, message: "oops") : nil)
+            result.citation = result.failure.map(judge.cite)?.citation
+            if warned.contains(seed) { result.warnings = [judge.cite(LabFailure(.tooSoon, message: "oops"))] }
+            entry.add(result)
+        }
+        book.entries.append(entry)
+    }
+
+    private func summary(seeds: Int = 10) -> Summary { Summary(entries: book.entries, seeds: seeds) }
+
+    private func next(seeds: Int) -> String? {
+        summary(seeds: seeds).text?.split(separator: "\n").last.map(String.init)
+    }
+}

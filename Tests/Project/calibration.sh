@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# calibration.sh [--all SEEDS]: grades the variants of Tests/Project/Calibration, and checks that their points follow
+# their harm. By default it takes the variants with one habit, two seeds and the standard profile. --all adds the
+# combinations and the other two profiles; the points of strict are compared if SEEDS is 10.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+seeds=${2:-2}
+profiles=standard
+if [ "${1:-}" = --all ]; then profiles="standard mit strict"; fi
+work=.build/calibration
+# The zoo's scratch path has the kit built already.
+scratch=.build/zoo/build
+rm -rf "$work"
+mkdir -p "$work"
+LAB_ONLY=Lab2,Lab3 LAB_SOLUTION=Tests/Project/Calibration \
+    swift build --build-system native --build-tests --scratch-path "$scratch" >"$work/build.log" 2>&1 ||
+    { grep error: "$work/build.log" && exit 1; }
+cp "$scratch/debug/QuorumPackageTests.xctest" "$work/graders.xctest"
+
+variants() {
+    grep -vE '^(#|$)' Tests/Project/Calibration/variants.txt |
+        if [ "$profiles" = standard ]; then grep -v -e -combination; else cat; fi
+}
+
+# grade NAME LAB HABITS PROFILE: keeps the summary in $work/NAME.PROFILE.
+grade() {
+    local graders=$work/graders.xctest
+    CALIBRATION=${3#-} LAB_PROFILE=$4 LAB_SEEDS=$seeds LAB_JOBS=1 LAB_FAILURES=1 LAB_RESULTS=$work/$1.$4.jsonl \
+        SWIFT_BACKTRACE=enable=no "$graders" "$("$graders" --list-tests | grep "^$2" | paste -s -d ,)" 2>&1 |
+        sed -nE '/^(Failures, |Warnings, |Score)/,$p' >"$work/$1.$4"
+}
+export -f grade
+export work seeds SWIFT_DETERMINISTIC_HASHING=1
+for profile in $profiles; do variants | awk -v profile="$profile" '{ print $1, $2, $4, profile }'; done |
+    xargs -P "$(nproc)" -L 1 bash -c 'grade "$@"' grade
+
+# points FILE NAME: prints what was earned and what was possible in that line of the score.
+points() { sed -nE "s/^  $2: ([0-9]+) of ([0-9]+) points.*/\1 \2/p" "$1"; }
+
+wrong=0
+while read -r name _ class _ released corrected; do
+    read -r earned worth < <(points "$work/$name.standard" all)
+    read -r mit mit_worth < <(points "$work/$name.standard" "MIT's tests")
+    first=$(sed -nE '/^Failures, /{n;s/^  ([a-z]+).*/\1/p}' "$work/$name.standard")
+    row=$(printf '%-32s %-18s %3d of %d, MIT %3d of %d' "$name" "$class" "$earned" "$worth" "$mit" "$mit_worth")
+    problem=
+    case $class in
+    correct) ((earned == worth)) || problem="it should have all points" ;;
+    slip) ((earned * 100 >= worth * 90 && mit == mit_worth)) || problem="it should have 90 % and pass MIT's tests" ;;
+    safe-combination) ((earned * 100 >= worth * 80)) || problem="it should have 80 %" ;;
+    stalls) [ "$first" = liveness ] || problem="its summary should begin with liveness" ;;
+    unsafe*) [ "$first" = safety ] && ((earned * 100 < worth * 90)) || problem="it should be capped as unsafe" ;;
+    *) problem="there is no such class" ;;
+    esac
+    if [ "$profiles" != standard ]; then
+        read -r mit mit_worth < <(points "$work/$name.mit" all)
+        read -r strict _ < <(points "$work/$name.strict" all)
+        row+=$(printf ', mit %3d, strict %3d' "$mit" "$strict")
+        if [[ $class =~ ^(correct|slip)$ ]] && ((mit != mit_worth)); then problem="it should have all points in mit"; fi
+        if ((seeds == 10 && strict != ${corrected:-$released})); then problem="strict should give it ${corrected:-$released}"; fi
+    fi
+    echo "$row${first:+, $first}${problem:+; error: $problem}"
+    if [ -n "$problem" ]; then wrong=1; fi
+done < <(variants)
+exit "$wrong"

@@ -23,6 +23,7 @@ variants() {
 }
 
 # grade NAME LAB HABITS PROFILE: keeps the summary in $work/NAME.PROFILE.
+# shellcheck disable=SC2317 # xargs calls it.
 grade() {
     local graders=$work/graders.xctest
     CALIBRATION=${3#-} LAB_PROFILE=$4 LAB_SEEDS=$seeds LAB_JOBS=1 LAB_FAILURES=1 LAB_RESULTS=$work/$1.$4.jsonl \

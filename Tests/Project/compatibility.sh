@@ -43,8 +43,7 @@ mkdir -p "$work/.labs/failures"
 cp "$stored"/failures/* "$work/.labs/failures"
 expect 0 "1 failure was kept earlier" env -C "$work" "$labs" soak testInitialElection --seeds 2 --graders "$graders"
 expect 0 "carol" "$labs" merge "$stored/Grades" --to "$work/merged"
-holds "the merged table only has more columns" cmp "$stored/Grades/scores.csv" \
-    <(sed -E 's/,(profile,severity|strict 1,)\r$/\r/' "$work/merged/scores.csv")
+holds "the merged table keeps its grades" extends "$work/merged/scores.csv" "$stored/Grades/scores.csv"
 
 # --- Command lines
 

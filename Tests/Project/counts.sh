@@ -3,11 +3,11 @@
 # lab has. Prints the rows that it should have where they differ.
 set -u
 cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
 
 wrong=0
 for lab in $(printf '%s\n' Sources/Lab*/lab.json | sed 's|Sources/Lab\([0-9]*\).*|\1|' | sort -nu); do
-    tests=$(cat Tests/Lab"$lab"*/[0-9]*/*.swift | grep -oE 'points: [0-9]+' | wc -l)
-    points=$(cat Tests/Lab"$lab"*/[0-9]*/*.swift | grep -oE 'points: [0-9]+' | awk '{ sum += $2 } END { print sum }')
+    read -r points tests < <(worth "Lab$lab")
     bugs=$(find Sources/Lab"$lab"*/BugZoo -name '*.patch' | wc -l)
     right=$(find Sources/Lab"$lab"*/RightSolutions -mindepth 1 -maxdepth 1 | wc -l)
     row="| $tests | $points | $bugs | $right |"

@@ -42,3 +42,10 @@ copy_reference() {
     mkdir -p "$1"
     for reference in Sources/*/Reference; do cp -R "$reference" "$1/$(basename "$(dirname "$reference")")"; done
 }
+
+# worth LAB: prints the points and the number of tests that a lab or part has in the standard profile.
+worth() { awk -v lab="$1" 'index($1, lab) == 1 { points += $2; tests++ } END { print points, tests }' "$profile_file"; }
+profile_file=$PWD/Tests/Project/Profiles/standard-1.txt
+
+# extends TABLE STORED: a class's table is the stored one, with columns for the profile and the severity.
+extends() { sed -E 's/,(profile,severity|strict 1,)\r$/\r/' "$1" | cmp - "$2"; }

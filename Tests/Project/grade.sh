@@ -26,17 +26,10 @@ graded() {
     fi
 }
 
-# What a part of Lab 2 is worth, and how many tests it has, as its page says: `make test` holds the page to the graders.
-part() {
-    awk -F '|' -v part="$1" '
-        /^## / { inside = 0 }
-        /^\|/ && match($2, /\*\*2[ABC]\*\*/) { inside = substr($2, RSTART + 2, 2) == part }
-        inside && $2 ~ /`test/ { points += $3; tests++ }
-        END { print points, tests }' Sources/Lab2Raft/HANDOUT.md
-}
-read -r points tests < <(part 2A)
-read -r points_2c _ < <(part 2C)
-points_5a=$(sed -n 's/^There are \([0-9]*\) points.*/\1/p' Sources/Lab5PaxosKV/HANDOUT.md)
+. Tests/Project/expect.sh
+read -r points tests < <(worth Lab2A)
+read -r points_2c _ < <(worth Lab2C)
+read -r points_5a _ < <(worth Lab5A)
 # The example of a hidden test has ten points.
 with_hidden="$((points + 10)) of $((points + 10)) points, $((tests + 1)) of $((tests + 1)) tests"
 

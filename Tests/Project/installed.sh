@@ -64,21 +64,23 @@ holds "nothing was built" test -z "$(find cache -name '*.o')"
 # --- Grading
 
 grade=(labs grade Lab2A --seeds 1 --home "$work/home" --allow-untested-compiler)
-expect 0 "Lab2A: 94 of 94 points" "${grade[@]}" --solution alice
+read -r points _ < <(worth Lab2A)
+expect 0 "Lab2A: $points of $points points" "${grade[@]}" --solution alice
+expect 0 "Lab2A: 25 of 25 points, 3 of 3 tests" "${grade[@]}" --solution alice --profile mit
 objects=$work/home/package/.build/debug
 holds "only Lab 2A was built" test "$(cd "$objects" && echo Lab*Tests.build Lab*Grading.build)" = \
     "Lab2ATests.build Lab2RaftGrading.build"
 
 touch before
 cp -R "$checkout/Tests/Project/HiddenExample" Exam
-expect 0 "Lab2A: 104 of 104 points" "${grade[@]}" --solution alice --hidden Exam
+expect 0 "Lab2A: $((points + 10)) of $((points + 10)) points" "${grade[@]}" --solution alice --hidden Exam
 echo 'let mistake: Int = "one"' >>Exam/Lab2AHiddenLeaderTests.swift
 expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --solution alice --hidden Exam
 
 # A class that an earlier release graded is taken over. This also removes the hidden test.
 cp -R "$stored/Grades" "$stored/Class" .
 expect 0 "0 graded, 2 taken over" labs grade Lab2A --home home --allow-untested-compiler --class Class --to Grades
-holds "its table is unchanged" cmp Grades/scores.csv "$stored/Grades/scores.csv"
+holds "its table keeps its grades" extends Grades/scores.csv "$stored/Grades/scores.csv"
 holds "hidden tests did not rebuild the kit" test -z "$(
     find "$objects"/{Wire,Simulation,LabKit,SimulatedWorld,Harness,Lab2RaftRules,Lab2RaftGrading}.build \
         -name '*.o' -newer before

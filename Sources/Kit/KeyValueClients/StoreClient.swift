@@ -22,7 +22,9 @@ extension StoreClient {
         of servers: [Int], in world: World, section: String, situation: @autoclosure () -> String? = nil,
         question: String
     ) async throws {
-        let isDone = try await world.ends(within: .seconds(10)) {
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .notRecovered)
+        let isDone = try await world.ends(within: limit) {
             try await self.put("recovered", "yes")
             try await self.expect("yes", at: "recovered")
         }

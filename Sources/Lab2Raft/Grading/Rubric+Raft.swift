@@ -2,5 +2,24 @@ import Harness
 
 extension Rubric {
     /// The requirements of this lab, and how each profile counts its tests.
-    package static let raft: Rubric = Rubric(lab: "Lab2Raft", buildsOn: [.kit], requirements: [])
+    package static let raft: Rubric = Rubric(
+        lab: "Lab2Raft", buildsOn: [.kit],
+        requirements: electionRequirements + replicationRequirements + persistenceRequirements,
+        mitTests: [
+            "testInitialElection", "testReElection", "testManyElections", "testBasicAgree", "testRPCBytes",
+            "testFollowerFailure", "testLeaderFailure", "testFailAgree", "testFailNoAgree", "testConcurrentStarts",
+            "testRejoin", "testBackup", "testCount", "testPersist1", "testPersist2", "testPersist3", "testFigure8",
+            "testUnreliableAgree", "testFigure8Unreliable", "testReliableChurn", "testUnreliableChurn",
+        ],
+        // The tests that a slip can fail.
+        standardPoints: [
+            "testTimeOutsAreDrawnAnew": 1, "testOverlappingElections": 2, "testRefusalsComeLate": 2,
+            "testANewLeaderSpeaksAtOnce": 1, "testWhoLeadsAsksForNoMoreVotes": 1,
+            "testALeaderThatComesBackSendsNoMore": 1, "testALostHeartbeatStartsNoElection": 2,
+            "testAMuteFollowerStaysQuiet": 1, "testMessagesMeetTimers": 1, "testASlowRivalOfTheSameTerm": 2,
+            "testAMuteLeaderStepsDown": 1, "testWhoRefusesKeepsItsVote": 1, "testRepeatedAndReorderedMessages": 1,
+            "testCommandsDoNotWaitForHeartbeats": 2, "testLateAnswersHoldUpNoCommands": 1, "testSteadyStream": 2,
+            "testSlowServicesHoldUpNobody": 1, "testALongConflictIsResolvedQuickly": 2, "testALostMessageAmongMany": 1,
+            "testAMuteFollowerThatRefusesStaysQuiet": 1, "testANewLeaderSendsNobodyWhatTheyHave": 1,
+        ])
 }

@@ -7,7 +7,7 @@ import SimulatedWorld
 /// That a command which was applied once is never lost follows from `AppliedLog`: no other may be applied in its place,
 /// and at the end of each scenario all servers must have applied everything.
 final class AcknowledgedCommands: SubmissionRule, ApplyRule {
-    static let sources = [Source(paper: "5.3", specification: "ClientRequest", finds: .wrongSubmission)]
+    static let sources = [Source(paper: "5.3", specification: "ClientRequest", finds: .wrongSubmission, .extraEntry)]
 
     private struct Place: Hashable {
         let index: Int
@@ -20,6 +20,8 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     }
 
     private var promises: [Place: Promise] = [:]
+    /// The entries with which leaders began their terms.
+    private var noOps: Set<Place> = []
 
     /// A server has answered `start`.
     /// - Throws: the violation.
@@ -50,12 +52,27 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     func didApply(
         _ command: [UInt8], index: Int, term: Int, by server: Int, in cluster: ClusterView
     ) throws(LabFailure) {
-        let promise = promises[Place(index: index, term: term)]
-        guard promise?.command != command else { return }
+        let place = Place(index: index, term: term)
+        let promise = promises[place]
+        guard promise?.command != command, !noOps.contains(place) else { return }
         // Where members change, leaders have entries of their own.
         if cluster.electorate != nil, promise == nil, command.isEmpty { return }
         let ownPlace = promises.filter { $0.value.command == command }.keys
             .min { ($0.term, $0.index) < ($1.term, $1.index) }
+        let beginsTerm = !promises.keys.contains { $0.term == term && $0.index <= index }
+        if beginsTerm, command.isEmpty || ownPlace == nil {
+            noOps.insert(place)
+            throw LabFailure(
+                .extraEntry, nodes: [server], term: term, index: index, section: "5.3",
+                message: """
+                    \(cluster.name(server)) applied \(oneLine(bytes: command)) at index \(index) of term \(term), but \
+                    no start() ever promised that place to a command.
+                    """,
+                question: """
+                    Does a new leader append a no-op (section 8)? That is safe, but these tests count entries, as \
+                    MIT's do: put nothing but commands in the log.
+                    """)
+        }
         let fact =
             ownPlace.map { "start() had promised it index \($0.index) of term \($0.term)" }
             ?? promise.map { "start() had promised that place to \(oneLine(bytes: $0.command))" }

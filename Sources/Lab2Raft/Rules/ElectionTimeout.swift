@@ -10,7 +10,7 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
     static let sources = [Source(paper: "5.2", specification: "(no time there)", finds: .electionTooSoon)]
     static let isAboutElections = true
 
-    private static let shortest = Duration.milliseconds(100)
+    static let shortest = Duration.milliseconds(100)
 
     private enum Restart: String {
         case start = "it started"

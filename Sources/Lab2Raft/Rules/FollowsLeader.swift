@@ -15,10 +15,11 @@ final class FollowsLeader: RequestRule, WaitingRule {
     }
 
     /// Requests are dealt with soon; nobody takes longer than this.
-    private static let patience = Duration.milliseconds(150)
+    static let patience = Duration.milliseconds(150)
 
     /// What candidates have heard from the leader of their term.
     private var heard: [Int: Heard] = [:]
+    private var isReported: Bool = false
 
     /// Whether a candidate has been told who leads.
     func waits(for server: Int) -> Bool { heard[server] != nil }
@@ -28,7 +29,7 @@ final class FollowsLeader: RequestRule, WaitingRule {
         _ request: Request, at server: Int, _ change: Change?, time: VirtualTime, in cluster: ClusterView
     ) {
         let state = cluster.servers[server].state
-        guard state.role == .candidate, cluster.leaders[state.term] == request.sender,
+        guard !isReported, state.role == .candidate, cluster.leaders[state.term] == request.sender,
             cluster.requestKinds.areHeartbeats(request.method), request.terms().contains(state.term),
             heard[server]?.term != state.term
         else { return }
@@ -47,6 +48,7 @@ final class FollowsLeader: RequestRule, WaitingRule {
             return
         }
         guard time - heard.time > Self.patience else { return }
+        (self.heard, isReported) = ([:], true)
         throw LabFailure(
             .leaderNotFollowed, nodes: [server, heard.leader], term: state.term, section: "5.2",
             message: """

@@ -7,14 +7,24 @@ extension LabFailure.Kind {
     public static let noLeader = Self(rawValue: "noLeader")
     /// A leader where there can't be one.
     public static let unexpectedLeader = Self(rawValue: "unexpectedLeader", severity: .safety)
+    /// A leader that was properly elected is slow to step down for its successor.
+    public static let staleLeader = Self(rawValue: "staleLeader", severity: .convention)
+    /// Election time-outs are always the same, too long, or longer after a defeat (section 5.2).
+    public static let unsuitableTimeout = Self(rawValue: "unsuitableTimeout", severity: .convention)
+    /// A server refused a vote that Figure 2 grants.
+    public static let voteRefused = Self(rawValue: "voteRefused", severity: .convention)
     /// Servers that can talk disagree on the term.
     public static let termsDisagree = Self(rawValue: "termsDisagree")
     /// The term changed though nothing failed.
     public static let unstableTerm = Self(rawValue: "unstableTerm", severity: .convention)
     /// A command was not committed in time.
     public static let noAgreement = Self(rawValue: "noAgreement")
-    /// `start` answered wrongly.
+    /// `start` promised an index and a term that the command did not get.
     public static let wrongSubmission = Self(rawValue: "wrongSubmission", severity: .safety)
+    /// A leader's `start` refused a command.
+    public static let commandRefused = Self(rawValue: "commandRefused")
+    /// The log holds an entry that is no client's command, such as a new leader's no-op.
+    public static let extraEntry = Self(rawValue: "extraEntry", severity: .convention)
     /// Something was committed that can't have been.
     public static let unexpectedCommit = Self(rawValue: "unexpectedCommit", severity: .safety)
     /// Two servers applied different commands at one index (State Machine Safety, section 5.4.3).
@@ -39,11 +49,13 @@ extension LabFailure.Kind {
     public static let leaderNotFollowed = Self(rawValue: "leaderNotFollowed", severity: .convention)
     /// A server did not adopt a newer term that it was told of (section 5.1).
     public static let termIgnored = Self(rawValue: "termIgnored", severity: .convention)
-    /// A commit index shrank, points past the log, or covers an entry that was removed (section 5.3).
+    /// A commit index points past the log, or covers an entry that was removed (section 5.3).
     public static let commitWentBack = Self(rawValue: "commitWentBack", severity: .safety)
+    /// A commit index decreased, while the committed entries stayed in the log (Figure 2).
+    public static let commitIndexDecreased = Self(rawValue: "commitIndexDecreased", severity: .convention)
     /// A server voted for two candidates in one term, or forgot a vote (section 5.2).
     public static let votedTwice = Self(rawValue: "votedTwice", severity: .safety)
-    /// A vote for a server that was no candidate of that term (section 5.2).
+    /// A vote for a server that was no candidate of that term, or a vote kept from an older term (section 5.2).
     public static let voteNotAskedFor = Self(rawValue: "voteNotAskedFor", severity: .convention)
     /// A leader that hears a majority stopped leading within its term (section 5.1, Figure 4).
     public static let leaderSteppedDown = Self(rawValue: "leaderSteppedDown", severity: .convention)

@@ -1,7 +1,7 @@
 import SimulatedWorld
 
-/// What is committed stays committed: the commit index never shrinks, never points past the log, and nothing up to it
-/// is removed (Figure 2, section 5.3).
+/// What is committed stays committed: the commit index never points past the log, and nothing up to it is removed
+/// (Figure 2, section 5.3). `HighestCommitIndex` deals with one that merely decreases.
 ///
 /// In CCF's ccfraft.tla: `MonotonicCommitIndexProp`.
 final class MonotonicCommitIndex: ChangeRule {
@@ -21,19 +21,6 @@ final class MonotonicCommitIndex: ChangeRule {
                 question: """
                     Requests come late and twice. A follower removes entries only from the first one that conflicts \
                     with the request, not whatever follows prevLogIndex (Figure 2, AppendEntries step 3): is that so?
-                    """)
-        }
-        if !change.isRestart, after.commitIndex < before.commitIndex {
-            throw LabFailure(
-                .commitWentBack, nodes: [change.server], term: after.term, index: after.commitIndex, section: "5.3",
-                message: """
-                    \(cluster.name(change.server))'s commit index went from \(before.commitIndex) back to \
-                    \(after.commitIndex).
-                    """,
-                question: """
-                    A request that was late carries an older leaderCommit: is commitIndex raised only if leaderCommit \
-                    is greater (Figure 2, AppendEntries step 5), and is a request of an older term refused before \
-                    that?
                     """)
         }
         if after.commitIndex > after.lastIndex {

@@ -75,6 +75,13 @@ package final class RaftRules: LifeObserver, StepObserver {
         }
         group.observeLives(by: self)
         group.observeSteps(by: self)
+        guard let monitor else { return }
+        monitor.didSlip = { [unowned self] in violate($0) }
+        world.enforces(TermExchange.patience, .termIgnored)
+        world.enforces(FollowsLeader.patience, .leaderNotFollowed)
+        world.enforces(ElectionTimeout.shortest, .electionTooSoon)
+        world.enforces(RoleTransitions.shortestCandidacy, .candidacyGivenUp)
+        world.enforces(RoleTransitions.period, .leaderSteppedDown)
     }
 
     /// How many entries are known to be committed, by what the servers report.
@@ -271,21 +278,22 @@ package final class RaftRules: LifeObserver, StepObserver {
 
     // MARK: - Failures
 
-    /// Asks the monitor, if there is one; a violation ends the run.
+    /// Asks the monitor, if there is one.
     private func check(_ body: (SafetyMonitor) throws(LabFailure) -> Void) {
         guard let monitor else { return }
         report { () throws(LabFailure) in try body(monitor) }
     }
 
-    /// A violation ends the run. Rules know servers by their place in the group, the report by their machines.
+    /// A violation ends the run, unless it is a slip that the profile tolerates.
     package func report(_ body: () throws(LabFailure) -> Void) {
-        do throws(LabFailure) {
-            try body()
-        } catch {
-            var failure = error
-            failure.nodes = failure.nodes.map { numbers[$0] }
-            world.fail(failure)
-        }
+        do throws(LabFailure) { try body() } catch { violate(error) }
+    }
+
+    /// Rules know servers by their index in the group, the report by their machines.
+    private func violate(_ failure: LabFailure) {
+        var failure = failure
+        failure.nodes = failure.nodes.map { numbers[$0] }
+        world.violate(failure)
     }
 }
 

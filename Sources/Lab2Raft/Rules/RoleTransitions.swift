@@ -5,8 +5,9 @@ import Simulation
 /// (Figure 4, section 5.2).
 ///
 /// A leader that steps down because it no longer hears a majority is right as well (Ongaro's thesis, section 6.2), so
-/// only one whose latest questions a majority has answered is held to this. In raft.tla the actions `UpdateTerm` and
-/// `HandleAppendEntriesRequest` are all that makes anybody a follower.
+/// only one that a majority has answered without a break is held to this: just after a break, its count of replies may
+/// still be too low. In raft.tla the actions `UpdateTerm` and `HandleAppendEntriesRequest` are all that makes anybody a
+/// follower.
 final class RoleTransitions: ReplyRule, ChangeRule {
     static let sources = [
         Source(paper: "Figure 4", specification: "UpdateTerm", finds: .leaderSteppedDown, .candidacyGivenUp)
@@ -15,30 +16,40 @@ final class RoleTransitions: ReplyRule, ChangeRule {
 
     /// Who has answered what a leader asked so lately is there. When the answer came says nothing: it may be old.
     private static let lately = Duration.milliseconds(200)
+    /// The longest period over which a leader is expected to count replies.
+    static let period: Duration = .seconds(1)
     /// No candidate's time is over so soon.
-    private static let shortestCandidacy = Duration.milliseconds(100)
+    static let shortestCandidacy = Duration.milliseconds(100)
 
     /// Terms that were seen to have a leader.
     private var ledTerms: Set<Int> = []
     /// When each server last became a candidate.
     private var candidacies: [VirtualTime]
-    /// For each server, when it asked what each other has answered last.
-    private var answers: [[VirtualTime?]]
+    /// When each server was last elected.
+    private var elections: [VirtualTime]
+    /// For each server, when it sent the first and the last request that each other has answered without a break.
+    private var answers: [[ClosedRange<VirtualTime>?]]
 
     /// - Parameter size: how many servers there are.
     init(size: Int) {
         candidacies = Array(repeating: .zero, count: size)
+        elections = candidacies
         answers = Array(repeating: Array(repeating: nil, count: size), count: size)
     }
 
     /// An answer arrives at a server.
     func didHear(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
-        answers[server][other] = max(asked, answers[server][other] ?? .zero)
+        if let run = answers[server][other], asked <= run.upperBound + Self.lately {
+            answers[server][other] = run.lowerBound...max(asked, run.upperBound)
+        } else {
+            answers[server][other] = asked...asked
+        }
     }
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let (before, after) = (change.before, change.after)
         if after.role == .leader { ledTerms.insert(after.term) }
+        if change.isElection { elections[change.server] = change.time }
         if after.role == .candidate, change.isRestart || before.role != .candidate || before.term != after.term {
             candidacies[change.server] = change.time
         }
@@ -49,7 +60,7 @@ final class RoleTransitions: ReplyRule, ChangeRule {
             throw LabFailure(
                 .leaderSteppedDown, nodes: [change.server], term: after.term, section: "5.1",
                 message: """
-                    \(cluster.name(change.server)) led term \(after.term), has just had answers of a majority, and \
+                    \(cluster.name(change.server)) led term \(after.term), had replies from a majority all along, and \
                     became a \(after.role.rawValue) in the same term.
                     """,
                 question: cluster.hasVote(change.server)
@@ -83,7 +94,10 @@ final class RoleTransitions: ReplyRule, ChangeRule {
     private func hearsMajority(_ change: Change, _ cluster: ClusterView) -> Bool {
         let answers = answers[change.server]
         return cluster.isQuorum(for: change.server) { server in
-            server == change.server || answers[server].map { change.time - $0 < Self.lately } ?? false
+            guard server != change.server else { return true }
+            guard let run = answers[server], change.time - run.upperBound < Self.lately else { return false }
+            return change.time - run.lowerBound >= Self.period
+                || run.lowerBound <= elections[change.server] + Self.lately
         }
     }
 }

@@ -2,7 +2,9 @@ import LabKit
 import SimulatedWorld
 import Simulation
 
-/// A rule that holds at all times, whatever fails. It is told what the servers do, and throws at the first violation.
+/// A rule that holds at all times, whatever fails. It is told what the servers do, and throws at a violation.
+///
+/// The run may go on after a slip, so a rule brings its own state up to date before it throws one.
 ///
 /// A rule is told only of what it asks for: that is what the protocols below are. Names of specifications without a
 /// remark are those of Ongaro's raft.tla and of the proofs that D. Ricketts added to it; CCF's `ccfraft.tla` continues

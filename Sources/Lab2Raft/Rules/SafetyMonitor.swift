@@ -18,6 +18,11 @@ package final class SafetyMonitor {
     /// Nil where the solution isn't expected to survive crashes yet. It is no rule like others: it is asked when to try
     /// what a server would remember.
     private var durability: Durability?
+    // These two correct what a server reports before the rules see it.
+    private var keptVotes: KeptVotes = KeptVotes()
+    private var highestCommitIndex: HighestCommitIndex = HighestCommitIndex()
+    /// Takes slips, after which the other rules are still asked. If it is nil, slips are thrown like all violations.
+    var didSlip: ((LabFailure) -> Void)?
 
     /// - Parameters:
     ///   - names: the servers' names.
@@ -38,7 +43,8 @@ package final class SafetyMonitor {
         changeRules = [
             SnapshotRule(), OneVotePerTerm(), VotesAreAsked(), ElectionRestriction(), LeaderVotesQuorum(),
             ElectionSafety(), LeaderAppendOnly(), MonotonicCommitIndex(), EntriesOfTheLeader(), MonotonicTerms(),
-            LogMatching(), CommitRule(), stateMachineSafety, LeaderCompleteness(), roleTransitions, electionTimeout,
+            ConsecutiveTerms(), LogMatching(), CommitRule(), stateMachineSafety, LeaderCompleteness(), roleTransitions,
+            electionTimeout, termExchange,
         ]
         logRules = changeRules.filter { !type(of: $0).isAboutElections }
         waitingRules = [termExchange, followsLeader, stateMachineSafety]
@@ -59,7 +65,7 @@ package final class SafetyMonitor {
     /// Where all rules come from that Raft servers are held to.
     static var sources: [Source] {
         SafetyMonitor(names: [], stage: .persistence).rules.flatMap { type(of: $0).sources } + Durability.sources
-            + StateOutsideDisk.sources
+            + StateOutsideDisk.sources + HighestCommitIndex.sources
     }
 
     /// Each rule once.
@@ -87,6 +93,24 @@ package final class SafetyMonitor {
         at server: Int, _ state: RaftState, isRestart: Bool = false, time: VirtualTime,
         handling request: Request? = nil, logTerm: (Int) -> Int?
     ) throws(LabFailure) {
+        var state = state
+        let vote = keptVotes.correct(&state, of: server, isRestart: isRestart, sender: request?.sender, in: cluster)
+        let commit = highestCommitIndex.correct(&state, of: server, isRestart: isRestart, in: cluster)
+        try askRules(about: server, state, isRestart: isRestart, time: time, handling: request, logTerm: logTerm)
+        if let vote { try raise(vote.naming(request, to: server, isRestart: false, in: cluster)) }
+        if let commit { try raise(commit.naming(request, to: server, isRestart: false, in: cluster)) }
+    }
+
+    /// Hands on a slip, and throws anything worse.
+    private func raise(_ failure: LabFailure) throws(LabFailure) {
+        guard failure.severity.isSlip, let didSlip else { throw failure }
+        didSlip(failure)
+    }
+
+    private func askRules(
+        about server: Int, _ state: RaftState, isRestart: Bool, time: VirtualTime, handling request: Request?,
+        logTerm: (Int) -> Int?
+    ) throws(LabFailure) {
         // Five of six looks find nothing new.
         let isNew = state != cluster.servers[server].state || waitingRules.contains { $0.waits(for: server) }
         guard isNew || isRestart else {
@@ -111,7 +135,9 @@ package final class SafetyMonitor {
         if let request { try didHandle(request, at: server, change, time: time) }
         if let change { try didChange(change, handling: request) }
         for rule in waitingRules {
-            try rule.didLook(at: server, isRestart: isRestart, time: time, in: cluster)
+            do { try rule.didLook(at: server, isRestart: isRestart, time: time, in: cluster) } catch {
+                try raise(error)
+            }
         }
     }
 
@@ -126,12 +152,12 @@ package final class SafetyMonitor {
 
     private func didChange(_ change: Change, handling request: Request?) throws(LabFailure) {
         durability?.didChange(change, in: cluster)
-        do throws(LabFailure) {
-            for rule in change.concernsElections ? changeRules : logRules {
+        for rule in change.concernsElections ? changeRules : logRules {
+            do {
                 try rule.didChange(change, in: cluster)
+            } catch {
+                try raise(error.naming(request, to: change.server, isRestart: change.isRestart, in: cluster))
             }
-        } catch {
-            throw error.naming(request, to: change.server, isRestart: change.isRestart, in: cluster)
         }
     }
 
@@ -211,7 +237,11 @@ package final class SafetyMonitor {
     /// - Throws: the violation.
     func didApply(_ command: [UInt8], index: Int, term: Int, by server: Int) throws(LabFailure) {
         for rule in applyRules {
-            try rule.didApply(command, index: index, term: term, by: server, in: cluster)
+            do {
+                try rule.didApply(command, index: index, term: term, by: server, in: cluster)
+            } catch {
+                try raise(error)
+            }
         }
     }
 }

@@ -4,9 +4,11 @@ import Simulation
 /// Whoever hears of a newer term, in an answer too, adopts it (section 5.1; Figure 2, rules for all servers).
 ///
 /// Only answers to Raft's own requests count, which are those with a field that is called a term: a service may have
-/// others. In raft.tla: the action `UpdateTerm`, which comes before any other for a message with a newer term.
-final class TermExchange: ReplyRule, WaitingRule {
+/// others. A server may discard the answer to what it asked in an earlier term or role, for the network might have lost
+/// it too. In raft.tla: the action `UpdateTerm`, which comes before any other for a message with a newer term.
+final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
     static let sources = [Source(paper: "5.1", specification: "UpdateTerm", finds: .termIgnored)]
+    static let isAboutElections = true
 
     private struct Heard {
         let term: Int
@@ -16,13 +18,16 @@ final class TermExchange: ReplyRule, WaitingRule {
     }
 
     /// Answers are dealt with at once, or at the latest when the next one comes; nobody takes longer than this.
-    private static let patience = Duration.milliseconds(150)
+    static let patience = Duration.milliseconds(150)
 
     /// What each server was told first of a term that is newer than its own.
     private var heard: [Heard?]
+    /// When each server took on its present term and role.
+    private var changes: [VirtualTime]
 
     init(size: Int) {
         heard = Array(repeating: nil, count: size)
+        changes = Array(repeating: .zero, count: size)
     }
 
     /// An answer arrives.
@@ -33,8 +38,21 @@ final class TermExchange: ReplyRule, WaitingRule {
     ///   - asked: when the request was sent.
     ///   - cluster: the cluster.
     func didHear(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
-        guard term > cluster.servers[server].state.term, heard[server] == nil else { return }
+        let state = cluster.servers[server].state
+        // Candidates and leaders send at the instant when they take on their role. What a follower sent at that
+        // instant, it sent in the role before.
+        let isCurrent = state.role == .follower ? asked > changes[server] : asked >= changes[server]
+        guard term > state.term, isCurrent, heard[server] == nil else { return }
         heard[server] = Heard(term: term, server: other)
+    }
+
+    func didChange(_ change: Change, in cluster: ClusterView) {
+        let (server, before, after) = (change.server, change.before, change.after)
+        guard before.term != after.term || before.role != after.role else { return }
+        changes[server] = change.time
+        // Something else that arrived at the same instant may have made the answer stale before it was read.
+        let isOver = before.term != after.term || before.role == .candidate && cluster.leaders[after.term] != nil
+        if isOver, heard[server]?.since ?? change.time == change.time { heard[server] = nil }
     }
 
     /// Whether a server has been told of a newer term than the one it was in.
@@ -53,6 +71,7 @@ final class TermExchange: ReplyRule, WaitingRule {
             return
         }
         guard time - since > Self.patience else { return }
+        self.heard[server] = nil
         throw LabFailure(
             .termIgnored, nodes: [server, heard.server], term: state.term, section: "5.1",
             message: """
@@ -62,7 +81,7 @@ final class TermExchange: ReplyRule, WaitingRule {
                 """,
             question: """
                 Each reply carries the term of who sent it, not that of the request. Is that so, and is it compared \
-                with the current term before anything else?
+                with the current term? This reply was not stale: the request is from the server's present term and role.
                 """)
     }
 }

@@ -118,7 +118,7 @@ final class AdverseElectionTests: LabTestCase {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             let leader = try await cluster.checkOneLeader()
             try await cluster.sleep(for: .milliseconds(200))
-            let term = try cluster.checkTerms()
+            let term = try cluster.settledTerm()
             cluster.setLink(from: (leader + 1) % 5, to: leader, isUp: false)
             let (calls, traffic) = (cluster.callsMade(by: leader), cluster.traffic)
             try await cluster.sleep(for: .seconds(15))
@@ -127,7 +127,7 @@ final class AdverseElectionTests: LabTestCase {
                 to: "let S\(leader) lead for 15 seconds while one server can't answer", since: traffic,
                 question: "The next heartbeat comes anyway: what else does a leader do when one is not answered?")
             try cluster.expectSameTerm(
-                term, as: try cluster.checkTerms(), though: "but one follower's answers were lost for 15 seconds")
+                term, as: try cluster.settledTerm(), though: "but one follower's answers were lost for 15 seconds")
         }
     }
 
@@ -228,7 +228,7 @@ extension RaftCluster {
         let (calls, before) = (callsMade(by: leader), traffic)
         try await sleep(for: .seconds(1))
         try expectSameTerm(
-            status.term, as: try checkTerms(),
+            status.term, as: try settledTerm(),
             though: "since S\(leader), which a refusal had deposed, was elected again",
             question: """
                 Does a leader send heartbeats that was deposed and elected again in less than 100 ms? What sent them \

@@ -23,7 +23,7 @@ final class LostMessageTests: LabTestCase {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             let leader = try await cluster.checkOneLeader()
             try await cluster.sleep(for: .milliseconds(300))
-            let term = try cluster.checkTerms()
+            let term = try cluster.settledTerm()
             for round in 0..<40 {
                 if round == 10 { cluster.disconnect((leader + 4) % 5) }
                 let follower = (leader + 1 + round % (round < 10 ? 4 : 3)) % 5
@@ -33,7 +33,7 @@ final class LostMessageTests: LabTestCase {
                 try await cluster.sleep(for: .milliseconds(350))
             }
             try cluster.expectSameTerm(
-                term, as: try cluster.checkTerms(),
+                term, as: try cluster.settledTerm(),
                 though: """
                     but one heartbeat at a time was lost, and S\((leader + 4) % 5) was cut off after the tenth
                     """)
@@ -61,8 +61,8 @@ final class LostMessageTests: LabTestCase {
     }
 
     /// A server that has gone on to newer terms refuses what it is asked, and its answer comes when the election that
-    /// it is about has been won without it, or when who sent the heartbeat leads no more. The term in it is news all
-    /// the same.
+    /// it is about has been won without it, or when the sender of the heartbeat leads no more. Such a reply may be
+    /// discarded, but a server that adopts its term must forget its vote. A current heartbeat's refusal must be heeded.
     func testRefusalsComeLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
             let messages = cluster.world.messages
@@ -83,8 +83,14 @@ final class LostMessageTests: LabTestCase {
                 try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
                     cluster.status(of: next)?.isLeader == true && refusals[1].heldCount > 0
                 }
+                let term = cluster.status(of: next)?.term
                 refusals[isAboutElection ? 1 : 0].release(1)
                 try await cluster.sleep(for: .milliseconds(400))
+                // If it has discarded the stale refusal, it now gets those of its heartbeats.
+                if isAboutElection, cluster.status(of: next)?.term == term {
+                    refusals[1].end()
+                    try await cluster.sleep(for: .milliseconds(400))
+                }
                 for server in [old, next] { cluster.setLatency(nil, from: server, to: ahead) }
                 messages.endAll()
             }

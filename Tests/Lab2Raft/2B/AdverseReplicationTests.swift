@@ -43,7 +43,7 @@ final class AdverseReplicationTests: LabTestCase {
             while cluster.status(of: mute)?.term ?? term < term { try await cluster.sleep(for: .milliseconds(10)) }
             guard cluster.status(of: mute)?.term == term else { return }
             try await cluster.sleep(for: .seconds(4))
-            try cluster.expectSameTerm(term, as: try cluster.checkTerms())
+            try cluster.expectSameTerm(term, as: try cluster.settledTerm())
         }
     }
 
@@ -54,7 +54,7 @@ final class AdverseReplicationTests: LabTestCase {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
-            let term = try cluster.checkTerms()
+            let term = try cluster.settledTerm()
             for server in 0..<3 where server != leader { cluster.setServicePause(.milliseconds(500), of: server) }
             for number in 1...10 {
                 _ = cluster.submit("slow \(number)", to: leader)
@@ -67,7 +67,7 @@ final class AdverseReplicationTests: LabTestCase {
             try await cluster.sleep(for: .seconds(1))
             try cluster.expectProgress(to: 15, of: 15, in: .seconds(2))
             try await cluster.sleep(for: .seconds(2))
-            try cluster.expectSameTerm(term, as: try cluster.checkTerms())
+            try cluster.expectSameTerm(term, as: try cluster.settledTerm())
             for server in 0..<3 { cluster.setServicePause(server == leader ? nil : .seconds(8), of: server) }
             _ = cluster.submit("slowest", to: leader)
             try await cluster.sleep(for: .milliseconds(300))
@@ -186,12 +186,24 @@ final class AdverseReplicationTests: LabTestCase {
                 // Only the first leader gets one more entry, so that it alone can be elected by two others.
                 cluster.partition([[second, leader]])
                 _ = cluster.submit("kept for the first", to: second)
-                try await cluster.sleep(for: .milliseconds(200))
+                let limit = Duration.milliseconds(200)
+                cluster.world.enforces(limit, .tooSlow)
+                try await cluster.sleep(for: limit)
                 cluster.disconnect(second)
                 cluster.disconnect(rest.last { $0 != second }!)
                 cluster.heal()
                 let last = try await cluster.checkOneLeader()
-                try cluster.expect(last, isOneOf: [leader], because: "it alone has the last entry")
+                // The rules have checked that its voters were free to elect it.
+                guard last == leader else {
+                    throw cluster.world.endScenario(
+                        with: LabFailure(
+                            .tooSlow, nodes: [second, leader], section: "5.3",
+                            message: """
+                                S\(last) was elected, so the command that S\(second) was given did not reach \
+                                S\(leader) within \(limit.inMilliseconds) ms. \(cluster.situation)
+                                """,
+                            question: "Does a leader send a new command at once?"))
+                }
             }
 
             // The late reply arrives while a new entry is on less than a majority.
@@ -232,9 +244,11 @@ final class AdverseReplicationTests: LabTestCase {
             try await cluster.agree(on: "with all", servers: 5, retry: true)
             let deaf = try await cluster.checkOneLeader()
             for server in 0..<5 where server != deaf { cluster.setLink(from: server, to: deaf, isUp: false) }
-            try cluster.expectAccepted("to a deaf leader", by: deaf, at: 2...2)
+            let index = try cluster.acceptedIndex(of: "to a deaf leader", by: deaf, expecting: 2...2)
             try await cluster.sleep(for: cluster.electionTimeout)
-            try cluster.expectNothingCommitted(at: 2, because: "its leader heard no follower confirm it")
+            // If it steps down, its successor may commit the command together with a no-op.
+            guard cluster.commitCount <= index else { return }
+            try cluster.expectNothingCommitted(at: index, because: "its leader heard no follower confirm it")
         }
     }
 
@@ -246,9 +260,9 @@ final class AdverseReplicationTests: LabTestCase {
             let others = (0..<4).filter { $0 != leader }
             let otherHalf = Array(others[1...])
             cluster.partition([[leader, others[0]], otherHalf])
-            try cluster.expectAccepted("with half", by: leader, at: 2...2)
+            let index = try cluster.acceptedIndex(of: "with half", by: leader, expecting: 2...2)
             try await cluster.sleep(for: cluster.electionTimeout * 3)
-            try cluster.expectNothingCommitted(at: 2, because: "two of four servers are no majority")
+            try cluster.expectNothingCommitted(at: index, because: "two of four servers are no majority")
             try cluster.checkNoLeader(among: otherHalf)
         }
     }
@@ -305,7 +319,7 @@ final class AdverseReplicationTests: LabTestCase {
         raft(Raft.self, servers: 5, points: 3, stage: .replication) { cluster in
             let leader = try await cluster.checkOneLeader()
             try await cluster.sleep(for: .milliseconds(300))
-            let term = try cluster.checkTerms()
+            let term = try cluster.settledTerm()
             for round in 0..<12 {
                 let follower = (leader + 1 + round % 4) % 5
                 try await cluster.waitForRequest(from: leader, to: follower)
@@ -317,7 +331,7 @@ final class AdverseReplicationTests: LabTestCase {
                 }
             }
             try cluster.expectSameTerm(
-                term, as: try cluster.checkTerms(), though: "but what one follower was sent in 120 ms was lost")
+                term, as: try cluster.settledTerm(), though: "but what one follower was sent in 120 ms was lost")
         }
     }
 
@@ -405,6 +419,7 @@ extension RaftCluster {
     /// - Parameter reason: what had happened to the last command, to follow "though".
     fileprivate func expectAllApplied(_ reason: String) async throws {
         let last = (0..<size).compactMap { inspect($0)?.lastIndex }.max() ?? 0
+        world.enforces(.seconds(6), .noAgreement)
         let isDone = try await world.wait(within: .seconds(6)) { (0..<size).allSatisfy { lastApplied(on: $0) >= last } }
         guard !isDone else { return }
         throw LabFailure(

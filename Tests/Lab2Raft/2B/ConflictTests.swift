@@ -161,8 +161,8 @@ extension RaftCluster {
         guard let asks = inspect(candidate), let asked = inspect(voter), asks.role == .candidate, asks.term == term,
             asked.term == term, asked.votedFor == nil
         else { return }
-        throw LabFailure(
-            .noLeader, nodes: [voter, candidate], term: term, section: "5.2",
+        var failure = LabFailure(
+            .voteRefused, nodes: [voter, candidate], term: term, since: world.now, section: "5.2",
             message: """
                 S\(voter) does not vote for S\(candidate) in term \(term), though that has every entry that it has \
                 itself, and it has voted for nobody in that term. Before, it had refused S\(refused), whose log is \
@@ -172,12 +172,36 @@ extension RaftCluster {
                 Whether a server votes depends on three things: the current term, votedFor, and the two logs (Figure \
                 2). What else does yours look at? It may have come to the term before this candidate asks.
                 """)
+        // A server may ignore candidates while it believes that a leader is alive, itself included (section 6).
+        let time = world.now
+        guard try await leadersGrantVotes() else { return }
+        failure.message += " A later election showed that this Raft does not ignore candidates while a leader is alive."
+        failure.lastEvent = time
+        try world.report(failure)
+    }
+
+    /// Whether a leader votes for an up-to-date candidate whose request is the first that it sees of a newer term.
+    private func leadersGrantVotes() async throws -> Bool {
+        heal()
+        startAll()
+        try await agree(on: "with all, at \(world.now)", servers: size, retry: true)
+        let leader = try await checkOneLeader()
+        let (candidate, third) = ((leader + 1) % size, (leader + 2) % size)
+        let losses = [
+            MessageMatch.requests(from: [leader], to: [candidate]), .requests(from: [candidate], to: [third]),
+        ].map(world.messages.drop)
+        defer { for loss in losses { loss.end() } }
+        let term = status(of: leader)?.term ?? 0
+        return try await world.wait(within: .seconds(3), lookingEvery: .milliseconds(1)) {
+            inspect(leader).map { $0.term == term + 1 && $0.votedFor == candidate } ?? false
+        }
     }
 
     /// A server must be elected, since it has more entries than the others that can talk to it, and to nobody else.
     /// They have voted in a newer term than its own, so it has to win one after that.
     fileprivate func expectElection(of server: Int, by voters: [Int], question: String) async throws {
         let term = voters.compactMap { status(of: $0)?.term }.max() ?? 0
+        world.enforces(.seconds(5), .noLeader)
         let isElected = try await world.wait(within: .seconds(5)) {
             status(of: server).map { $0.isLeader && $0.term > term } ?? false
         }

@@ -6,10 +6,11 @@ final class ReplicationTests: LabTestCase {
     /// Three commands are committed by all servers, at indexes 1, 2 and 3.
     func testBasicAgree() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
+            var agreed = 0
             for index in 1...3 {
-                try cluster.expectNothingCommitted(at: index, because: "no command was submitted for it yet")
+                try cluster.expectNothingCommitted(at: agreed + 1, because: "no command was submitted for it yet")
                 let command = "command \(index)"
-                let agreed = try await cluster.agree(on: command, servers: 3, retry: false)
+                agreed = try await cluster.agree(on: command, servers: 3, retry: false)
                 try cluster.expect(command, at: index, got: agreed)
             }
         }
@@ -46,9 +47,9 @@ final class ReplicationTests: LabTestCase {
             let last = try await cluster.checkOneLeader()
             cluster.disconnect((last + 1) % 3)
             cluster.disconnect((last + 2) % 3)
-            try cluster.expectAccepted("alone", by: last, at: 4...4)
+            let index = try cluster.acceptedIndex(of: "alone", by: last, expecting: 4...4)
             try await cluster.sleep(for: cluster.electionTimeout * 2)
-            try cluster.expectNothingCommitted(at: 4, because: "its leader could reach no majority")
+            try cluster.expectNothingCommitted(at: index, because: "its leader could reach no majority")
         }
     }
 
@@ -64,9 +65,11 @@ final class ReplicationTests: LabTestCase {
 
             let second = try await cluster.checkOneLeader()
             cluster.disconnect(second)
+            // Index 4, unless leaders have added entries of their own.
+            let index = max(3, cluster.inspect(second)?.lastIndex ?? 0) + 1
             for server in 0..<cluster.size { _ = cluster.submit("alone", to: server) }
             try await cluster.sleep(for: cluster.electionTimeout * 2)
-            try cluster.expectNothingCommitted(at: 4, because: "no two servers could talk to each other")
+            try cluster.expectNothingCommitted(at: index, because: "no two servers could talk to each other")
         }
     }
 
@@ -96,9 +99,9 @@ final class ReplicationTests: LabTestCase {
             let leader = try await cluster.checkOneLeader()
             let cut = (1...3).map { (leader + $0) % 5 }
             for server in cut { cluster.disconnect(server) }
-            try cluster.expectAccepted("with two of five", by: leader, at: 2...2)
+            let index = try cluster.acceptedIndex(of: "with two of five", by: leader, expecting: 2...2)
             try await cluster.sleep(for: cluster.electionTimeout * 2)
-            try cluster.expectNothingCommitted(at: 2, because: "its leader could reach only two of five servers")
+            try cluster.expectNothingCommitted(at: index, because: "its leader could reach only two of five servers")
 
             for server in cut { cluster.connect(server) }
             // The majority may have elected a leader of its own, whose log doesn't hold the command.

@@ -124,6 +124,7 @@ final class AdversePersistenceTests: LabTestCase {
             let (follower, last, term) = ((leader + 1) % 3, cluster.lastApplied, cluster.status(of: leader)?.term)
             try await cluster.sleep(for: .milliseconds(500))
             cluster.restart(follower)
+            cluster.world.enforces(.seconds(3), .noAgreement)
             // Another leader may not know what is committed before it has a command of its own.
             let isSettled = try await cluster.world.wait(within: .seconds(3)) {
                 cluster.lastApplied(on: follower) >= last || cluster.status(of: leader)?.term != term

@@ -112,7 +112,7 @@ final class AgreementCheckTests: XCTestCase {
 
     func testAgreementAtTheWrongIndex() {
         assertFails(
-            SkipsIndexOne.self, "wrongSubmission", index: 2,
+            SkipsIndexOne.self, "extraEntry", index: 2,
             says: ["'abc' was agreed on at index 2 and should be at 1", "The first index is 1"]
         ) { cluster in
             let agreed = try await cluster.agree(on: "abc", servers: 3, retry: false)
@@ -123,7 +123,7 @@ final class AgreementCheckTests: XCTestCase {
     func testAnotherCommandWhereOneWasPromised() {
         assertFails(
             AppliesSomethingElse.self, "wrongSubmission", index: 1,
-            says: ["'abc' was promised index 1, but there stands 'else'"]
+            says: ["'abc' was promised index 1, but 'else' was applied there"]
         ) { cluster in
             _ = cluster.submit("abc", to: 0)
             _ = try await cluster.waitForCommit(at: 1, servers: 3)
@@ -133,7 +133,7 @@ final class AgreementCheckTests: XCTestCase {
 
     func testNothingWhereACommandWasPromised() {
         assertFails(
-            NeverApplies.self, "wrongSubmission", index: 1, says: ["'abc' was promised index 1", "stands nothing"]
+            NeverApplies.self, "wrongSubmission", index: 1, says: ["'abc' was promised index 1", "nothing was applied"]
         ) { cluster in
             try cluster.expect("abc", at: 1, got: 1)
         }

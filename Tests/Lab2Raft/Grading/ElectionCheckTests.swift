@@ -108,7 +108,7 @@ final class ElectionCheckTests: XCTestCase {
 
     func testTheTermKeepsChanging() {
         assertFails(
-            Good.self, "unstableTerm",
+            Good.self, "noAgreement",
             says: ["changed in each of 5 attempts", "though nothing failed", "S0: leader in term 1"]
         ) { cluster in
             throw cluster.termKeptChanging(attempts: 5)

@@ -18,7 +18,7 @@ final class SubmissionCheckTests: XCTestCase {
 
     func testALeaderThatRefuses() {
         assertFails(
-            Good.self, "wrongSubmission", nodes: [1], term: 1,
+            Good.self, "commandRefused", nodes: [1], term: 1,
             says: [
                 "S1 was just seen to lead and should take 'abc' at index 1 or 2",
                 "start() answered that it is not the leader", "S1: follower in term 1",
@@ -30,7 +30,7 @@ final class SubmissionCheckTests: XCTestCase {
 
     func testAFollowerThatNamesAnIndex() {
         assertFails(
-            TakesAndDenies.self, "wrongSubmission", nodes: [0], term: 1, says: ["answered that it is not the leader"]
+            TakesAndDenies.self, "commandRefused", nodes: [0], term: 1, says: ["answered that it is not the leader"]
         ) { cluster in
             try cluster.expectAccepted("abc", by: 0, at: 1...1)
         }

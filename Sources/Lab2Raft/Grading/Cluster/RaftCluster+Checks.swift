@@ -20,7 +20,9 @@ extension RaftCluster {
     ///   5 seconds.
     @discardableResult
     public func checkOneLeader(among servers: [Int]? = nil) async throws -> Int {
-        let start = world.now
+        world.enforces(.seconds(5), .noLeader)
+        let (start, wait) = (world.now, beginWait(for: .leader))
+        defer { endWait(wait) }
         for _ in 0..<10 {
             try await sleep(for: .milliseconds(450 + random(below: 100)))
             if let leader = try newestLeader(among: servers ?? connectedServers) { return leader }
@@ -74,6 +76,14 @@ extension RaftCluster {
                     """)
         }
         return first.1
+    }
+
+    /// The newest term of the connected servers, in a scenario that gives them no reason for an election. If they
+    /// differ, an election is under way, which is a slip.
+    package func settledTerm() throws -> Int {
+        let terms = connectedServers.compactMap { status(of: $0)?.term }
+        try expectSameTerm(terms.min() ?? 0, as: terms.max() ?? 0)
+        return terms.max() ?? 0
     }
 
     /// Waits, looking often, until one of some servers says that it leads.
@@ -132,6 +142,18 @@ extension RaftCluster {
     public func checkNoLeader(among servers: [Int]? = nil) throws {
         for server in servers ?? connectedServers {
             guard let status = status(of: server), status.isLeader else { continue }
+            // The rules have seen that a majority elected it, so it is left over from an earlier term.
+            if rules.areChecked {
+                try world.report(
+                    LabFailure(
+                        .staleLeader, nodes: [server], term: status.term, section: "5.1",
+                        message: """
+                            S\(server) still claims to lead term \(status.term), although another server led after \
+                            it, and it cannot reach a majority now. \(situation)
+                            """,
+                        question: "Does a leader step down as soon as a request or a reply brings a newer term?"))
+                continue
+            }
             throw LabFailure(
                 .unexpectedLeader, nodes: [server], term: status.term, section: "5.2",
                 message: """
@@ -160,6 +182,9 @@ extension RaftCluster {
     ) async throws -> Int {
         if world.leavesOut("agreements") { return lastApplied }
         let (start, servers) = (world.now, min(servers, size))
+        world.enforces(retry ? limit : .seconds(2), .noAgreement)
+        let wait = beginWait(for: .agreement(command: command, servers: servers))
+        defer { endWait(wait) }
         var candidate = 0
         while world.now - start < limit {
             guard let index = submitToLeader(command, startingAt: &candidate) else {
@@ -215,7 +240,9 @@ extension RaftCluster {
     /// - Returns: the command; nil if a newer term began.
     /// - Throws: `noAgreement` if too few applied it.
     public func waitForCommit(at index: Int, servers: Int, term: Int? = nil) async throws -> String? {
-        let start = world.now
+        world.enforces(.seconds(30), .noAgreement)
+        let (start, wait) = (world.now, beginWait(for: .index(index, servers: servers)))
+        defer { endWait(wait) }
         var pause = Duration.milliseconds(10)
         for _ in 0..<30 {
             if committedCount(at: index) >= servers { return command(at: index) }
@@ -248,6 +275,7 @@ extension RaftCluster {
         let start = world.now
         let leader = try await waitForLeader(within: .seconds(5))
         guard stage >= .replication else { return }
+        world.enforces(.seconds(10), .notRecovered)
         do {
             try await agree(on: "after every fault", servers: size, retry: true, within: .seconds(10))
         } catch let failure as LabFailure where failure.kind == .noAgreement {
@@ -270,6 +298,7 @@ extension RaftCluster {
     }
 
     package func waitForLeader(within limit: Duration) async throws -> Int {
+        world.enforces(limit, .notRecovered)
         var leader: Int?
         try await world.wait(within: limit) {
             leader = newestLeaders.first

@@ -10,20 +10,23 @@ extension RaftCluster {
         else { return }
         // Who looks every 50 ms what there is to do is quick enough; the next interval comes after 100.
         let (sight, limit) = (world.now, Duration.milliseconds(80))
+        world.enforces(limit, .tooSlow)
         try await sleep(for: limit)
         let deaf = servers.first { $0 != leader && (rules.lastHeard(by: $0, from: leader) ?? .zero) + look < sight }
         // It may have been deposed meanwhile.
         guard rules.areChecked, let deaf, status(of: leader)?.isLeader == true, status(of: leader)?.term == term else {
             return
         }
-        throw LabFailure(
-            .tooSlow, nodes: [leader, deaf], term: term, section: "Figure 2",
-            message: """
-                S\(leader) won the election of term \(term), and no request of it has reached S\(deaf) in the \
-                \(limit.inMilliseconds) ms since then, though a message takes a few. Each other server whose time-out \
-                ends meanwhile begins another election.
-                """,
-            question: "A leader sends heartbeats upon its election, and then regularly: when does the first one leave?")
+        try world.report(
+            LabFailure(
+                .tooSlow, nodes: [leader, deaf], term: term, section: "Figure 2",
+                message: """
+                    S\(leader) won the election of term \(term), and no request of it has reached S\(deaf) in the \
+                    \(limit.inMilliseconds) ms since then, though a message takes a few. Each other server whose \
+                    time-out ends meanwhile begins another election.
+                    """,
+                question:
+                    "A leader sends heartbeats upon its election, and then regularly: when does the first one leave?"))
     }
 
     /// A leader must commit some rounds of commands, one after the other, in a certain time. A round is one, two or
@@ -33,13 +36,14 @@ extension RaftCluster {
     public func expectCommits(
         ofRounds count: Int, by leader: Int, within limit: Duration, while fault: String? = nil
     ) async throws {
+        world.enforces(limit, .tooSlow)
         let start = world.now
         for round in 0..<count {
             let submissions = (0...round % 3).map { submit("round \(round), number \($0)", to: leader) }
             guard let last = submissions.last ?? nil, last.isLeader else { return }
             while inspect(leader)?.commitIndex ?? 0 < last.index {
                 guard world.now - start <= limit else {
-                    throw notSentAtOnce(leader, round, of: count, within: limit, while: fault)
+                    return try world.report(notSentAtOnce(leader, round, of: count, within: limit, while: fault))
                 }
                 try await sleep(for: .milliseconds(1))
             }
@@ -53,24 +57,28 @@ extension RaftCluster {
         guard let last = (0..<count).map({ submit("burst, \($0)", to: leader) }).last ?? nil, last.isLeader else {
             return
         }
+        // Who looks every 50 ms what there is to do is quick enough; the next heartbeat comes after 100.
+        let rest = Duration.milliseconds(80)
+        world.enforces(rest, .tooSlow)
         var rests = 0
         while let before = inspect(leader), before.role == .leader, before.commitIndex < last.index {
-            // Who looks every 50 ms what there is to do is quick enough; the next heartbeat comes after 100.
-            let goesOn = try await world.wait(within: .milliseconds(80), lookingEvery: .milliseconds(2)) {
+            let goesOn = try await world.wait(within: rest, lookingEvery: .milliseconds(2)) {
                 inspect(leader)?.commitIndex != before.commitIndex
             }
             if !goesOn { rests += 1 }
             guard rests == 3 else { continue }
-            throw LabFailure(
-                .tooSlow, nodes: [leader], term: last.term, index: before.commitIndex + 1, section: "5.3",
-                message: """
-                    S\(leader) was given \(count) commands at once. Three times it has committed none of them for 80 \
-                    ms, though a message takes a few, and \(last.index - before.commitIndex) are left. \(situation)
-                    """,
-                question: """
-                    If a request carries only a part of what a follower lacks: when does the next part leave, with the \
-                    answer or with the next heartbeat?
-                    """)
+            return try world.report(
+                LabFailure(
+                    .tooSlow, nodes: [leader], term: last.term, index: before.commitIndex + 1, section: "5.3",
+                    message: """
+                        S\(leader) was given \(count) commands at once. Three times it has committed none of them for \
+                        80 ms, though a message takes a few, and \(last.index - before.commitIndex) are left. \
+                        \(situation)
+                        """,
+                    question: """
+                        If a request carries only a part of what a follower lacks: when does the next part leave, with \
+                        the answer or with the next heartbeat?
+                        """))
         }
     }
 

@@ -52,6 +52,8 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     var sides: [[Int]]?
     var cutLinks: Set<Link> = []
     var applied: AppliedLog
+    /// What the scenario is waiting for right now.
+    var waits: [Wait] = []
     /// Randomness of its own for what isn't the scenario's affair, so that neither disturbs the other.
     private var serviceChoices: ChoiceStream
     private var servicePauses: [Int: Duration] = [:]
@@ -212,7 +214,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
                 try rules.didApply(bytes, index: index, term: term, by: server)
             }
         } catch {
-            world.fail(error)
+            world.violate(error)
         }
     }
 

@@ -130,7 +130,7 @@ final class LogRulesTests: XCTestCase {
     func testACommitIndexThatShrinks() throws {
         var story = try committedPair()
         assertViolates(
-            .commitWentBack, nodes: [0], term: 1, index: 1, section: "5.3",
+            .commitIndexDecreased, nodes: [0], term: 1, index: 1, section: "5.3",
             says: ["commit index went from 2 back to 1", "only if leaderCommit is greater"]
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1, 1], commit: 1) }
     }

@@ -47,7 +47,7 @@ final class PromiseTests: XCTestCase {
     func testACommandThatNobodyAskedFor() throws {
         var story = Story()
         assertViolates(
-            .wrongSubmission, nodes: [0], term: 1, index: 1, section: "5.3",
+            .extraEntry, nodes: [0], term: 1, index: 1, section: "5.3",
             says: ["S0 applied 'x' at index 1 of term 1, but no start() ever promised that place", "but commands"]
         ) { try story.apply("x", on: 0, index: 1, term: 1) }
     }

@@ -30,6 +30,14 @@ final class RoleRulesTests: XCTestCase {
         ) { try story.step(0, .follower, term: 1, vote: 0) }
     }
 
+    func testALeaderMayStepDownJustAfterAReconnection() throws {
+        var story = Story()
+        try story.elect(0, voters: [1], term: 1)
+        for _ in 0..<5 { try story.step(2, term: 1) }
+        story.answer(from: 1, term: 1, to: 0)
+        try story.step(0, .follower, term: 1, vote: 0)
+    }
+
     func testALeaderBecomesACandidateOfItsTerm() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)

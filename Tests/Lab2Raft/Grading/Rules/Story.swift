@@ -42,6 +42,9 @@ struct Story {
         try step(server, .leader, term: term, vote: server, log: log)
     }
 
+    /// From now on slips are handed to a closure, and the story goes on.
+    func tolerateSlips(_ take: @escaping (LabFailure) -> Void) { monitor.didSlip = take }
+
     /// A server was started.
     mutating func start(_ server: Int) { monitor.serverDidStart(server, time: time) }
 
@@ -55,8 +58,8 @@ struct Story {
     mutating func putOffAnswer(_ server: Int, since step: Int) { monitor.didPutOffAnswer(server, since: step) }
 
     /// An answer of a server that was in `term` arrives at another.
-    mutating func answer(from other: Int, term: Int, to server: Int) {
-        monitor.replyDidArrive(at: server, from: other, term: term, asked: time)
+    mutating func answer(from other: Int, term: Int, to server: Int, askedAgo: Duration = .zero) {
+        monitor.replyDidArrive(at: server, from: other, term: term, asked: .zero + (time - .zero - askedAgo))
     }
 
     /// What a restart right now would find on a server's disk.

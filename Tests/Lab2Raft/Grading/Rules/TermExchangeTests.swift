@@ -21,6 +21,14 @@ final class TermExchangeTests: XCTestCase {
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1, 1]) }
     }
 
+    func testAStaleReplyMayBeDiscarded() throws {
+        var story = Story()
+        try story.elect(0, voters: [1], term: 1)
+        try story.step(2, term: 3)
+        story.answer(from: 2, term: 3, to: 0, askedAgo: .milliseconds(250))
+        for _ in 0..<5 { try story.step(0, .leader, term: 1, vote: 0) }
+    }
+
     /// What comes while it stands still it finds when it goes on.
     func testAServerThatStoodStill() throws {
         var story = Story()

@@ -1,0 +1,46 @@
+import Harness
+import Simulation
+
+/// Something that a scenario waits for.
+struct Wait: Equatable {
+    enum Goal: Equatable {
+        case leader
+        case agreement(command: String, servers: Int)
+        case index(Int, servers: Int)
+    }
+
+    let goal: Goal
+    let since: VirtualTime
+}
+
+extension RaftCluster {
+    /// Notes what the scenario waits for, until `endWait`.
+    func beginWait(for goal: Wait.Goal) -> Wait {
+        let wait = Wait(goal: goal, since: world.now)
+        waits.append(wait)
+        return wait
+    }
+
+    func endWait(_ wait: Wait) {
+        if let position = waits.firstIndex(of: wait) { waits.remove(at: position) }
+    }
+
+    package var whatWasWaitedFor: LabFailure? {
+        guard let wait = waits.first else { return nil }
+        let goal =
+            switch wait.goal {
+            case .leader: "a leader"
+            case .agreement(let command, let servers):
+                "\(serverCount(servers)) to apply \(oneLine(bytes: Array(command.utf8)))"
+            case .index(let index, let servers): "\(serverCount(servers)) to apply index \(index)"
+            }
+        return LabFailure(
+            LabFailure.Kind(rawValue: SimulationFailure.Kind.timeLimit.rawValue), nodes: connectedServers,
+            since: wait.since,
+            message: "the time of the test is up, and it has waited since \(wait.since) for \(goal). \(situation)",
+            question: """
+                No single wait has run out, but together they took too long: does each election need several rounds, \
+                or each command several heartbeats?
+                """)
+    }
+}

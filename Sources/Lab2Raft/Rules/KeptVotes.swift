@@ -1,0 +1,49 @@
+import LabKit
+import SimulatedWorld
+
+/// Recognises a `votedFor` that was not cleared when its server entered a newer term (Figure 2, persistent state).
+///
+/// That is no vote in the new term, and at worst keeps the server from giving one. The other rules do not see it, so
+/// that they do not take it for a vote for an outdated candidate. If the same candidate stands again and deserves the
+/// vote, the server grants it without changing anything, so from then on it counts.
+struct KeptVotes {
+    /// For each server, the term in which its `votedFor` is left over, and whom that names.
+    private var kept: [Int: (term: Int, candidate: Int)] = [:]
+    /// Whether this solution is known to keep votes.
+    private var isHabit: Bool = false
+
+    /// Hides a vote that is left over.
+    /// - Parameter sender: whose request the server has begun to handle in this step.
+    /// - Returns: the slip, when the server enters the term.
+    mutating func correct(
+        _ state: inout RaftState, of server: Int, isRestart: Bool, sender: Int?, in cluster: ClusterView
+    ) -> LabFailure? {
+        let before = cluster.servers[server].state
+        let hidden = kept.isEmpty ? nil : kept.removeValue(forKey: server)
+        guard let candidate = state.votedFor else { return nil }
+        let isStillKept = hidden?.term == state.term && hidden?.candidate == candidate
+        let entersTerm = !isRestart && state.term > before.term && candidate == hidden?.candidate ?? before.votedFor
+        guard isStillKept || entersTerm else { return nil }
+        guard candidate != server else {
+            if state.role == .follower { isHabit = true }
+            return nil
+        }
+        if let end = cluster.candidates[state.term]?[candidate] {
+            let isBehind = (end.term, end.index) < (state.lastTerm, state.lastIndex)
+            let mayBeGranted = !isHabit && (sender ?? candidate) == candidate
+            guard isBehind, !mayBeGranted, isStillKept || cluster.leaders[state.term] != candidate else { return nil }
+        }
+        (kept[server], isHabit, state.votedFor) = ((state.term, candidate), true, nil)
+        guard entersTerm else { return nil }
+        return LabFailure(
+            .voteNotAskedFor, nodes: [server], term: state.term, section: "5.2",
+            message: """
+                \(cluster.name(server)) went from term \(before.term) to term \(state.term), and its votedFor is \
+                still \(cluster.name(candidate)). That vote belongs to the older term.
+                """,
+            question: """
+                A server has a new vote in each term: is votedFor cleared wherever currentTerm is raised, for every \
+                kind of request and for replies?
+                """)
+    }
+}

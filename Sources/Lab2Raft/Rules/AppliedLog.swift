@@ -18,6 +18,8 @@ package struct AppliedLog {
     private var appliers: [Int: Set<Int>] = [:]
     /// The last index that each server applied since it started.
     private var lastApplied: [Int]
+    /// The snapshot that each server had on its disk when it started, until it hands its service anything.
+    private var restored: [Int: (index: Int, bytes: [UInt8])] = [:]
     /// The highest index that any server applied.
     package private(set) var lastIndex = 0
     /// The fingerprint of all commands up to each index, from 0.
@@ -32,6 +34,40 @@ package struct AppliedLog {
     /// A server starts over; Raft's `lastApplied` is volatile (Figure 2), so it applies everything again.
     package mutating func serverDidStart(_ server: Int) {
         lastApplied[server] = 0
+        restored[server] = nil
+    }
+
+    /// A server has started with a snapshot. Raft may hand it to the service. Or it may go on with the next command,
+    /// and leave it to the service to read the snapshot from the disk, as in MIT's lab.
+    /// - Parameters:
+    ///   - bytes: the snapshot on its disk.
+    ///   - index: the index after which its log begins.
+    package mutating func serverDidRestore(_ server: Int, snapshot bytes: [UInt8], upTo index: Int) {
+        restored[server] = (index, bytes)
+    }
+
+    /// The service reads the snapshot that its server started with from the disk, unless Raft has handed it anything.
+    /// - Throws: `wrongSnapshot` if that is not the snapshot that the log begins after.
+    package mutating func readSnapshotFromDisk(on server: Int) throws(LabFailure) {
+        guard let (index, bytes) = restored.removeValue(forKey: server) else { return }
+        // A solution may wrap more around the service's bytes, and its own service then knows how to read them.
+        let made = (try? WireDecoder().decode(ServiceState.self, from: bytes))?.index
+        guard bytes.isEmpty || made ?? index != index else { return advance(server, to: index) }
+        let found = made.map { "the snapshot on its disk was made at index \($0)" } ?? "its disk has no snapshot"
+        throw LabFailure(
+            .wrongSnapshot, nodes: [server], index: index, section: "7",
+            message: "S\(server) restarted with a log that begins after index \(index), but \(found).",
+            question: Self.questionOfSaving)
+    }
+
+    private static let questionOfSaving: String = """
+        Is every snapshot saved in one call with the log that follows it, also one that came by InstallSnapshot? Do \
+        later saves keep it?
+        """
+
+    private mutating func advance(_ server: Int, to index: Int) {
+        for passed in lastApplied[server]..<index { appliers[passed + 1, default: []].insert(server) }
+        lastApplied[server] = index
     }
 
     /// Records what a server applies.
@@ -39,6 +75,8 @@ package struct AppliedLog {
     package mutating func apply(_ message: ApplyMessage, on server: Int) throws(LabFailure) {
         switch message {
         case .command(let index, let term, let bytes):
+            if restored[server]?.index == index - 1 { try readSnapshotFromDisk(on: server) }
+            restored[server] = nil
             try checkOrder(index, on: server, term: term)
             try checkCommand(bytes, at: index, on: server, term: term)
             lastApplied[server] = index
@@ -46,8 +84,8 @@ package struct AppliedLog {
             lastIndex = max(lastIndex, index)
         case .snapshot(let index, let term, let bytes):
             try checkSnapshot(bytes, at: index, on: server, term: term)
-            for passed in lastApplied[server]..<index { appliers[passed + 1, default: []].insert(server) }
-            lastApplied[server] = index
+            restored[server] = nil
+            advance(server, to: index)
         }
     }
 
@@ -71,7 +109,8 @@ package struct AppliedLog {
                     to apply, one after the other.
                     """)
         }
-        guard index > lastApplied[server] else {
+        // The snapshot of the index that the service has reached changes nothing.
+        guard index >= lastApplied[server] else {
             throw violation(
                 .applyOrder,
                 """
@@ -79,20 +118,22 @@ package struct AppliedLog {
                 \(lastApplied[server]) already: its state goes back in time.
                 """, "Is a snapshot that is older than what was applied ignored, also if it comes late or twice?")
         }
+        let isFromDisk = restored[server].map { $0.index == index && $0.bytes == bytes } ?? false
         guard let state = try? WireDecoder().decode(ServiceState.self, from: bytes) else {
             throw violation(
                 .wrongSnapshot, "applied \(bytes.count) bytes as a snapshot that the service never made.",
-                "What is handed to snapshot(upTo:state:) comes back as it was: is it saved and sent unchanged?")
+                isFromDisk && bytes.isEmpty
+                    ? Self.questionOfSaving
+                    : "What is handed to snapshot(upTo:state:) comes back as it was: is it saved and sent unchanged?")
         }
         guard state.index == index, digests.indices.contains(index), state.digest == digests[index] else {
             throw violation(
                 .wrongSnapshot,
                 "applied a snapshot as the state up to index \(index), but the service made it at index "
                     + "\(state.index).",
-                """
-                A snapshot and its index belong together: are they saved in one step, and sent together? Which index \
-                does a restarted server take for the snapshot on its disk?
-                """)
+                isFromDisk
+                    ? Self.questionOfSaving + " Which index does a restarted server take for the snapshot on its disk?"
+                    : "A snapshot and its index belong together: are they saved in one step, and sent together?")
         }
     }
 
@@ -127,8 +168,8 @@ package struct AppliedLog {
                 "Which variable says what was applied, and is it raised before the next await?"
             } else if expected == 1, hasSnapshots {
                 """
-                Were the entries before it replaced by a snapshot? A server that starts with one on its disk hands it \
-                to its service before anything else.
+                Were the entries before it replaced by a snapshot? A server that starts with one on its disk goes on \
+                with that snapshot, or with the entry right after it.
                 """
             } else {
                 "Entries are applied one by one, from lastApplied + 1 to commitIndex: where did the others go?"

@@ -59,10 +59,12 @@ extension KVCluster: Cluster {
 
     package func start() { servers.startAll() }
 
-    /// Somebody waited for ever, and that is why the test took so long.
-    package var whatWasWaitedFor: LabFailure? { unanswered(when: "the time of the test is up") }
+    /// Somebody waited for ever, or many waited long, and that is why the test took so long.
+    package var whatWasWaitedFor: LabFailure? {
+        unanswered(when: "the time of the test is up") ?? slowProgress ?? servers.whatWasWaitedFor
+    }
 
-    package var verdict: LabFailure? { clients.failure }
+    package var verdict: LabFailure? { clients.failure ?? servers.missingCompaction }
 
     package var figures: Figures {
         Figures(

@@ -115,8 +115,7 @@ final class AdverseKeyValueTests: LabTestCase {
                 try await reader.get("k\(round % 10)")
                 reader.leave()
             }
-            try await cluster.sleep(for: .seconds(2))
-            try cluster.expectBoundedMemory(clients: count)
+            try await cluster.expectBoundedMemory(clients: count, after: .seconds(2))
         }
     }
 
@@ -133,8 +132,7 @@ final class AdverseKeyValueTests: LabTestCase {
             }
             try await faults
             cluster.servers.endFaults()
-            try await cluster.sleep(for: .seconds(3))
-            try cluster.expectBoundedMemory(clients: clients.count)
+            try await cluster.expectBoundedMemory(clients: clients.count, after: .seconds(3))
         }
     }
 
@@ -159,14 +157,16 @@ final class AdverseKeyValueTests: LabTestCase {
                     if case .failure(let failure as LabFailure) = await work.result { throw failure }
                 }
             }
+            let limit = Duration.seconds(5)
+            cluster.world.enforces(limit, .unanswered)
             for client in clients {
                 if try await cluster.world.ends(
-                    within: .seconds(5), { try await client.append("k", " the end of \(client.number)") })
+                    within: limit, { try await client.append("k", " the end of \(client.number)") })
                 {
                     continue
                 }
                 throw LabFailure(
-                    .tooSlow, nodes: [client.machineNumber], section: "8",
+                    .unanswered, nodes: [client.machineNumber], section: "8",
                     message: """
                         C\(client.number) has restarted, and its new clerk's append had no answer in 5 s, though all \
                         servers run and can talk.
@@ -202,22 +202,24 @@ final class AdverseKeyValueTests: LabTestCase {
                 _ = try await cluster.servers.checkOneLeader(among: others)
                 cluster.servers.heal()
                 cluster.setReach(of: client, to: Array(0..<cluster.size))
-                guard try await cluster.world.wait(within: .seconds(3), until: { answered.isSet }) else {
-                    throw LabFailure(
+                let limit = Duration.seconds(3)
+                cluster.world.enforces(limit, .tooSlow)
+                if try await !cluster.world.wait(within: limit, until: { answered.isSet }) {
+                    let slip = LabFailure(
                         .tooSlow, nodes: [leader], section: "8",
                         message: """
-                            an append was waiting on S\(leader) when it was cut off; 3 s after the network was mended, \
+                            an append was waiting on S\(leader) when it was cut off; 3 s after the network was healed, \
                             it still has no answer, though another server leads.
                             """,
                         question: """
-                            A leader that hears of a newer term stops leading: who tells the requests that wait in it, \
-                            if nothing else is ever executed at their index?
+                            A leader that learns of a newer term stops leading: what ends the requests that wait in \
+                            it, if nothing else is ever executed at their index?
                             """)
+                    try await cluster.report(delay: slip) { answered.isSet }
                 }
                 try await other.expect("begin \(round) and more", at: "k")
             }
-            try await cluster.sleep(for: .seconds(3))
-            try cluster.expectBoundedMemory(clients: 8 * rounds)
+            try await cluster.expectBoundedMemory(clients: 8 * rounds, after: .seconds(3))
             // The same if only one waits.
             let leader = try await cluster.servers.checkOneLeader()
             let others = (0..<cluster.size).filter { $0 != leader }
@@ -225,8 +227,7 @@ final class AdverseKeyValueTests: LabTestCase {
             try await cluster.askAndLeave(leader, clients: 1)
             _ = try await cluster.servers.checkOneLeader(among: others)
             cluster.servers.heal()
-            try await cluster.sleep(for: .seconds(3))
-            try cluster.expectBoundedMemory(clients: 8 * rounds + 1)
+            try await cluster.expectBoundedMemory(clients: 8 * rounds + 1, after: .seconds(3))
         }
     }
 
@@ -252,9 +253,11 @@ final class AdverseKeyValueTests: LabTestCase {
             try await other.append("k", " elsewhere")
             cluster.servers.heal()
             guard try await cluster.makeLeader(leader) else { return }
-            guard try await cluster.world.wait(within: .seconds(5), until: { answered.isSet }) else {
+            let limit = Duration.seconds(5)
+            cluster.world.enforces(limit, .unanswered)
+            guard try await cluster.world.wait(within: limit, until: { answered.isSet }) else {
                 throw LabFailure(
-                    .tooSlow, nodes: [leader, client.machineNumber], section: "8",
+                    .unanswered, nodes: [leader, client.machineNumber], section: "8",
                     message: """
                         an append was waiting on S\(leader) when another leader was elected. S\(leader) leads again \
                         since 5 s, and C\(client.number), which can reach it alone, still has no answer.
@@ -362,7 +365,9 @@ final class AdverseKeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, servers: 1, isTimed: true, points: 3) { cluster in
             try await cluster.makeClient().put("k", "begin")
             let (start, rounds, limit) = (cluster.world.now, 30, Duration.seconds(3))
-            try await cluster.each((0..<3).map { _ in cluster.makeClient() }) { client in
+            cluster.world.enforces(limit, .tooSlow)
+            let clients = (0..<3).map { _ in cluster.makeClient() }
+            try await cluster.each(clients) { client in
                 for number in 0..<rounds {
                     try await client.append("k", " \(client.number).\(number)")
                     try await client.get("k")
@@ -370,19 +375,22 @@ final class AdverseKeyValueTests: LabTestCase {
             }
             let duration = cluster.world.now - start
             if duration > limit {
-                throw LabFailure(
-                    .tooSlow, nodes: [0], section: "8",
-                    message: """
-                        3 clients took \(duration.inSeconds) s to append and get \(rounds) times each, though the \
-                        cluster is one server, which commits at once; \(limit.inSeconds) s are allowed.
-                        """,
-                    question: """
-                        Is who waits for a command entered before the command can be executed, or noticed if it has \
-                        been executed already?
-                        """)
+                // If no clerk had to ask twice, no answer was missed, and it is the commits that are slow.
+                let isMissed = cluster.requests(by: clients) > 2 * rounds * clients.count
+                try cluster.world.report(
+                    LabFailure(
+                        .tooSlow, nodes: [0], section: "8",
+                        message: """
+                            3 clients took \(duration.inSeconds) s to append and get \(rounds) times each, though the \
+                            cluster is one server, which commits at once; \(limit.inSeconds) s are allowed.
+                            """,
+                        question: """
+                            Does the leader commit at once? Does a handler register before its command can be \
+                            executed, or notice that it has been executed already?
+                            """
+                    ).citing(isMissed ? nil : Rubric.speed))
             }
-            try await cluster.sleep(for: .seconds(1))
-            try cluster.expectBoundedMemory(clients: 4)
+            try await cluster.expectBoundedMemory(clients: 4, after: .seconds(1))
             cluster.servers.restart(0)
             try await cluster.makeClient().get("k")
         }
@@ -435,7 +443,9 @@ extension KVCluster {
         let readers = (0..<5).map { _ in makeClient() }
         let slow = world.messages.delay(.replies(from: Set(0..<size), to: Set(0..<size)), by: .milliseconds(40))
         defer { slow.end() }
-        let isDone = try await world.ends(within: .seconds(5)) {
+        let limit = Duration.seconds(5)
+        world.enforces(limit, .unanswered)
+        let isDone = try await world.ends(within: limit) {
             try await self.each(readers) { try await $0.get("k") }
         }
         guard !isDone else { return }

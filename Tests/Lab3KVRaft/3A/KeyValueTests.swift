@@ -73,20 +73,20 @@ final class KeyValueTests: LabTestCase {
             try await inMajority.put("1", "14")
             try await inMajority.expect("14", at: "1")
 
-            let answered = Counter()
+            let (isWritten, isRead) = (Flag(), Flag())
             let (writer, asker) = (cluster.makeClient(), cluster.makeClient())
             cluster.setReach(of: writer, to: minority)
             cluster.setReach(of: asker, to: minority)
             async let write: Void = {
                 try await writer.put("1", "15")
-                answered.count += 1
+                isWritten.isSet = true
             }()
             async let read: Void = {
                 try await asker.get("1")
-                answered.count += 1
+                isRead.isSet = true
             }()
             try await cluster.sleep(for: .seconds(1))
-            if answered.count > 0 {
+            if isWritten.isSet || isRead.isSet {
                 throw LabFailure(
                     .unexpectedAnswer, nodes: minority, section: "8",
                     message: """
@@ -103,19 +103,11 @@ final class KeyValueTests: LabTestCase {
             cluster.setReach(of: writer, to: Array(0..<cluster.size))
             cluster.setReach(of: asker, to: Array(0..<cluster.size))
             try await cluster.sleep(for: cluster.servers.electionTimeout)
-            guard try await cluster.world.wait(within: .seconds(3), until: { answered.count == 2 }) else {
-                throw LabFailure(
-                    .tooSlow, nodes: minority, section: "8",
-                    message: """
-                        a put and a get that were waiting for a minority had no answer 4 s after the network was mended.
-                        """,
-                    question: """
-                        Who waits on a server that has lost its leadership must be told, so that the clerk asks \
-                        another: when does that server notice, and does the clerk give up waiting by itself?
-                        """)
-            }
+            try await cluster.expectAnswers(isWritten: isWritten, isRead: isRead, after: minority)
+            // Only the mit profile comes here without the get's answer.
+            if !isRead.isSet { asker.leave() }
             try await write
-            try await read
+            if isRead.isSet { try await read }
             try await reader.expect("15", at: "1")
         }
     }
@@ -165,6 +157,36 @@ final class KeyValueTests: LabTestCase {
     func testPersistPartitionUnreliableLinearizable() {
         keyValue(KVServer.self, Clerk.self, servers: 7, isUnreliable: true, points: 5) {
             try await $0.run(ClientLoad(clients: 15, crashes: true, partitions: true, sharedKeys: true))
+        }
+    }
+}
+
+extension KVCluster {
+    /// A put and a get that were waiting for a minority must end, now that the network has been healed for a second.
+    /// MIT's tester checks only the put.
+    fileprivate func expectAnswers(isWritten: Flag, isRead: Flag, after minority: [Int]) async throws {
+        let limit = Duration.seconds(3)
+        world.enforces(servers.electionTimeout + limit, .tooSlow)
+        world.enforces(servers.electionTimeout + limit, .tooSlow, citing: Rubric.impatientClerks)
+        if try await world.wait(within: limit, until: { isWritten.isSet && isRead.isSet }) { return }
+        let slip = LabFailure(
+            .tooSlow, nodes: minority, section: "8",
+            message: """
+                a \(isWritten.isSet ? "get" : "put") that was waiting for a minority had no answer 4 s after the \
+                network was healed.
+                """,
+            question: """
+                A request that waits on a deposed leader must be refused, so that the clerk asks another server: when \
+                does that server notice, and does the clerk give up waiting by itself?
+                """)
+        if !isWritten.isSet {
+            try await report(delay: slip) { isWritten.isSet }
+            if isRead.isSet { return }
+        }
+        do {
+            try await report(delay: slip.citing(Rubric.impatientClerks)) { isRead.isSet }
+        } catch let failure as LabFailure {
+            try world.report(failure)
         }
     }
 }

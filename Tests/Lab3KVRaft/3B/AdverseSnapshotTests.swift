@@ -3,7 +3,9 @@ import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
 /// Lab 3B under conditions that MIT's tests don't create.
-final class AdverseSnapshotTests: LabTestCase {
+final class AdverseSnapshotTests: LabTestCase, HasRubric {
+    static var rubric: Rubric { .keyValue }
+
     /// Servers lose their power right after they save, between the saves of a snapshot too.
     func testCrashDuringSnapshot() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 300, points: 5) { cluster in
@@ -41,9 +43,7 @@ final class AdverseSnapshotTests: LabTestCase {
             for server in 0..<3 where server != mute { cluster.setLink(from: mute, to: server, isUp: false) }
             cluster.start(mute)
             try await cluster.sleep(for: .milliseconds(300))
-            let present = cluster.status(of: mute)?.term ?? 0
-            try await cluster.sleep(for: .seconds(4))
-            try cluster.expectSameTerm(present, as: cluster.status(of: mute)?.term ?? 0)
+            try await cluster.expectNoElection(by: mute, under: leader) { try await cluster.sleep(for: .seconds(4)) }
 
             cluster.setLink(from: leader, to: mute, isUp: false)
             try await cluster.sleep(for: .seconds(2))
@@ -80,15 +80,15 @@ final class AdverseSnapshotTests: LabTestCase {
                 guard let its = cluster.inspect(behind), let term = cluster.status(of: leader)?.term, its.term > term
                 else { continue }
                 if its.snapshotIndex > before {
-                    throw cluster.tookStaleSnapshot(behind, its.term, its.snapshotIndex, from: leader, term)
+                    return try cluster.world.report(
+                        cluster.tookStaleSnapshot(behind, its.term, its.snapshotIndex, from: leader, term))
                 }
             }
             // A server with PreVote begins no term without asking first, and so may follow this leader.
             guard let its = cluster.inspect(behind), let leaders = cluster.inspect(leader), leaders.role == .leader,
                 its.term > leaders.term
             else { return }
-            let waits = try await cluster.waitsBeforeElections(of: behind, count: 2, within: .seconds(4))
-            if waits.isEmpty { throw cluster.waitsForAStaleLeader(behind, leader) }
+            try await cluster.expectElections(by: behind, despite: leader)
         }
     }
 
@@ -395,24 +395,31 @@ extension KVCluster {
 }
 
 extension RaftCluster {
-    fileprivate func waitsForAStaleLeader(_ server: Int, _ leader: Int) -> LabFailure {
-        LabFailure(
-            .noLeader, nodes: [server, leader], term: status(of: server)?.term, section: "5.2",
-            message: """
-                S\(server) started less than two elections in 4 s, though all that it hears are snapshots from \
-                S\(leader), who leads an older term. \(situation)
-                """,
-            question: """
-                Only requests of the current term's leader restart the election timer: is that so for InstallSnapshot, \
-                too?
-                """)
+    /// A server that receives nothing but snapshots from the leader of an older term must go on with its elections.
+    fileprivate func expectElections(by server: Int, despite leader: Int) async throws {
+        let limit = Duration.seconds(4)
+        world.enforces(limit, .staleSnapshotAccepted)
+        guard try await waitsBeforeElections(of: server, count: 2, within: limit).isEmpty else { return }
+        // If elections come after all, the snapshots do not hold them up, and the timeouts are just long.
+        let isHeldUp = try await waitsBeforeElections(of: server, count: 1, within: limit * 3).isEmpty
+        try world.report(
+            LabFailure(
+                isHeldUp ? .staleSnapshotAccepted : .unsuitableTimeout, nodes: [server, leader],
+                term: status(of: server)?.term, section: "5.2",
+                message: """
+                    S\(server) started fewer than two elections in 4 s, though it receives only snapshots from \
+                    S\(leader), which leads an older term. \(situation)
+                    """,
+                question: isHeldUp
+                    ? "Only requests of the current leader reset the election timer: is that so for InstallSnapshot?"
+                    : "How long does a candidate wait before its next election?"))
     }
 
     fileprivate func tookStaleSnapshot(
         _ server: Int, _ term: Int, _ index: Int, from leader: Int, _ older: Int
     ) -> LabFailure {
         LabFailure(
-            .wrongSnapshot, nodes: [server, leader], term: term, index: index, section: "7",
+            .staleSnapshotAccepted, nodes: [server, leader], term: term, index: index, section: "7",
             message: """
                 S\(server) is in term \(term), and took a snapshot up to index \(index) from S\(leader), who leads the \
                 older term \(older).
@@ -450,17 +457,20 @@ extension RaftCluster {
         messages.endAll()
         for server in [behind, third] { setClockRate(1, of: server) }
         let index = lastApplied
-        guard try await !world.wait(within: .seconds(6), until: { lastApplied(on: behind) >= index }) else { return }
-        throw LabFailure(
-            .noAgreement, nodes: [behind, leader], index: index, section: "7",
-            message: """
-                S\(behind) had refused a snapshot of term \(term), and S\(leader) heard that when it led a later \
-                term. All have been able to talk for 6 s since, and S\(behind)'s service has what was committed up to \
-                index \(lastApplied(on: behind)) only, and not up to \(index). \(situation)
-                """,
-            question: """
-                The refusal of a snapshot looks like a confirmation, but for its term. Does a leader look in which \
-                term it sent the request, before it believes that the follower has the snapshot?
-                """)
+        try await expectCatchUp(within: .seconds(6)) {
+            lastApplied(on: behind) >= index
+        } otherwise: { kind, time in
+            LabFailure(
+                kind, nodes: [behind, leader], index: index, section: "7",
+                message: """
+                    S\(behind) had refused a snapshot of term \(term), and S\(leader) learned that when it led a later \
+                    term. All have been able to talk for \(time.inSeconds) s since, and S\(behind)'s service has what \
+                    was committed up to index \(lastApplied(on: behind)) only, and not up to \(index). \(situation)
+                    """,
+                question: """
+                    The refusal of a snapshot looks like a confirmation, but for its term. Does a leader check in \
+                    which term it sent the request, before it believes that the follower has the snapshot?
+                    """)
+        }
     }
 }

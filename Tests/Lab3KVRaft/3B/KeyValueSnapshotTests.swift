@@ -36,7 +36,7 @@ final class KeyValueSnapshotTests: LabTestCase {
     func testSnapshotSize() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 4) { cluster in
             let client = cluster.makeClient()
-            try await cluster.expectCheap(800, within: .seconds(20)) {
+            try await cluster.expectCheap(800, within: .seconds(20), besidesTravel: true) {
                 for _ in 0..<200 {
                     for value in ["0", "1"] {
                         try await client.put("x", value)

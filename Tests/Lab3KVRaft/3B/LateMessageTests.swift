@@ -3,7 +3,9 @@ import Lab3KVRaftGrading
 
 /// Lab 3B: what comes late to a log that was shortened meanwhile, what comes to a cluster that rests, and what comes in
 /// a row.
-final class LateMessageTests: LabTestCase {
+final class LateMessageTests: LabTestCase, HasRubric {
+    static var rubric: Rubric { .keyValue }
+
     /// Requests that arrive twice and late begin before the receiver's snapshot, and end before it or after it.
     func testLateRequestsAcrossSnapshots() {
         raft(Raft.self, servers: 3, points: 4) { cluster in
@@ -130,8 +132,8 @@ final class LateMessageTests: LabTestCase {
                 try await cluster.sleep(for: .milliseconds(130))
                 cluster.setLink(from: leader, to: behind, isUp: true)
                 cluster.setLatency(nil, from: behind, to: leader)
-                try await cluster.expectApplied(
-                    upTo: cluster.lastApplied, on: behind, within: .seconds(6), after: "it could hear its leader again")
+                try await cluster.expectCatchUp(
+                    of: behind, to: cluster.lastApplied, within: .seconds(6), after: "its leader could reach it again")
             }
         }
     }
@@ -173,8 +175,8 @@ final class LateMessageTests: LabTestCase {
             for number in 0..<30 { _ = cluster.submit("alone, \(number)", to: leader) }
             for number in 0..<9 { try await cluster.agree(on: "with two, \(number)", servers: 2, retry: true) }
             cluster.connect(leader)
-            try await cluster.expectApplied(
-                upTo: cluster.lastApplied, on: leader, within: .seconds(6), after: "it was connected again")
+            try await cluster.expectCatchUp(
+                of: leader, to: cluster.lastApplied, within: .seconds(6), after: "it was connected again")
         }
     }
 
@@ -203,8 +205,8 @@ final class LateMessageTests: LabTestCase {
         }
     }
 
-    /// A follower gets a snapshot, and nothing else, when nobody asks for anything; then it restarts. Both times its
-    /// service has the state at once, and not only when the next command comes.
+    /// A follower gets a snapshot, and nothing else, when nobody asks for anything. Its service has the state at
+    /// once, and not only when the next command comes. After a restart it gets it again, or finds it on the disk.
     func testASnapshotReachesAnIdleService() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 4
@@ -216,10 +218,10 @@ final class LateMessageTests: LabTestCase {
             for server in 0..<3 where server != away { cluster.restart(server) }
             try await cluster.checkOneLeader()
             cluster.start(away)
-            try await cluster.expectApplied(
-                upTo: 8, on: away, within: .seconds(4), after: "it was started and could talk")
+            try await cluster.expectCatchUp(
+                of: away, to: 8, within: .seconds(4), after: "it was started and could talk")
             cluster.restart(away)
-            try await cluster.expectApplied(upTo: 8, on: away, within: .seconds(2), after: "it restarted")
+            try await cluster.expectRestored(upTo: 8, on: away)
         }
     }
 }
@@ -228,28 +230,28 @@ extension RaftCluster {
     /// A leader must commit a command with a follower that has a snapshot of what the leader's requests begin with.
     fileprivate func expectCommit(of command: String, by leader: Int, with follower: Int) async throws {
         guard let submission = submit(command, to: leader), submission.isLeader else { return }
-        let isCommitted = try await world.wait(within: .seconds(2)) {
+        try await expectCatchUp(within: .seconds(2)) {
             inspect(leader)?.commitIndex ?? 0 >= submission.index || status(of: leader)?.isLeader != true
+        } otherwise: { kind, time in
+            LabFailure(
+                kind, nodes: [leader, follower], term: submission.term, index: submission.index, section: "7",
+                message: """
+                    S\(leader) has not committed index \(submission.index) in \(time.inSeconds) s, though S\(follower) \
+                    can talk to it and the two are a majority. S\(follower)'s snapshot ends at index \
+                    \(inspect(follower)?.snapshotIndex ?? 0), the first of a term, and the leader's requests may begin \
+                    before that. \(situation)
+                    """,
+                question: """
+                    When a follower skips the entries that its snapshot stands for, which entry comes before the rest? \
+                    The request's prevLogTerm is the term of another one.
+                    """)
         }
-        guard !isCommitted else { return }
-        throw LabFailure(
-            .noAgreement, nodes: [leader, follower], term: submission.term, index: submission.index, section: "7",
-            message: """
-                S\(leader) has not committed index \(submission.index) in 2 s, though S\(follower) can talk to it and \
-                the two are a majority. S\(follower)'s snapshot ends at index \
-                \(inspect(follower)?.snapshotIndex ?? 0), the first of a term, and the leader's requests may begin \
-                before that. \(situation)
-                """,
-            question: """
-                When a follower skips the entries that its snapshot stands for, which entry comes before the rest? The \
-                request's prevLogTerm is the term of another one.
-                """)
     }
 
     /// A follower whose answers take four seconds lacks what the leader has no more, and the leader goes on: each
     /// heartbeat brings a newer snapshot than the one before. For a while, some arrive at the same instant.
     /// - Returns: the follower, which runs.
-    /// - Throws: `unstableTerm` if it starts an election meanwhile.
+    /// - Throws: what `expectNoElection` throws if it starts an election meanwhile.
     fileprivate func sendOneSnapshotAfterAnother() async throws -> Int {
         snapshotInterval = 3
         try await agree(on: "with all", servers: size, retry: true)
@@ -263,13 +265,13 @@ extension RaftCluster {
         conditions.arrivalReceivers = [behind]
         start(behind)
         try await sleep(for: .milliseconds(300))
-        let term = status(of: behind)?.term ?? 0
-        for number in 0..<150 {
-            _ = submit("in a row, \(number)", to: leader)
-            try await sleep(for: .milliseconds(20))
-            if number == 60 { conditions.arrivalInterval = .zero }
+        try await expectNoElection(by: behind, under: leader, though: "but that S\(behind)'s answers take 4 s") {
+            for number in 0..<150 {
+                _ = submit("in a row, \(number)", to: leader)
+                try await sleep(for: .milliseconds(20))
+                if number == 60 { conditions.arrivalInterval = .zero }
+            }
         }
-        try expectSameTerm(term, as: status(of: behind)?.term ?? 0, though: "but that S\(behind)'s answers take 4 s")
         conditions.arrivalReceivers = nil
         for server in 0..<size { setLatency(nil, from: behind, to: server) }
         return behind

@@ -3,7 +3,9 @@ import Lab3KVRaftGrading
 
 /// Lab 3B, the Raft side: snapshots take the place of entries (section 7 of the Raft paper). MIT later made a lab of
 /// its own of these, 2D.
-final class RaftSnapshotTests: LabTestCase {
+final class RaftSnapshotTests: LabTestCase, HasRubric {
+    static var rubric: Rubric { .keyValue }
+
     /// A service takes a snapshot after every tenth entry, and logs stay short.
     func testSnapshotBasic() {
         raft(Raft.self, servers: 3, points: 3) { try await $0.runWithSnapshots(victims: .none) }

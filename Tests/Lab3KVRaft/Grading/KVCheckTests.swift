@@ -103,7 +103,7 @@ final class KVCheckTests: XCTestCase {
     func testASnapshotThatNobodyAskedFor() {
         let failure = run(SavesASnapshot.self, Clerk.self) { try $0.expectSizes() }
         assert(
-            failure, .wrongSnapshot, says: "S0 saved a snapshot, though maxRaftState is nil",
+            failure, .unrequestedSnapshot, says: "S0 saved a snapshot, though maxRaftState is nil",
             asks: "nobody gave it a limit")
     }
 

@@ -12,6 +12,9 @@ public enum SnapshotVictims: Sendable {
 }
 
 extension RaftCluster {
+    /// MIT's MAXLOGSIZE.
+    private static var logBound: Int { 2000 }
+
     /// MIT's snapshot scenario: thirty rounds of commands, while a service takes a snapshot after every tenth entry. In
     /// each round a server may be away, in every third the leader.
     /// - Parameters:
@@ -38,16 +41,19 @@ extension RaftCluster {
             for number in 0..<(5 + random(below: 10)) { _ = submit("round \(round), \(number)", to: sender) }
             let present = victims == .none ? size : size - 1
             try await agree(on: "round \(round), the last", servers: present, retry: true)
-            try expectLogs(atMost: 2000)
+            world.enforces(Self.logBound, "bytes", .stateTooLarge)
+            try expectLogs(atMost: Self.logBound)
             if victims != .none {
                 start(victim)
                 try await agree(on: "round \(round), with all", servers: size, retry: true)
                 leader = try await checkOneLeader()
             }
         }
+        if let failure = missingCompaction { throw failure }
     }
 
-    /// From now on a snapshot that is saved in a step must be the one that the log begins with.
+    /// From now on a snapshot that is saved in a step must be the one that the log begins with, and a service may
+    /// read its snapshot from the disk when its server restarts.
     func checkSnapshots() {
         group.observeSteps(
             by: SnapshotWatch(on: group.disks) { [unowned self] server, bytes in
@@ -55,6 +61,12 @@ extension RaftCluster {
                 rules.report { () throws(LabFailure) in
                     try applied.checkSaved(bytes, at: state.snapshotIndex, on: server)
                 }
+            })
+        group.observeLives(
+            by: RestartWatch { [unowned self] server in
+                guard let index = inspect(server)?.snapshotIndex, index > 0 else { return }
+                applied.serverDidRestore(
+                    server, snapshot: group.disks[server].storage.snapshot.bytes { _ in }, upTo: index)
             })
     }
 
@@ -67,17 +79,72 @@ extension RaftCluster {
         for server in 0..<size {
             let count = raftStateSize(of: server)
             guard count > bound else { continue }
-            throw LabFailure(
-                .stateTooLarge, nodes: [server], term: status(of: server)?.term, section: "7",
-                message: """
-                    S\(server)'s Raft state takes \(count) bytes on its disk; \(bound) are allowed, since the service \
-                    takes snapshots. \(situation)
-                    """,
-                question: question + """
-                    A snapshot stands for all entries up to its index: are they removed from the log, and is the \
-                    shorter log saved together with the snapshot?
-                    """)
+            return try world.report(
+                LabFailure(
+                    .stateTooLarge, nodes: [server], term: status(of: server)?.term, section: "7",
+                    message: """
+                        S\(server)'s Raft state takes \(count) bytes on its disk; \(bound) are allowed, since the \
+                        service takes snapshots. \(situation)
+                        """,
+                    question: question + """
+                        A snapshot stands for all entries up to its index: are they removed from the log, and is the \
+                        shorter log saved together with the snapshot?
+                        """))
         }
+    }
+
+    /// A log that is too long is a slip. This is the failure if, even after that, no log has ever been compacted.
+    package var missingCompaction: LabFailure? {
+        guard let slip = world.findings.tolerated.first(where: { $0.kind == .stateTooLarge }),
+            (0..<size).allSatisfy({ inspect($0)?.snapshotIndex ?? 0 == 0 })
+        else { return nil }
+        return LabFailure(
+            .logNeverCompacted, nodes: slip.nodes, section: "7",
+            message: """
+                \(commitCount) entries are committed and Raft's state has outgrown its bound, but no server has \
+                replaced any entry by a snapshot: every snapshotIndex is 0.
+                """,
+            question: """
+                Does the service call snapshot(upTo:state:) when Raft's state reaches maxRaftState? Does Raft then \
+                discard the entries up to that index, and does inspect() report it as snapshotIndex?
+                """)
+    }
+
+    /// A server that has restarted must soon hand its snapshot to the service, or else have it on its disk for the
+    /// service to read.
+    package func expectRestored(upTo index: Int, on server: Int) async throws {
+        let limit = Duration.seconds(2)
+        if try await world.wait(within: limit, until: { lastApplied(on: server) >= index }) { return }
+        try applied.readSnapshotFromDisk(on: server)
+        guard lastApplied(on: server) < index else { return }
+        try await expectCatchUp(within: limit, isOver: true, until: { lastApplied(on: server) >= index }) {
+            notApplied($0, upTo: index, on: server, within: $1, after: "it restarted")
+        }
+    }
+
+    /// Like `expectApplied`, but a server that is only late has made a slip.
+    package func expectCatchUp(of server: Int, to index: Int, within limit: Duration, after event: String) async throws
+    {
+        try await expectCatchUp(within: limit, until: { lastApplied(on: server) >= index }) {
+            notApplied($0, upTo: index, on: server, within: $1, after: event)
+        }
+    }
+
+    /// Waits for a follower to catch up.
+    /// - Parameters:
+    ///   - isOver: whether the caller has waited for `limit` already.
+    ///   - failure: makes a failure of a kind, after a time.
+    /// - Throws: `tooSlow` after the limit, and `noAgreement` if it still has not caught up much later.
+    package func expectCatchUp(
+        within limit: Duration, isOver: Bool = false, until isDone: () -> Bool,
+        otherwise failure: (LabFailure.Kind, Duration) -> LabFailure
+    ) async throws {
+        let patience = Duration.seconds(30)
+        world.enforces(limit, .tooSlow)
+        world.enforces(patience, .noAgreement)
+        if !isOver, try await world.wait(within: limit, until: isDone) { return }
+        try world.report(failure(.tooSlow, limit))
+        if try await !world.wait(within: patience - limit, until: isDone) { throw failure(.noAgreement, patience) }
     }
 
     /// A server's service must have everything up to an index in time, though nobody asks for anything new.
@@ -85,15 +152,21 @@ extension RaftCluster {
     public func expectApplied(upTo index: Int, on server: Int, within limit: Duration, after event: String) async throws
     {
         guard try await !world.wait(within: limit, until: { lastApplied(on: server) >= index }) else { return }
-        throw LabFailure(
-            .noAgreement, nodes: [server], index: index, section: "7",
+        throw notApplied(.noAgreement, upTo: index, on: server, within: limit, after: event)
+    }
+
+    private func notApplied(
+        _ kind: LabFailure.Kind, upTo index: Int, on server: Int, within limit: Duration, after event: String
+    ) -> LabFailure {
+        LabFailure(
+            kind, nodes: [server], index: index, section: "7",
             message: """
                 S\(server)'s service has what was committed up to index \(lastApplied(on: server)) only, and not up to \
                 \(index), \(limit.inSeconds) s after \(event). \(situation)
                 """,
             question: """
-                A snapshot that arrives, or is on the disk when a server starts, is handed to the service at once: \
-                what wakes the task that applies?
+                Does the leader send its snapshot to a follower that lacks compacted entries, and go on from there? \
+                Is a snapshot that arrives handed to the service at once: what wakes the task that applies?
                 """)
     }
 
@@ -119,5 +192,16 @@ private final class SnapshotWatch: StepObserver {
 
     func serverDidStep(_ server: Int, isIsolated: Bool) {
         if let bytes = disks[server].takeNewSnapshot() { didSave(server, bytes) }
+    }
+}
+
+/// Sees servers restart.
+private final class RestartWatch: LifeObserver {
+    private let didRestart: (_ server: Int) -> Void
+
+    init(didRestart: @escaping (_ server: Int) -> Void) { self.didRestart = didRestart }
+
+    func serverDidStart(_ server: Int, isRestart: Bool) {
+        if isRestart { didRestart(server) }
     }
 }

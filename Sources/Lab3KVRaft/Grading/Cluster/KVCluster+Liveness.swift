@@ -4,11 +4,11 @@ import LabKit
 import Linearizability
 import Simulation
 
-// Who waits when a test doesn't end.
+// Clients that wait too long.
 
 extension KVCluster {
     /// How long a client may wait: no fault of a scenario lasts as long.
-    private static var patience: Duration { .seconds(20) }
+    static var patience: Duration { .seconds(20) }
 
     /// What is wrong if a client has waited too long; nil if none has.
     /// - Parameter occasion: why that is asked now; it begins the message.
@@ -40,5 +40,50 @@ extension KVCluster {
             failure.lastEvent = waiting.since + .seconds(2)
         }
         return failure
+    }
+
+    /// The failure at the time limit if no client has waited too long; nil if none waits.
+    var slowProgress: LabFailure? {
+        guard let waiting = clients.longestWaiting else { return nil }
+        return LabFailure(
+            LabFailure.Kind(rawValue: SimulationFailure.Kind.timeLimit.rawValue), nodes: [waiting.machineNumber],
+            section: "8",
+            message: """
+                the time of the test is up after \(clients.history.operations.count) operations, and \
+                \(world.names[waiting.machineNumber]) has waited since \(waiting.since) for an answer to \
+                \(KeyValueModel().describe(waiting.input, nil)). \(servers.situation)
+                """,
+            question: """
+                No single operation hangs, but together they take too long: does each wait for a heartbeat, for a \
+                timeout, or for the clerk to find the leader again?
+                """)
+    }
+
+    /// Reports that an answer is late, and goes on waiting for it.
+    /// - Throws: the slip, or `unanswered` if the answer does not come at all.
+    package func report(delay slip: LabFailure, waitingUntil isAnswered: () -> Bool) async throws {
+        try world.report(slip)
+        if try await world.wait(within: Self.patience, until: isAnswered) { return }
+        throw LabFailure(
+            .unanswered, nodes: slip.nodes, section: slip.section,
+            message: "\(slip.message) Another \(Self.patience.inSeconds) s did not help. \(servers.situation)",
+            question: slip.question)
+    }
+
+    /// Clients must have their answers in time.
+    /// - Throws: `slip`, or `unanswered` if they do not get them at all.
+    package func expectAnswers(
+        within limit: Duration, to body: @escaping @Sendable () async throws -> Void, otherwise slip: () -> LabFailure
+    ) async throws {
+        world.enforces(limit, .tooSlow)
+        let hasEnded = Flag()
+        let work = Task {
+            defer { hasEnded.isSet = true }
+            try await body()
+        }
+        defer { work.cancel() }
+        try await world.wait(within: limit) { hasEnded.isSet }
+        if !hasEnded.isSet { try await report(delay: slip()) { hasEnded.isSet } }
+        try await work.value
     }
 }

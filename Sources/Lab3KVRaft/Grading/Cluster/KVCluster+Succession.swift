@@ -25,9 +25,9 @@ extension KVCluster {
             }
         }
         servers.endFaults()
+        world.enforces(Self.patience, .unanswered)
         let occasion = "after many short leaderships all servers have been able to talk for 21 s"
         if try await !errands.finish(within: .seconds(21)), let failure = unanswered(when: occasion) { throw failure }
-        try await sleep(for: .seconds(3))
-        try expectBoundedMemory(clients: clients.count)
+        try await expectBoundedMemory(clients: clients.count, after: .seconds(3))
     }
 }

@@ -42,6 +42,22 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
             let order = (0..<size).shuffled(using: &world.random)
             return Clerk(node: node, servers: order.map { Peer(from: node, to: $0, name: world.names[$0]) })
         }
+        if maxRaftState != nil { askAboutSnapshots() }
+    }
+
+    /// With snapshots, a wrong value has more possible causes, and the report names the one that there is evidence for.
+    private func askAboutSnapshots() {
+        clients.questionOfValues += """
+             After a restart or InstallSnapshot, does the service go on from the snapshot, with its duplicate table?
+            """
+        servers.watchForUnsavedSnapshots { [unowned clients, unowned world] evidence in
+            world.hint(evidence)
+            let question = """
+                Does the InstallSnapshot handler save the snapshot together with Raft's state, in one call of \
+                node.disk.save(_:snapshot:)? Otherwise a server restarts from an older snapshot than its log follows.
+                """
+            (clients.questionOfValues, clients.questionOfOrder) = (question, question)
+        }
     }
 
     /// The run: its network, its time, its randomness.

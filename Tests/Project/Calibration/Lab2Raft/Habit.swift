@@ -26,7 +26,8 @@ public enum Habit: String, CaseIterable, Sendable {
     /// Resetting a timer that has just fired does not take the firing back, as with an undrained Go timer. A server
     /// can therefore grant a vote and stand for election at the same instant.
     case firedTimerSurvivesReset = "fired-timer-survives-reset"
-    /// Ignores candidates for the shortest election timeout after hearing from a leader (section 6 of the paper).
+    /// A follower ignores candidates for the shortest election timeout after a leader's heartbeat (section 6 of the
+    /// paper). The heartbeats that it sent as leader count too.
     case ignoresCandidatesUnderLeader = "ignores-candidates-under-leader"
     /// CheckQuorum: a leader steps down unless a majority has answered a heartbeat within one election timeout.
     /// Replies to other requests do not count.
@@ -36,13 +37,14 @@ public enum Habit: String, CaseIterable, Sendable {
     /// Does not clear `votedFor` in a newer term, whichever message brings it.
     case neverClearsVote = "never-clears-vote"
     /// Resets the election timer for every RequestVote of the current term, even one that it refuses.
-    case resetsTimerOnRefusal = "resets-timer-on-refusal"
+    case resetsOnRefusal = "resets-on-refusal"
     /// Grants a vote only while `votedFor` is nil, so it refuses the same candidate when that one asks again.
-    case refusesRepeatedVote = "refuses-repeated-vote"
+    case refusesRevote = "refuses-revote"
 
     // MARK: Lab 2: replication
 
-    /// Sets `nextIndex` and `matchIndex` when it is first elected, and keeps them when it is elected again.
+    /// Sets `nextIndex` and `matchIndex` when it is first elected, and keeps them when it is elected again. If its log
+    /// was cut short in between, it counts copies that nobody has, or crashes on an index.
     case keepsOldProgress = "keeps-old-progress"
     /// Sends heartbeats every 50 ms.
     case fastHeartbeats = "fast-heartbeats"

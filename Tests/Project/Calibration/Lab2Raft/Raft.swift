@@ -204,7 +204,7 @@ public actor Raft: RaftPeer {
     }
 
     private func requestVote(_ request: RequestVote) -> RequestVote.Reply {
-        if Habit.ignoresCandidatesUnderLeader.isOn, let heard = lastHeardFromLeader,
+        if Habit.ignoresCandidatesUnderLeader.isOn, role == .follower, let heard = lastHeardFromLeader,
             node.clock.now - heard < electionTimeout.lowerBound
         {
             return RequestVote.Reply(term: currentTerm, voteGranted: false)
@@ -212,10 +212,10 @@ public actor Raft: RaftPeer {
         if request.term < currentTerm { return RequestVote.Reply(term: currentTerm, voteGranted: false) }
         if request.term > currentTerm { becomeFollower(term: request.term) }
 
-        let mayVote = votedFor == nil || (votedFor == request.candidateID && !Habit.refusesRepeatedVote.isOn)
+        let mayVote = votedFor == nil || (votedFor == request.candidateID && !Habit.refusesRevote.isOn)
         let isUpToDate = (request.lastLogTerm, request.lastLogIndex) >= (lastTerm, lastIndex)
         guard mayVote && isUpToDate else {
-            if Habit.resetsTimerOnRefusal.isOn { resetElectionTimer() }
+            if Habit.resetsOnRefusal.isOn { resetElectionTimer() }
             return RequestVote.Reply(term: currentTerm, voteGranted: false)
         }
         votedFor = request.candidateID
@@ -242,6 +242,7 @@ public actor Raft: RaftPeer {
 
     private func sendHeartbeats(term: Int) async throws {
         while role == .leader && currentTerm == term {
+            lastHeardFromLeader = node.clock.now
             for peer in peers.indices where peer != me { replicate(to: peer, isHeartbeat: true) }
             try await node.clock.sleep(for: heartbeatInterval)
         }
@@ -253,7 +254,8 @@ public actor Raft: RaftPeer {
         requestsSent += 1
         let number = requestsSent
         inFlight[peer] = number
-        let previous = nextIndex[peer] - 1
+        // A `nextIndex` from an earlier term may lie beyond the log. Only heartbeats allow for that.
+        let previous = isHeartbeat ? min(nextIndex[peer] - 1, lastIndex) : nextIndex[peer] - 1
         if previous < snapshotIndex {
             let request = InstallSnapshot(
                 term: currentTerm, leaderID: me, lastIncludedIndex: snapshotIndex, lastIncludedTerm: log[0].term,
@@ -280,8 +282,12 @@ public actor Raft: RaftPeer {
         if Habit.lateRejectionRewinds.isOn {
             nextIndex[peer] = next
         } else {
-            guard request.prevLogIndex == nextIndex[peer] - 1, request.prevLogIndex > matchIndex[peer] else { return }
-            nextIndex[peer] = max(next, matchIndex[peer] + 1)
+            // A `matchIndex` from an earlier term is no lower bound: the follower would never catch up.
+            let known = Habit.keepsOldProgress.isOn ? 0 : matchIndex[peer]
+            guard request.prevLogIndex == min(nextIndex[peer] - 1, lastIndex), request.prevLogIndex > known else {
+                return
+            }
+            nextIndex[peer] = max(next, known + 1)
         }
         replicate(to: peer)
     }
@@ -295,7 +301,7 @@ public actor Raft: RaftPeer {
 
     private func confirm(_ index: Int, from peer: Int) {
         matchIndex[peer] = max(matchIndex[peer], index)
-        nextIndex[peer] = max(nextIndex[peer], index + 1)
+        nextIndex[peer] = min(max(nextIndex[peer], index + 1), lastIndex + 1)
         advanceCommitIndex()
         if inFlight[peer] == nil && nextIndex[peer] <= lastIndex { replicate(to: peer) }
     }

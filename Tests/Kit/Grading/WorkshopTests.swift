@@ -22,7 +22,7 @@ final class WorkshopTests: XCTestCase {
     }
 
     func testGradersThatRefuseToRunGiveNoExam() {
-        XCTAssertThrowsError(try Exam(surveying: "/bin/false", servers: "", hiddenTargets: [], file: "/nowhere/exam")) {
+        XCTAssertThrowsError(try Exam.survey("/bin/false", hiddenTargets: [], file: "/nowhere/exam")) {
             XCTAssert($0 is Workshop.Problem)
         }
     }

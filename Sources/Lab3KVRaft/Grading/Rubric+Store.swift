@@ -28,6 +28,13 @@ extension Rubric {
             tests: [
                 "testBasic", "testConcurrent", "testManyPartitionsOneClient", "testManyPartitionsManyClients",
                 "testOneLeaderAfterAnother",
+            ],
+            // A wrong value under a general load can have any cause, so it cites nothing narrower.
+            alsoIn: [
+                "testPersistConcurrent", "testPersistConcurrentUnreliable", "testPersistPartition",
+                "testPersistPartitionUnreliable", "testSnapshotRecoverManyClients", "testSnapshotUnreliable",
+                "testSnapshotUnreliableRecover", "testSnapshotUnreliableRecoverConcurrentPartition",
+                "testASnapshotForEachEntry",
             ]),
         Requirement(
             "3A.3",

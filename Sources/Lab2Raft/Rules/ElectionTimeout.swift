@@ -35,6 +35,9 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
     /// election at once, to hand over (section 3.10 of Ongaro's thesis).
     private var wishes: [VirtualTime?]
 
+    /// Whether `votedFor` shows when a vote is granted. It does not if servers keep it from term to term.
+    var seesVotes: Bool = true
+
     /// - Parameter size: how many servers there are.
     init(size: Int) {
         restarts = Array(repeating: nil, count: size)
@@ -68,7 +71,7 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let (server, term) = (change.server, change.after.term)
         guard !change.isRestart else { return }
-        if let vote = change.newVote, vote != server { restarts[server] = (.vote, change.time) }
+        if seesVotes, let vote = change.newVote, vote != server { restarts[server] = (.vote, change.time) }
         guard change.after.role != .follower, term > change.before.term else { return }
         var last = restarts[server]
         restarts[server] = (.election, change.time)

@@ -10,7 +10,7 @@ struct KeptVotes {
     /// For each server, the term in which its `votedFor` is left over, and whom that names.
     private var kept: [Int: (term: Int, candidate: Int)] = [:]
     /// Whether this solution is known to keep votes.
-    private var isHabit: Bool = false
+    private(set) var isHabit: Bool = false
 
     /// Hides a vote that is left over.
     /// - Parameter sender: whose request the server has begun to handle in this step.

@@ -18,6 +18,7 @@ package final class SafetyMonitor {
     /// Nil where the solution isn't expected to survive crashes yet. It is no rule like others: it is asked when to try
     /// what a server would remember.
     private var durability: Durability?
+    private let electionTimeout: ElectionTimeout
     // These two correct what a server reports before the rules see it.
     private var keptVotes: KeptVotes = KeptVotes()
     private var highestCommitIndex: HighestCommitIndex = HighestCommitIndex()
@@ -34,7 +35,7 @@ package final class SafetyMonitor {
         let followsLeader = FollowsLeader()
         let stateMachineSafety = StateMachineSafety()
         let roleTransitions = RoleTransitions(size: names.count)
-        let electionTimeout = ElectionTimeout(size: names.count)
+        electionTimeout = ElectionTimeout(size: names.count)
         let acknowledgedCommands = AcknowledgedCommands()
         startRules = [electionTimeout]
         // False leaders are looked for first, since a server that believes one is its victim.
@@ -80,6 +81,9 @@ package final class SafetyMonitor {
     /// Whether what happens after a crash can be checked: a server that saves nothing breaks every rule.
     var followsCrashes: Bool { durability != nil }
 
+    /// Whether a server has kept its `votedFor` in a newer term.
+    package var keepsVotes: Bool { keptVotes.isHabit }
+
     /// Looks at a server after a step.
     /// - Parameters:
     ///   - server: its number.
@@ -95,6 +99,7 @@ package final class SafetyMonitor {
     ) throws(LabFailure) {
         var state = state
         let vote = keptVotes.correct(&state, of: server, isRestart: isRestart, sender: request?.sender, in: cluster)
+        if keepsVotes { electionTimeout.seesVotes = false }
         let commit = highestCommitIndex.correct(&state, of: server, isRestart: isRestart, in: cluster)
         try askRules(about: server, state, isRestart: isRestart, time: time, handling: request, logTerm: logTerm)
         if let vote { try raise(vote.naming(request, to: server, isRestart: false, in: cluster)) }

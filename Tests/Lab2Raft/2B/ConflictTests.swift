@@ -174,26 +174,34 @@ extension RaftCluster {
                 """)
         // A server may ignore candidates while it believes that a leader is alive, itself included (section 6).
         let time = world.now
-        guard try await leadersGrantVotes() else { return }
-        failure.message += " A later election showed that this Raft does not ignore candidates while a leader is alive."
+        guard try await deposedLeadersGrantVotes() else { return }
+        failure.message +=
+            " It does not ignore candidates while a leader may be alive (section 6): later in this run, a leader that "
+            + "had just been deposed voted for a candidate that brought a newer term."
         failure.lastEvent = time
         try world.report(failure)
     }
 
-    /// Whether a leader votes for an up-to-date candidate whose request is the first that it sees of a newer term.
-    private func leadersGrantVotes() async throws -> Bool {
+    /// Whether a leader that has only just been deposed votes for an up-to-date candidate of a newer term.
+    private func deposedLeadersGrantVotes() async throws -> Bool {
         heal()
         startAll()
         try await agree(on: "with all, at \(world.now)", servers: size, retry: true)
         let leader = try await checkOneLeader()
         let (candidate, third) = ((leader + 1) % size, (leader + 2) % size)
-        let losses = [
-            MessageMatch.requests(from: [leader], to: [candidate]), .requests(from: [candidate], to: [third]),
-        ].map(world.messages.drop)
-        defer { for loss in losses { loss.end() } }
-        let term = status(of: leader)?.term ?? 0
-        return try await world.wait(within: .seconds(3), lookingEvery: .milliseconds(1)) {
-            inspect(leader).map { $0.term == term + 1 && $0.votedFor == candidate } ?? false
+        let (messages, term) = (world.messages, status(of: leader)?.term ?? 0)
+        defer { messages.endAll() }
+        messages.drop(.requests(from: [leader], to: [candidate]))
+        messages.drop(.requests(from: [candidate], to: [third]))
+        // The request of the first election deposes the leader, and that of the second follows at once.
+        let requests = messages.hold(.requests(from: [candidate], to: [leader]))
+        try await world.wait(within: .seconds(5)) { status(of: candidate)?.term ?? 0 >= term + 2 }
+        try await sleep(for: .milliseconds(50))
+        requests.release(1)
+        try await sleep(for: .milliseconds(10))
+        requests.end()
+        return try await world.wait(within: .milliseconds(60), lookingEvery: .milliseconds(1)) {
+            inspect(leader).map { $0.term >= term + 2 && $0.votedFor == candidate } ?? false
         }
     }
 
@@ -201,11 +209,23 @@ extension RaftCluster {
     /// They have voted in a newer term than its own, so it has to win one after that.
     fileprivate func expectElection(of server: Int, by voters: [Int], question: String) async throws {
         let term = voters.compactMap { status(of: $0)?.term }.max() ?? 0
+        // The voters were given no command in their newer term.
+        let ahead = voters.first { inspect($0)?.lastTerm ?? 0 > inspect(server)?.lastTerm ?? 0 }
         world.enforces(.seconds(5), .noLeader)
         let isElected = try await world.wait(within: .seconds(5)) {
             status(of: server).map { $0.isLeader && $0.term > term } ?? false
         }
         guard !isElected else { return }
+        if let ahead {
+            throw world.endScenario(
+                with: LabFailure(
+                    .extraEntry, nodes: [ahead, server], section: "5.3",
+                    message: """
+                        S\(server) should have the most up-to-date log, but S\(ahead) had an entry of a newer term, \
+                        in which no command reached it. \(situation)
+                        """,
+                    question: "Does a new leader append a no-op? These tests count on there being none."))
+        }
         throw LabFailure(
             .noLeader, nodes: [server] + voters, section: "5.4.1",
             message: """

@@ -148,6 +148,8 @@ extension RaftCluster {
         world.enforces(grace, .noAgreement)
         if try await world.wait(within: limit, until: { committedCount(at: index) == size }) { return }
         try world.report(failure(.tooSlow, after: limit))
+        // A new leader may not know what is committed before it has a command of its own.
+        for server in connectedServers { _ = submit("after \(world.now), at S\(server)", to: server) }
         if try await world.wait(within: grace, until: { committedCount(at: index) == size }) { return }
         throw failure(.noAgreement, after: limit + grace)
     }

@@ -79,6 +79,9 @@ extension RaftCluster {
 
     /// Who didn't vote for whom in the last election, a sentence for each candidate.
     private func refusals(_ cluster: ClusterView) -> [String] {
+        if rules.monitor?.keepsVotes == true {
+            return ["A server kept its votedFor when it entered a newer term, and so had no vote to give in that term."]
+        }
         guard let term = cluster.candidates.keys.max(), let candidates = cluster.candidates[term] else { return [] }
         return candidates.keys.sorted().compactMap { candidate in
             let refusals = (0..<size).compactMap { refusal(of: $0, to: candidate, in: term, cluster) }

@@ -12,8 +12,9 @@ extension ShardCluster {
 
     /// Raft's state on each disk may take eight times `maxRaftState` (MIT's bound); without that there are no
     /// snapshots.
-    /// - Throws: `stateTooLarge`, or `wrongSnapshot`.
+    /// - Throws: `stateTooLarge`.
     public func expectSizes() throws {
+        world.enforces(8, "times", .stateTooLarge, citing: "4B.12")
         for group in groupNumbers {
             for server in 0..<self[group].size { try expectSizes(of: server, in: self[group]) }
         }
@@ -22,22 +23,25 @@ extension ShardCluster {
     private func expectSizes(of server: Int, in group: ReplicaGroup<Server>) throws {
         let (number, bytes) = (group.numbers[server], group.raftStateSize(of: server))
         if let maxRaftState, bytes > 8 * maxRaftState {
-            throw LabFailure(
-                .stateTooLarge, nodes: [number], section: "7",
-                message: """
-                    \(world.names[number])'s Raft state takes \(bytes) bytes on its disk; \(8 * maxRaftState) are \
-                    allowed, since the service takes snapshots.
-                    """,
-                question: "Is a snapshot taken after every command that made the log long, those of a migration too?")
+            try world.report(
+                LabFailure(
+                    .stateTooLarge, nodes: [number], section: "7",
+                    message: """
+                        \(world.names[number])'s Raft state takes \(bytes) bytes on its disk; \(8 * maxRaftState) are \
+                        allowed, since the service takes snapshots.
+                        """,
+                    question: "Is a snapshot taken after every command that made the log long, also in a migration?"
+                ).citing("4B.12"))
         }
         if maxRaftState == nil, group.snapshotSize(of: server) > 0 {
-            throw LabFailure(
-                .wrongSnapshot, nodes: [number], section: "7",
-                message: """
-                    \(world.names[number]) saved a snapshot, though maxRaftState is nil: then it should take none.
-                    """,
-                question: "When does the server ask Raft for a snapshot, and what does it do if nobody gave it a limit?"
-            )
+            try world.report(
+                LabFailure(
+                    .stateTooLarge, nodes: [number], section: "7",
+                    message: """
+                        \(world.names[number]) saved a snapshot, though maxRaftState is nil: then it should take none.
+                        """,
+                    question: "When does the server take a snapshot, and what does it do if nobody gave it a limit?"
+                ).citing("4B.12"))
         }
     }
 
@@ -55,6 +59,8 @@ extension ShardCluster {
                 )
             }
         }
+        world.enforces(bounds.lowerBound, "bytes", .stateTooSmall)
+        world.enforces(bounds.upperBound, "bytes", .stateTooLarge)
         let total = sizes.reduce(0) { $0 + $1.1 }
         let words = sizes.map { "\(world.names[$0.0]) \($0.1)" }.joined(separator: ", ")
         if total < bounds.lowerBound {
@@ -71,16 +77,17 @@ extension ShardCluster {
         }
         let bound = bounds.upperBound
         guard total > bound else { return }
-        throw LabFailure(
-            .stateTooLarge, nodes: sizes.filter { $0.1 > bound / sizes.count }.map(\.0),
-            message: """
-                all servers together keep \(total) bytes on their disks; \(bound) are allowed, since every key belongs \
-                to one group only: \(words).
-                """,
-            question: question ?? """
-                A group that has handed over a shard needs it no more. Who deletes it, and when, so that it is gone \
-                from all servers, and yet never lost?
-                """)
+        try world.report(
+            LabFailure(
+                .stateTooLarge, nodes: sizes.filter { $0.1 > bound / sizes.count }.map(\.0),
+                message: """
+                    all servers together keep \(total) bytes on their disks; \(bound) are allowed, since every key \
+                    belongs to one group only: \(words).
+                    """,
+                question: question ?? """
+                    A group that has handed over a shard needs it no more. Who deletes it, and when, so that it is \
+                    gone from all servers, and yet never lost?
+                    """))
     }
 
     /// When no client waits, no server may remember more than it needs.
@@ -91,15 +98,17 @@ extension ShardCluster {
                 guard let state = self[group].look(at: server, { $0.inspect() }) else { continue }
                 let number = self[group].numbers[server]
                 guard state.duplicateTableEntries > count || state.waitingRequests > 0 else { continue }
-                throw LabFailure(
-                    .memoryGrows, nodes: [number], section: "8",
-                    message: """
-                        \(world.names[number])'s duplicate tables have \(state.duplicateTableEntries) entries for \
-                        \(count) clients, each of which wrote to one shard, and \(state.waitingRequests) requests wait \
-                        in it, though every client has its answer.
-                        """,
-                    question:
-                        "For each client and shard one entry is enough: what else is remembered, and who still waits?")
+                try world.report(
+                    LabFailure(
+                        .memoryGrows, nodes: [number], section: "8",
+                        message: """
+                            \(world.names[number])'s duplicate tables have \(state.duplicateTableEntries) entries for \
+                            \(count) clients, each of which wrote to one shard, and \(state.waitingRequests) requests \
+                            wait in it, though every client has its answer.
+                            """,
+                        question:
+                            "One entry for each client and shard is enough: what else is remembered, and who waits?"
+                    ))
             }
         }
     }
@@ -115,14 +124,18 @@ extension ShardCluster {
     ///   - progress: how far the groups were at the last look.
     ///   - since: since when they are there.
     func failIfClientsWait(progress: Int = 0, since: VirtualTime = .zero) {
+        world.enforces(Self.patience, .unanswered, citing: "4B.7")
         world.after(.seconds(1)) { [weak self] in
             guard let self else { return }
             let now = self.progress
             let since = now == progress ? since : self.world.now
-            if let waiting = self.clients.longestWaiting,
-                self.world.now - max(waiting.since, since) > Self.patience
-            {
-                return self.world.fail(self.unanswered(waiting, sinceStandstill: max(waiting.since, since)))
+            if let waiting = self.clients.longestWaiting {
+                self.didWait?(waiting.machineNumber, self.world.now - waiting.since)
+                let standstill = max(waiting.since, since)
+                // MIT's tester has no such limit: in its profile the client may wait until the test's time is up.
+                if self.world.now - standstill > Self.patience {
+                    return self.world.violate(self.unanswered(waiting, sinceStandstill: standstill))
+                }
             }
             self.failIfClientsWait(progress: now, since: since)
         }
@@ -162,13 +175,53 @@ extension ShardCluster {
         return failure
     }
 
+    /// The client or administrator that has waited longest when the test's time is up.
+    package var whatWasWaitedFor: LabFailure? {
+        let administrator = master.whatWasWaitedFor
+        guard let waiting = clients.longestWaiting, waiting.since < administrator?.since ?? world.now else {
+            return administrator
+        }
+        // After a shorter wait the request was not forgotten: everything was slow.
+        let isForgotten = world.now - waiting.since > Self.patience
+        return LabFailure(
+            isForgotten ? .unanswered : .init(rawValue: "timeLimit"), nodes: [waiting.machineNumber],
+            since: waiting.since,
+            message: """
+                the time of the test is up, and \(world.names[waiting.machineNumber]) has waited since \
+                \(waiting.since) for an answer about key '\(waiting.input.key)'. \(situation)
+                """,
+            question: "Which group has the key's shard, what does it answer, and which server does the clerk ask next?"
+        ).citing(isForgotten ? "4B.7" : nil)
+    }
+
+    /// Lets clients work, and reports a failure if they are not done in time. If the run goes on, they finish.
+    package func expect(
+        within limit: Duration, _ body: @escaping @Sendable () async throws -> Void, orReport failure: () -> LabFailure
+    ) async throws {
+        let hasEnded = Flag()
+        let work = Task {
+            defer { hasEnded.isSet = true }
+            try await body()
+        }
+        try await world.wait(within: limit) { hasEnded.isSet }
+        do {
+            if !hasEnded.isSet { try world.report(failure()) }
+        } catch {
+            work.cancel()
+            throw error
+        }
+        try await work.value
+    }
+
     /// Ends every fault, lets all groups join, and waits until a new client can write and read every shard.
     /// - Throws: `notRecovered` with what stands in the way.
     package func recover() async throws {
         endFaults()
         try await master.recover()
         let client = makeClient()
-        let isDone = try await world.ends(within: .seconds(15)) {
+        let limit = Duration.seconds(15)
+        world.enforces(limit, .notRecovered)
+        let isDone = try await world.ends(within: limit) {
             try await self.join(self.groupNumbers)
             for shard in 0..<ShardConfig.shardCount {
                 try await client.append("\(shard)", " recovered")
@@ -195,11 +248,13 @@ extension ShardCluster {
         guard master.configurations.areChecked else { return }
         let latest = master.configurations.log.latest
         var silent: (group: Int, shard: Int)?
-        for _ in 0..<100 {
+        let (polls, pause) = (100, Duration.milliseconds(50))
+        world.enforces(pause * polls, .misuse, citing: "4B.23")
+        for _ in 0..<polls {
             silent = latest.shards.enumerated().first { shard, group in !reports(group, of: shard) }
                 .map { (group: $0.element, shard: $0.offset) }
             guard silent != nil else { return }
-            try await sleep(for: .milliseconds(50))
+            try await sleep(for: pause)
         }
         guard let silent else { return }
         throw LabFailure(
@@ -209,7 +264,8 @@ extension ShardCluster {
                 reports that group \(silent.group) serves shard \(silent.shard), which is its own in configuration \
                 \(latest.number). Let it report what the state machine decides by. \(situation)
                 """,
-            question: "From which variables does inspect() take its shards, and from which does the state machine?")
+            question: "From which variables does inspect() take its shards, and from which does the state machine?"
+        ).citing("4B.23")
     }
 
     func reports(_ group: Int, of shard: Int) -> Bool {

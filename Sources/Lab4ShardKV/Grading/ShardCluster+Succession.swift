@@ -48,6 +48,7 @@ extension ShardCluster {
     }
 
     private func expectMigrationsToEnd(within limit: Duration, afterLeadersOf group: Int) async throws {
+        world.enforces(limit, .unanswered)
         let start = world.now
         let haveEnded = try await world.wait(within: limit, lookingEvery: .milliseconds(50)) {
             let latest = master.configurations.log.latest

@@ -55,6 +55,9 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// Told of a shard that a group has begun to serve.
     public var didArrive: ((_ shard: Int, _ group: Int) -> Void)?
 
+    /// Called every second with the machine of the client that has waited longest, and how long it has waited.
+    package var didWait: ((_ client: Int, _ duration: Duration) -> Void)?
+
     /// The number of the first group; the others count on.
     static var firstGroup: Int { 100 }
 
@@ -247,7 +250,10 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
                 ("serves", .list(state.serves.sorted().map(RecordValue.number))),
             ])
         do throws(LabFailure) {
-            let new = try rules.look(at: number, name, of: group, state, &master.configurations.log)
+            let new = try master.configurations.check { (log) throws(LabFailure) in
+                defer { for finding in rules.takeFindings() { world.violate(finding) } }
+                return try rules.look(at: number, name, of: group, state, &log)
+            }
             for shard in new { didArrive?(shard, group) }
         } catch {
             world.fail(error)

@@ -20,12 +20,20 @@ struct ShardRules: Sendable {
     private var reached: [Int: Int] = [:]
     /// The group that was last seen to begin to serve each shard.
     private var holders: [Int: Int] = [:]
+    /// Findings that leave this state consistent, so that a run can go on after them.
+    private var findings: [LabFailure] = []
 
     /// How often a group has come to another configuration, or begun to serve a shard: what goes on changes it.
     private(set) var progress = 0
 
     /// The latest configuration that any server of a group was seen to be in.
     func reached(by group: Int) -> Int { reached[group] ?? 0 }
+
+    /// Returns what was found, but not thrown, since the last call.
+    mutating func takeFindings() -> [LabFailure] {
+        defer { findings = [] }
+        return findings
+    }
 
     /// Looks at a server that has just sent something.
     /// - Parameters:
@@ -47,7 +55,7 @@ struct ShardRules: Sendable {
             try checkFormerOwner(of: shard, in: state.configuration, server, name, group, configurations)
         }
         if demandsService, let former, former.number < sight.number {
-            try checkService(from: former, to: sight, server, name, group, configurations)
+            checkService(from: former, to: sight, server, name, group, configurations)
         }
         // A server that has restarted goes through earlier configurations again.
         guard state.configuration.number == reached(by: group) else { return [] }
@@ -66,17 +74,18 @@ struct ShardRules: Sendable {
             try configurations.record(config, seenAt: [server], by: name)
         }
         let before = reached(by: group)
-        guard config.number <= before + 1 else {
-            throw LabFailure(
-                .configurationSkipped, nodes: [server], index: config.number,
-                message: """
-                    \(name) is in configuration \(config.number), but the latest that any server of \
-                    group \(group) was in before is number \(before): the group has skipped one.
-                    """,
-                question: """
-                    Shards may move in every configuration, and each must be handed over by who had it before: does \
-                    the group ask for the next one, or for the latest? And does each go through the log?
-                    """)
+        if config.number > before + 1 {
+            findings.append(
+                LabFailure(
+                    .configurationSkipped, nodes: [server], index: config.number,
+                    message: """
+                        \(name) is in configuration \(config.number), but the latest that any server of \
+                        group \(group) was in before is number \(before): the group has skipped one.
+                        """,
+                    question: """
+                        Shards may move in every configuration, and each must be handed over by who had it before: \
+                        does the group ask for the next one, or for the latest? And does each go through the log?
+                        """))
         }
         if config.number > before {
             reached[group] = config.number
@@ -105,23 +114,24 @@ struct ShardRules: Sendable {
     }
 
     /// A shard that was served before, and belongs to the group in all configurations since, is still served.
-    private func checkService(
+    private mutating func checkService(
         from former: Sight, to sight: Sight, _ server: Int, _ name: String, _ group: Int,
         _ configurations: ConfigurationLog
-    ) throws(LabFailure) {
+    ) {
         let kept = former.serves.filter { shard in
             (former.number...sight.number).allSatisfy { configurations[$0]?.shards[shard] == group }
         }
         guard let shard = kept.first(where: { !sight.serves.contains($0) }) else { return }
-        throw LabFailure(
-            .stoppedServing, nodes: [server], index: sight.number,
-            message: """
-                \(name) served shard \(shard) in configuration \(former.number), and doesn't in number \
-                \(sight.number), though it has belonged to its group all the time (challenge 2).
-                """,
-            question: """
-                A new configuration concerns the shards whose owner changes: what does the group do with the others?
-                """)
+        findings.append(
+            LabFailure(
+                .stoppedServing, nodes: [server], index: sight.number,
+                message: """
+                    \(name) served shard \(shard) in configuration \(former.number), and doesn't in number \
+                    \(sight.number), though it has belonged to its group all the time (challenge 2).
+                    """,
+                question: """
+                    A new configuration concerns the shards whose owner changes: what does the group do with the others?
+                    """))
     }
 
     /// The group that had a shard before must have come to the configuration that took it away: until then it goes on
@@ -151,15 +161,4 @@ struct ShardRules: Sendable {
             number -= 1
         }
     }
-}
-
-extension LabFailure.Kind {
-    /// A group does not serve a shard that stays with it.
-    public static let stoppedServing = Self(rawValue: "stoppedServing")
-    /// A group went from one configuration to another that is not the next.
-    public static let configurationSkipped = Self(rawValue: "configurationSkipped")
-    /// A group serves a shard that belongs to another.
-    public static let foreignShard = Self(rawValue: "foreignShard")
-    /// A group serves a shard that another has not stopped serving.
-    public static let twoGroupsServe = Self(rawValue: "twoGroupsServe")
 }

@@ -13,7 +13,7 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
     private let clerk: Clerk
     let platform: SimulatedPlatform
     let disk: SimulatedDisk
-    private unowned let configurations: Configurations
+    private let configurations: Configurations
 
     private let recorder: Recorder?
 
@@ -46,6 +46,8 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
     }
 
     private func request(_ request: ShardRequest, _ ask: (Clerk) async throws -> Void) async throws {
+        configurations.administrator(machineNumber, didSend: "the \(request.descriptionWithServers)")
+        defer { configurations.administratorDidStopWaiting(machineNumber) }
         guard configurations.areChecked else { return try await ask(clerk) }
         let since = configurations.log.floor
         let number = configurations.log.begin(request)
@@ -69,20 +71,13 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
 
     private func answer(to number: Int?) async throws -> ShardConfig {
         let floor = configurations.log.floor
+        configurations.administrator(machineNumber, didSend: "query(\(number ?? -1))")
+        defer { configurations.administratorDidStopWaiting(machineNumber) }
         let config = try await clerk.query(number ?? -1)
         guard configurations.areChecked else { return config }
-        try configurations.log.answer(config, to: number, since: floor, nodes: [machineNumber])
+        try configurations.check { (log) throws(LabFailure) in
+            try log.answer(config, to: number, since: floor, nodes: [machineNumber])
+        }
         return config
-    }
-}
-
-/// The one log of configurations of a run; used on the run's thread only.
-package final class Configurations: @unchecked Sendable {
-    package var log: ConfigurationLog
-    /// Whether the servers' configurations are looked at: else there is nothing to hold answers against.
-    package var areChecked = false
-
-    init(shards: Int) {
-        log = ConfigurationLog(shards: shards)
     }
 }

@@ -15,6 +15,8 @@ package struct ConfigurationLog: Sendable {
     /// The number of the latest configuration that anybody must know: whoever asks for the latest gets this or a later
     /// one.
     private(set) var floor = 0
+    /// Findings that leave the log consistent, so that a run can go on after them.
+    private var findings: [LabFailure] = []
 
     init(shards: Int) {
         known[0] = ShardConfig(shards: shards)
@@ -25,6 +27,12 @@ package struct ConfigurationLog: Sendable {
 
     /// The latest configuration that anybody was seen to have.
     package var latest: ShardConfig { known[known.keys.max()!]! }
+
+    /// Returns what was found, but not thrown, since the last call.
+    mutating func takeFindings() -> [LabFailure] {
+        defer { findings = [] }
+        return findings
+    }
 
     // MARK: - Requests
 
@@ -49,22 +57,25 @@ package struct ConfigurationLog: Sendable {
         {
             outstanding[twin] = executed.removeValue(forKey: twin)
         }
-        if let first = known.keys.sorted().first(where: { $0 >= since && request.isVisible(in: known[$0]!) }) {
+        let numbers = known.keys.filter { $0 >= since }.sorted()
+        let first =
+            numbers.first { request.isVisible(in: known[$0]!) }
+            ?? numbers.first { request.findsItsGroups(in: known[$0]!) }
+        if let first {
             floor = max(floor, first)
             return
         }
         throw LabFailure(
             .lostCommand, index: latest.number,
             message: """
-                the \(request) was answered as done, but no configuration from number \(since) to \(latest.number), \
-                the latest, shows it.
+                the \(request.descriptionWithServers) was answered as done, but no configuration from number \(since) \
+                to \(latest.number), the latest, shows it. The latest is \(describe(latest)).
                 """,
             question:
                 """
                 Is a clerk answered before its command is committed and executed? Does each change add a \
-                configuration, and name the servers that a join names, also of a group that is there already? Is a \
-                new clerk's first command taken for a copy of another's? Does a leader find that there is nothing to \
-                do before it has executed all that is in its log?
+                configuration? Is a new clerk's first command taken for a copy of another's? Does a leader find that \
+                there is nothing to do before it has executed all that is in its log?
                 """
         )
     }
@@ -86,7 +97,7 @@ package struct ConfigurationLog: Sendable {
                     \(number).
                     """,
                 question: "Which configuration does a number stand for, and which do -1 and numbers that are too large?"
-            )
+            ).citing("4A.4")
         }
         guard config.number >= floor else {
             let stale = """
@@ -97,7 +108,8 @@ package struct ConfigurationLog: Sendable {
                 throw LabFailure(
                     .wrongValue, nodes: nodes, index: config.number,
                     message: "query(\(number)), for which there is no configuration yet, \(stale)",
-                    question: "Which configuration does -1 stand for, and which a number that is too large?")
+                    question: "Which configuration does -1 stand for, and which a number that is too large?"
+                ).citing("4A.4")
             }
             throw LabFailure(
                 .notLinearizable, nodes: nodes, index: config.number, section: "8",
@@ -105,7 +117,8 @@ package struct ConfigurationLog: Sendable {
                 question: """
                     Does a query go through the log, or does a server answer it that was deposed and doesn't know it, \
                     or one that leads since a moment ago and has not executed all that is committed?
-                    """)
+                    """
+            ).citing("4A.5")
         }
         self.floor = max(self.floor, config.number)
     }
@@ -127,14 +140,14 @@ package struct ConfigurationLog: Sendable {
                 .configurationsDiffer, nodes: nodes, index: config.number,
                 message: """
                     \(source()) shows configuration \(config.number) as \(describe(config)), but before it was \
-                    \(describe(other)).
+                    \(describe(other)).\(serversThatDiffer(in: config, from: other))
                     """,
                 question: """
                     Every replica must compute the same configuration from the same commands: does anything depend on \
                     the order in which a dictionary lists its keys? And none may change once it is there.
                     """)
         }
-        try checkOwners(of: config, nodes)
+        checkOwners(of: config, nodes)
         known[config.number] = config
         if let former = known[config.number - 1] { try checkStep(from: former, to: config, nodes) }
         if let next = known[config.number + 1] { try checkStep(from: config, to: next, nodes) }
@@ -151,10 +164,11 @@ package struct ConfigurationLog: Sendable {
                 \(source()) shows configuration \(config.number) with \(config.shards.count) shards, though there are \
                 \(count).
                 """,
-            question: "The number of shards is the one that init was given: is another one written down anywhere?")
+            question: "The number of shards is the one that init was given: is another one written down anywhere?"
+        ).citing("4A.4")
     }
 
-    private func checkOwners(of config: ShardConfig, _ nodes: [Int]) throws(LabFailure) {
+    private mutating func checkOwners(of config: ShardConfig, _ nodes: [Int]) {
         let stranger = config.shards.indices.first { shard in
             let owner = config.shards[shard]
             return config.groups.isEmpty ? owner != ShardConfig.nobody : config.groups[owner] == nil
@@ -163,16 +177,17 @@ package struct ConfigurationLog: Sendable {
         let owner = config.shards[stranger]
         let words =
             owner == ShardConfig.nobody ? "nobody, though there are groups" : "group \(owner), which is not in it"
-        throw LabFailure(
-            .unbalanced, nodes: nodes, index: config.number,
-            message: """
-                in configuration \(config.number) shard \(stranger) belongs to \(words): \
-                \(describe(config)).
-                """,
-            question: """
-                Do all shards of a group that leaves go to others, and do those of nobody go to the first that joins? \
-                Does a move look whether its group is there, when it is executed and not when it comes in?
-                """)
+        findings.append(
+            LabFailure(
+                .shardWithoutOwner, nodes: nodes, index: config.number,
+                message: """
+                    in configuration \(config.number) shard \(stranger) belongs to \(words): \
+                    \(describe(config)).
+                    """,
+                question: """
+                    Do all shards of a group that leaves go to others, and do unowned ones go to the first to join? \
+                    Does a move check that its group is present when it is executed, not when it comes in?
+                    """))
     }
 
     private mutating func checkStep(
@@ -187,7 +202,8 @@ package struct ConfigurationLog: Sendable {
                 .unexpectedCommit, nodes: nodes, index: config.number,
                 message: """
                     configuration \(config.number) is \(describe(config)), after \(describe(former)) in number \
-                    \(former.number). Nothing that was asked and not yet executed leads from one to the other.
+                    \(former.number). Nothing that was asked and not yet executed leads from one to the other.\
+                    \(serversThatDiffer(in: config, from: former)) Not yet executed: \(describe(asked.map(\.value))).
                     """,
                 question: """
                     Was a request executed twice, because its first reply was lost or a copy of it came late? Does a \
@@ -198,44 +214,44 @@ package struct ConfigurationLog: Sendable {
         guard former.groups != config.groups || former.shards != config.shards else { return }
         executed[number] = outstanding.removeValue(forKey: number)
         if case .move = request { return }
-        try checkBalance(of: config, after: request, nodes)
-        try checkMoves(from: former, to: config, after: request, nodes)
+        checkBalance(of: config, after: request, nodes)
+        checkMoves(from: former, to: config, after: request, nodes)
     }
 
-    private func checkBalance(
-        of config: ShardConfig, after request: ShardRequest, _ nodes: [Int]
-    ) throws(LabFailure) {
+    private mutating func checkBalance(of config: ShardConfig, after request: ShardRequest, _ nodes: [Int]) {
         guard !config.groups.isEmpty else { return }
         let counts = config.groups.keys.sorted().map { group in (group, config.shards.count { $0 == group }) }
         guard let most = counts.max(by: { $0.1 < $1.1 }), let fewest = counts.min(by: { $0.1 < $1.1 }),
             most.1 - fewest.1 > 1
         else { return }
-        throw LabFailure(
-            .unbalanced, nodes: nodes, index: config.number,
-            message: """
-                after the \(request), configuration \(config.number) gives \(most.1) shards to group \(most.0) and \
-                \(fewest.1) to group \(fewest.0); two groups may differ by one at most. It is \(describe(config)).
-                """,
-            question: "Who gives and who takes, until the largest and the smallest group differ by one at most?")
+        findings.append(
+            LabFailure(
+                .unbalanced, nodes: nodes, index: config.number,
+                message: """
+                    after the \(request), configuration \(config.number) gives \(most.1) shards to group \(most.0) and \
+                    \(fewest.1) to group \(fewest.0); two groups may differ by one at most. It is \(describe(config)).
+                    """,
+                question: "Who gives and who takes, until the largest and the smallest group differ by one at most?"))
     }
 
-    private func checkMoves(
+    private mutating func checkMoves(
         from former: ShardConfig, to config: ShardConfig, after request: ShardRequest, _ nodes: [Int]
-    ) throws(LabFailure) {
+    ) {
         let moved = zip(former.shards, config.shards).count { $0 != $1 }
         let needed = Self.fewestMoves(of: former.shards, among: Set(config.groups.keys))
         guard moved > needed else { return }
-        throw LabFailure(
-            .needlessMoves, nodes: nodes, index: config.number,
-            message: """
-                the \(request) moved \(moved) of \(config.shards.count) shards; \(needed) would have been enough. \
-                Configuration \(config.number) is \(describe(config)), and number \(former.number) was \
-                \(describe(former)).
-                """,
-            question: """
-                Each move of a shard carries all its data over the network. Which shards must go, because their group \
-                has left or has more than its share, and which can stay?
-                """)
+        findings.append(
+            LabFailure(
+                .needlessMoves, nodes: nodes, index: config.number,
+                message: """
+                    the \(request) moved \(moved) of \(config.shards.count) shards; \(needed) would have been enough. \
+                    Configuration \(config.number) is \(describe(config)), and number \(former.number) was \
+                    \(describe(former)).
+                    """,
+                question: """
+                    Each move of a shard carries all its data over the network. Which shards must go, because their \
+                    group has left or has more than its share, and which can stay?
+                    """))
     }
 
     /// How many shards must change their owner, so that the groups come to differ by one at most.
@@ -250,19 +266,23 @@ package struct ConfigurationLog: Sendable {
 
     // MARK: - Words
 
+    /// A sentence for each of the first groups that are new or have other servers, with a space before it.
+    private func serversThatDiffer(in config: ShardConfig, from former: ShardConfig) -> String {
+        config.groups.sorted { $0.key < $1.key }.filter { former.groups[$0.key] != $0.value }.prefix(3).map {
+            " Group \($0.key) has the servers \($0.value)\(former.groups[$0.key].map { ", and had \($0)" } ?? "")."
+        }.joined()
+    }
+
+    private func describe(_ requests: [ShardRequest]) -> String {
+        guard !requests.isEmpty else { return "nothing" }
+        let first = requests.prefix(3).map { "the \($0.descriptionWithServers)" }.joined(separator: "; ")
+        return requests.count > 3 ? "\(first); and \(requests.count - 3) more" : first
+    }
+
     private func describe(_ config: ShardConfig) -> String {
         guard !config.groups.isEmpty else { return "without groups" }
         guard config.shards.count <= 20 else { return "of \(config.groups.count) groups" }
         return "[\(config.shards.map(String.init).joined(separator: " "))] among "
             + config.groups.keys.sorted().map(String.init).joined(separator: ", ")
     }
-}
-
-extension LabFailure.Kind {
-    /// Two different configurations have the same number.
-    public static let configurationsDiffer = Self(rawValue: "configurationsDiffer")
-    /// Shards are not divided evenly.
-    public static let unbalanced = Self(rawValue: "unbalanced")
-    /// More shards changed their group than had to.
-    public static let needlessMoves = Self(rawValue: "needlessMoves")
 }

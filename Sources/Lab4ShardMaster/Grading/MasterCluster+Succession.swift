@@ -26,7 +26,9 @@ extension MasterCluster {
             }
         }
         endFaults()
-        guard try await !errands.finish(within: .seconds(20)) else { return }
+        let limit = Duration.seconds(20)
+        world.enforces(limit, .unanswered)
+        guard try await !errands.finish(within: limit) else { return }
         throw LabFailure(
             .unanswered, nodes: servers.numbers, section: "8",
             message: """

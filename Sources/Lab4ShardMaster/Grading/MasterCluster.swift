@@ -39,7 +39,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     package init(size: Int, shards: Int, world: World, letter: String = "M", administratorsLetter: String = "A") {
         self.administratorsLetter = administratorsLetter
         self.world = world
-        configurations = Configurations(shards: shards)
+        configurations = Configurations(shards: shards, world: world)
         servers = ReplicaGroup(names: (0..<size).map { "\(letter)\($0)" }, world: world) { node, peers, me, _ in
             Master(node: node, peers: peers, me: me, shards: shards)
         }
@@ -134,6 +134,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
         let config = try await administrator.query()
         let (wanted, found) = (groups.sorted(), config.groups.keys.sorted())
         if wanted == found {
+            try expectOwners(in: config)
             guard let different = wanted.first(where: { config.groups[$0] != names([$0])[$0] }) else { return config }
             throw LabFailure(
                 .wrongValue, nodes: servers.numbers, index: config.number,
@@ -142,7 +143,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
                     \(config.number) names \(config.groups[different]!).
                     """,
                 question:
-                    "What does a join do with the names that come with a group, also with one that is there already?")
+                    "What does a join do with the names that come with a group?")
         }
         throw LabFailure(
             .wrongValue, nodes: servers.numbers, index: config.number,
@@ -151,6 +152,17 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
                 \(wanted).
                 """,
             question: "Does every join and leave name all the groups that it is about, and does each take effect?")
+    }
+
+    /// MIT's tester checks this here, so it fails a test even where the invariant is only a warning.
+    private func expectOwners(in config: ShardConfig) throws {
+        guard !config.groups.isEmpty, let shard = config.shards.firstIndex(where: { config.groups[$0] == nil }) else {
+            return
+        }
+        throw LabFailure(
+            .shardWithoutOwner, nodes: servers.numbers, index: config.number,
+            message: "shard \(shard) belongs to none of the groups in the latest configuration, \(config.oneLine).",
+            question: "Does every join and leave give each shard to a group that is present?")
     }
 
     // MARK: - Rules
@@ -192,7 +204,9 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
                         """,
                     question: "Does each join, leave and move add one configuration at the end, with the next number?")
             }
-            try configurations.log.record(config, seenAt: [number], by: world.names[number])
+            try configurations.check { (log) throws(LabFailure) in
+                try log.record(config, seenAt: [number], by: world.names[number])
+            }
         }
     }
 
@@ -203,7 +217,9 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     package func recover() async throws {
         endFaults()
         let administrator = makeAdministrator()
-        guard try await !world.ends(within: .seconds(10), { try await administrator.query() }) else { return }
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .notRecovered, citing: "4A.12")
+        guard try await !world.ends(within: limit, { try await administrator.query() }) else { return }
         throw LabFailure(
             .notRecovered, nodes: servers.numbers, section: "8",
             message: """
@@ -213,7 +229,32 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
             question:
                 "Does the clerk go on to the next server when one doesn't answer, and does a leader answer what "
                 + "it commits?"
-        )
+        ).citing("4A.12")
+    }
+
+    /// The administrator that has waited longest when the test's time is up.
+    package var whatWasWaitedFor: LabFailure? {
+        guard
+            let (machine, waiting) = configurations.waiting.min(by: {
+                ($0.value.since, $0.key) < ($1.value.since, $1.key)
+            })
+        else { return nil }
+        // After a shorter wait the request was not forgotten: everything was slow.
+        let isForgotten = world.now - waiting.since > .seconds(20)
+        let leader = servers.leader.map { "\(servers.names[$0]) leads" } ?? "no server leads"
+        var failure = LabFailure(
+            isForgotten ? .unanswered : .init(rawValue: "timeLimit"), nodes: [machine] + servers.numbers,
+            since: waiting.since, section: "8",
+            message: """
+                the time of the test is up, and \(world.names[machine]) has waited since \(waiting.since) for an \
+                answer to \(waiting.request()). The latest configuration is number \(latestNumber), and \(leader).
+                """,
+            question: """
+                A clerk repeats a request until it has an answer. Does the leader answer a request that it has \
+                already executed, or that changes nothing? And after a timeout, does the clerk try another server?
+                """)
+        if isForgotten { failure = failure.citing("4A.10") }
+        return failure
     }
 
     /// Ends every fault, and starts all servers.

@@ -6,15 +6,17 @@ import Simulation
 
 /// Tries a shard master's `rebalanced` on many divisions, each with its groups in many orders.
 struct RebalancingCheck<Master: ShardMasterServer> {
+    private let world: World
     private var random: SeededGenerator
 
-    /// - Parameter seed: everything random follows from it.
-    init(seed: UInt64) {
-        random = SeededGenerator(seed: seed, purpose: "rebalancing")
+    /// - Parameter world: takes the findings; everything random follows from its seed.
+    init(world: World) {
+        self.world = world
+        random = SeededGenerator(seed: world.seed, purpose: "rebalancing")
     }
 
     /// - Parameter divisions: how many to try.
-    /// - Throws: `unbalanced`, `needlessMoves`, or `configurationsDiffer`.
+    /// - Throws: `shardWithoutOwner`, `unbalanced`, `needlessMoves`, or `configurationsDiffer`.
     mutating func run(divisions: Int) throws(LabFailure) {
         for _ in 0..<divisions {
             let groups = Array(Set((0..<random.next(below: 16)).map { _ in 1 + Int(random.next(below: 40)) })).sorted()
@@ -54,25 +56,34 @@ struct RebalancingCheck<Master: ShardMasterServer> {
         let counts = groups.map { group in result.count { $0 == group } }
         let isOwned =
             groups.isEmpty ? result.allSatisfy { $0 == ShardConfig.nobody } : counts.reduce(0, +) == shards.count
-        guard result.count == shards.count, isOwned, (counts.max() ?? 0) - (counts.min() ?? 0) <= 1 else {
-            throw LabFailure(
-                .unbalanced,
+        guard result.count == shards.count, isOwned else {
+            let failure = LabFailure(
+                .shardWithoutOwner,
                 message: """
-                    \(words) is \(result): every shard must belong to one of the groups, or to nobody if there is \
-                    none, and two groups may differ by one shard at most.
+                    \(words) is \(result): every shard must belong to one of the groups, or to nobody if there is none.
                     """,
-                question: "How many shards does each group get if the number of groups doesn't divide that of shards?")
+                question: "What becomes of the shards of groups that have left, and of those that belong to nobody?")
+            // MIT's tester does not check the owners when there are no groups.
+            if groups.isEmpty { return try world.report(failure) }
+            throw failure
+        }
+        if (counts.max() ?? 0) - (counts.min() ?? 0) > 1 {
+            try world.report(
+                LabFailure(
+                    .unbalanced, message: "\(words) is \(result): two groups may differ by one shard at most.",
+                    question: "How many shards does each group get if the shards cannot be divided equally?"))
         }
         let moved = zip(shards, result).count { $0 != $1 }
         let needed = ConfigurationLog.fewestMoves(of: shards, among: Set(groups))
         guard moved > needed else { return }
-        throw LabFailure(
-            .needlessMoves,
-            message: "\(words) is \(result): that moves \(moved) shards, and \(needed) would be enough.",
-            question: """
-                Who has more than its share gives up the rest, and no more; if some must have one more than others, \
-                which groups should that be?
-                """)
+        try world.report(
+            LabFailure(
+                .needlessMoves,
+                message: "\(words) is \(result): that moves \(moved) shards, and \(needed) would be enough.",
+                question: """
+                    Who has more than its share gives up the rest, and no more; if some must have one more than \
+                    others, which groups should that be?
+                    """))
     }
 
     private func dictionary(of groups: [Int], capacity: Int) -> [Int: [String]] {
@@ -85,7 +96,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
 extension MasterCluster {
     /// Tries the shard master's `rebalanced` on many divisions.
     public func tryRebalancing(divisions count: Int) throws {
-        var check = RebalancingCheck<Master>(seed: world.seed)
+        var check = RebalancingCheck<Master>(world: world)
         try check.run(divisions: count)
     }
 }

@@ -9,18 +9,21 @@ enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
     case leave([Int])
     case move(shard: Int, group: Int)
 
-    /// The groups that there are after it.
-    func groups(after config: ShardConfig) -> [Int: [String]] {
+    /// Whether a configuration has the groups that may follow from it. A group that joins while it is present may keep
+    /// its servers.
+    private func explainsGroups(of config: ShardConfig, after former: ShardConfig) -> Bool {
         switch self {
-        case .join(let groups): config.groups.merging(groups) { $1 }
-        case .leave(let groups): config.groups.filter { !groups.contains($0.key) }
-        case .move: config.groups
+        case .join(let groups):
+            config.groups == former.groups.merging(groups) { $1 }
+                || config.groups == former.groups.merging(groups) { old, _ in old }
+        case .leave(let groups): config.groups == former.groups.filter { !groups.contains($0.key) }
+        case .move: config.groups == former.groups
         }
     }
 
     /// Whether it changes one configuration into another.
     func leads(to config: ShardConfig, from former: ShardConfig) -> Bool {
-        guard groups(after: former) == config.groups else { return false }
+        guard explainsGroups(of: config, after: former) else { return false }
         guard case .move(let shard, let group) = self else { return config.groups != former.groups }
         // A shard that doesn't exist can't be moved.
         guard former.shards.indices.contains(shard) else { return false }
@@ -32,7 +35,7 @@ enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
     /// The same for a request that asks for what is so already: a join of groups that are there, a leave of groups that
     /// are not, a move of a shard to its owner. The first two may divide the shards anew all the same.
     func mayLead(to config: ShardConfig, from former: ShardConfig) -> Bool {
-        guard groups(after: former) == config.groups else { return false }
+        guard explainsGroups(of: config, after: former) else { return false }
         return if case .move = self { isVisible(in: config) && config.shards == former.shards } else { true }
     }
 
@@ -45,6 +48,18 @@ enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
         case .move(let shard, let group):
             config.groups[group] == nil || !config.shards.indices.contains(shard) || config.shards[shard] == group
         }
+    }
+
+    /// Whether a configuration has all the groups that a join names, with whatever servers.
+    func findsItsGroups(in config: ShardConfig) -> Bool {
+        if case .join(let groups) = self { groups.keys.allSatisfy { config.groups[$0] != nil } } else { false }
+    }
+
+    /// Its description, with the servers that a join names.
+    var descriptionWithServers: String {
+        guard case .join(let groups) = self, !groups.isEmpty else { return description }
+        let servers = groups.sorted { $0.key < $1.key }.map { "\($0.value)" }
+        return "\(self) with the servers \(servers.joined(separator: ", "))"
     }
 
     var description: String {

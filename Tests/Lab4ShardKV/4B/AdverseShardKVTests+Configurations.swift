@@ -44,12 +44,14 @@ extension AdverseShardKVTests {
                 try await cluster.sleep(for: .milliseconds(700))
                 cluster.setLinksBetween(cluster.machines(of: [giver]), masters, areUp: false)
                 cluster.setLinksBetween(cluster.machines(of: [taker]), masters, areUp: true)
-                let isServed = try await cluster.world.ends(within: .seconds(5)) {
+                let limit = Duration.seconds(5)
+                cluster.world.enforces(limit, .unanswered)
+                let isServed = try await cluster.world.ends(within: limit) {
                     try await client.expect(values[key], at: "\(key)")
                 }
                 guard isServed else {
                     throw LabFailure(
-                        .tooSlow, nodes: cluster.machines(of: [giver, taker]),
+                        .unanswered, nodes: cluster.machines(of: [giver, taker]),
                         message: """
                             G\(taker) knows since 5 s that shard \(shard) is its own, and nobody serves it. G\(giver), \
                             which had it, knows that, too, but can't reach the shard master since then.
@@ -112,6 +114,13 @@ extension AdverseShardKVTests {
                 var names = cluster[101].names
                 names.remove(at: hidden)
                 try await cluster.administrator.join([101: names])
+                // A group that joins while it is present may keep its servers: then those must be the ones that run.
+                if let kept = cluster.master.configurations.log.latest.groups[101], kept != names {
+                    cluster[101].startAll()
+                    for (server, name) in cluster[101].names.enumerated() where !kept.contains(name) {
+                        cluster[101].crash(server)
+                    }
+                }
                 try await cluster.settle()
                 try await cluster.expectAndAppend(&values, by: client)
                 guard round < 2 else { continue }
@@ -161,7 +170,8 @@ extension AdverseShardKVTests {
 
     /// One server of a group can't hear the others, nor the shard master, while a shard leaves the group and comes
     /// back. Other groups reach it, and what it says of the shard is old. Clients reach it, too, when it has restarted
-    /// and doesn't know yet what is committed: then it must send them on, for its group has the keys.
+    /// and doesn't know yet what is committed: it must not answer them from its old state. It may refuse their keys,
+    /// and MIT's clerk then asks the same server again, so a client that waits for long is cut off from it.
     func testAServerIsBehind() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100, 101)
@@ -171,6 +181,12 @@ extension AdverseShardKVTests {
                 let behind = cluster[group].numbers[server]
                 let rest = cluster[group].numbers.filter { $0 != behind } + cluster.master.servers.numbers
                 cluster.setLinksBetween([behind], rest, areUp: false)
+                var stuck: [Int] = []
+                cluster.didWait = { [unowned cluster] client, duration in
+                    guard duration > .seconds(3), !stuck.contains(client) else { return }
+                    stuck.append(client)
+                    cluster.setLinksBetween([behind], [client], areUp: false)
+                }
                 // If it led, whoever asks before there is another leader may wait for it as long as it is cut off.
                 try await cluster.world.wait(within: .seconds(5)) { ![nil, server].contains(cluster[group].leader) }
                 let shard = try await cluster.shards(of: group)[0]
@@ -181,7 +197,8 @@ extension AdverseShardKVTests {
                 cluster[group].crash(server)
                 cluster[group].start(server)
                 try await cluster.expect(values, by: cluster.makeClient())
-                cluster.setLinksBetween([behind], rest, areUp: true)
+                cluster.didWait = nil
+                cluster.setLinksBetween([behind], rest + stuck, areUp: true)
                 try await cluster.expect(values, by: client)
             }
         }
@@ -276,10 +293,12 @@ extension ShardCluster {
         try await administrator.move(shard: shards(of: 101)[0], to: 100)
         let number = master.latestNumber
         let behind = { [100, 101].first { self.reached(by: $0) < number } }
-        try await world.wait(within: .seconds(10)) { behind() == nil }
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .unanswered)
+        try await world.wait(within: limit) { behind() == nil }
         guard let group = behind() else { return }
         throw LabFailure(
-            .tooSlow, nodes: machines(of: [group]) + [master.servers.numbers[server]],
+            .unanswered, nodes: machines(of: [group]) + [master.servers.numbers[server]],
             message: """
                 two servers of the shard master have had configuration \(number) for 10 s, and group \(group) can \
                 reach them, but has not taken it. The third, \(master.servers.names[server]), is cut off from the two \

@@ -95,13 +95,17 @@ extension AdverseShardKVTests {
             try await cluster.join(100, 101)
             var client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
+            let limit = Duration.seconds(5)
+            cluster.world.enforces(limit, .unanswered)
             for round in 0..<4 {
                 client = cluster.restart(client)
                 for key in values.indices {
-                    let isDone = try await cluster.world.ends(within: .seconds(5)) { [client] in
+                    let isDone = try await cluster.world.ends(within: limit) { [client] in
                         try await client.append("\(key)", " \(round)")
                     }
-                    guard isDone else { throw cluster.takenForACopy(.tooSlow, key, of: client, "had no answer in 5 s") }
+                    guard isDone else {
+                        throw cluster.takenForACopy(.unanswered, key, of: client, "had no answer in 5 s")
+                    }
                     values[key] += " \(round)"
                 }
                 let reader = cluster.makeClient()

@@ -40,6 +40,8 @@ extension AdverseShardKVTests {
             // master's log.
             let (heartbeats, questions) = (4 * 2 * 10, 3 * 20 * 5)
             let bound = count * 5 + Int(duration / .seconds(1) * Double(heartbeats + questions)) + 60
+            cluster.world.enforces(2, "RPCs", .tooFewRPCs)
+            for figure in [5, heartbeats + questions, 60] { cluster.world.enforces(figure, "RPCs", .tooManyRPCs) }
             if rpcs < 2 * count {
                 throw LabFailure(
                     .tooFewRPCs, nodes: cluster.machines(of: [100, 101]),
@@ -50,7 +52,7 @@ extension AdverseShardKVTests {
                     question: "Do servers, or clerks and servers, share a static variable instead of sending messages?")
             }
             if rpcs > bound {
-                throw LabFailure(
+                let failure = LabFailure(
                     .tooManyRPCs, nodes: cluster.machines(of: [100, 101]),
                     message: """
                         the service used \(rpcs) RPCs to append \(count) times, \(bound) are allowed: one request \
@@ -61,6 +63,7 @@ extension AdverseShardKVTests {
                         "Who asks the shard master, and how often: every client for each operation, every server "
                         + "all the time?"
                 )
+                try cluster.report(failure, exceeding: bound, since: before, over: duration)
             }
             try await cluster.expectFewQuestions()
             try await cluster.expectQuickMove(by: client)
@@ -144,7 +147,7 @@ extension ShardCluster {
         // messages to each follower of the master's leader.
         let bound = seconds * (4 * 2 * 10 + 3 * 20 * 5)
         guard rpcs > bound else { return }
-        throw LabFailure(
+        let failure = LabFailure(
             .tooManyRPCs, nodes: master.servers.numbers,
             message: """
                 in \(seconds) seconds in which no client asked for anything, the service used \(rpcs) RPCs; \(bound) \
@@ -153,6 +156,7 @@ extension ShardCluster {
                 """,
             question:
                 "Which servers of a group ask the shard master, and which of them can do something with the answer?")
+        try report(failure, exceeding: bound, since: before, over: .seconds(seconds))
     }
 
     /// A group can't hear of the configurations in which it gets shards and gives them away again. Whoever sends them
@@ -177,6 +181,7 @@ extension ShardCluster {
         try await settle()
         let pairs = groupNumbers.flatMap { from in groupNumbers.filter { $0 != from }.map { (from: from, to: $0) } }
         let seconds = 10
+        world.enforces(.seconds(seconds), .tooManyRPCs)
         for second in 1...seconds {
             let calls = pairs.map {
                 world.messages.count(.requests(from: Set(self[$0.from].numbers), to: Set(self[$0.to].numbers)))
@@ -185,16 +190,17 @@ extension ShardCluster {
             for rule in calls { rule.end() }
             guard let (pair, rule) = zip(pairs, calls).first(where: { $0.1.count > 0 }) else { return }
             guard second == seconds else { continue }
-            throw LabFailure(
-                .tooManyRPCs, nodes: machines(of: [pair.from, pair.to]),
-                message: """
-                    for \(seconds) seconds there was no new configuration, and all could talk. Still group \
-                    \(pair.from) called group \(pair.to) \(rule.count) times in the last of them.
-                    """,
-                question: """
-                    A group sends a shard, or says that one is here, until the other has answered. Where does it note \
-                    that answer, so that it stops?
-                    """)
+            try world.report(
+                LabFailure(
+                    .tooManyRPCs, nodes: machines(of: [pair.from, pair.to]),
+                    message: """
+                        for \(seconds) seconds there was no new configuration, and all could talk. Still group \
+                        \(pair.from) called group \(pair.to) \(rule.count) times in the last of them.
+                        """,
+                    question: """
+                        A group sends a shard, or says that one is here, until the other has answered. Where does it \
+                        note that answer, so that it stops?
+                        """))
         }
     }
 
@@ -213,13 +219,14 @@ extension ShardCluster {
     ///   - groups: whose followers.
     ///   - situation: what happens meanwhile, in words: "no client asked for anything".
     fileprivate func expectQuietFollowers(for seconds: Int, in groups: [Int], while situation: String) async throws {
-        let (before, leaders) = (world.network.traffic, groups.map { self[$0].leader })
+        let (before, leaders, bound) = (world.network.traffic, groups.map { self[$0].leader }, 10)
+        world.enforces(bound, "RPCs", .tooManyRPCs)
         try await sleep(for: .seconds(seconds))
         for (group, leader) in zip(groups, leaders) where self[group].leader == leader {
             for (server, number) in self[group].numbers.enumerated() where server != leader {
                 let calls = world.network.traffic.callsMade[number] - before.callsMade[number]
-                guard calls > 10 else { continue }
-                throw LabFailure(
+                guard calls > bound else { continue }
+                let failure = LabFailure(
                     .tooManyRPCs, nodes: [number],
                     message: """
                         \(self[group].names[server]), which does not lead group \(group), made \(calls) calls in \
@@ -230,6 +237,7 @@ extension ShardCluster {
                         Which servers of a group ask the shard master or other groups, and which of them can do \
                         something with the answer?
                         """)
+                try world.report(failure)
             }
         }
     }
@@ -249,14 +257,16 @@ extension ShardCluster {
     }
 
     fileprivate func expectTime(_ duration: Duration, atMost bound: Duration, to purpose: String) throws {
+        world.enforces(bound, .tooSlow)
         guard duration > bound else { return }
-        throw LabFailure(
-            .tooSlow, nodes: machines(of: [100, 101]),
-            message: "the service took \(duration.inSeconds) s to \(purpose); \(bound.inSeconds) s are allowed.",
-            question: """
-                Who waits, and for what: a clerk for the shard master before each operation, or for a group that \
-                doesn't have the key; a group's leader for its next look at the shard master; a shard for its turn?
-                """)
+        try world.report(
+            LabFailure(
+                .tooSlow, nodes: machines(of: [100, 101]),
+                message: "the service took \(duration.inSeconds) s to \(purpose); \(bound.inSeconds) s are allowed.",
+                question: """
+                    Who waits, and for what: a clerk for the shard master before each operation, or for a group that \
+                    doesn't have the key; a group's leader for its next look at the shard master; a shard for its turn?
+                    """))
     }
 
     /// Group 100 comes back and hands over a shard to group 101, and whoever has waited for it must soon have an
@@ -268,15 +278,19 @@ extension ShardCluster {
         self[100].startAll()
         // If it never comes, the clients' patience ends the run.
         while !isServed.isSet { try await sleep(for: .milliseconds(20)) }
-        let isDone = try await world.ends(within: .seconds(2)) { for answer in waiting { try await answer.value } }
-        guard !isDone else { return }
-        throw LabFailure(
-            .tooSlow, nodes: machines(of: [101]),
-            message: """
-                clients had waited for shard \(shard) for up to nine seconds; group 101 has served it for two, and one \
-                of them still has no answer.
-                """,
-            question: "How long does a clerk wait before it asks again, if it has asked in vain many times?")
+        let limit = Duration.seconds(2)
+        world.enforces(limit, .tooSlow)
+        try await expect(within: limit) {
+            for answer in waiting { try await answer.value }
+        } orReport: {
+            LabFailure(
+                .tooSlow, nodes: machines(of: [101]),
+                message: """
+                    clients had waited for shard \(shard) for up to nine seconds; group 101 has served it for two, and \
+                    one of them still has no answer.
+                    """,
+                question: "How long does a clerk wait before it asks again, after many unsuccessful tries?")
+        }
     }
 
     fileprivate func expectPatience(seconds: Int) async throws {
@@ -287,8 +301,9 @@ extension ShardCluster {
         // services for something that goes through their logs; fifty times a second is often. Besides, groups may try
         // twenty times a second to move five shards with three servers that are down.
         let bound = seconds * (4 * 2 * 10 + 3 * 20 * 5 + 50 * 2 * 5 + 20 * 5 * 3)
+        world.enforces(bound / seconds, "RPCs", .tooManyRPCs)
         guard rpcs > bound else { return }
-        throw LabFailure(
+        let failure = LabFailure(
             .tooManyRPCs, nodes: machines(of: [101]),
             message: """
                 in \(seconds) seconds in which one client waited for a shard that its group did not serve, the service \
@@ -299,5 +314,6 @@ extension ShardCluster {
                 A group refuses, or says that it can't take or give a shard yet: what does whoever hears that, a clerk \
                 or another group, do before it asks again?
                 """)
+        try report(failure, exceeding: bound, since: before, over: .seconds(seconds))
     }
 }

@@ -256,15 +256,21 @@ final class AdverseShardKVTests: LabTestCase {
                 }
                 try await cluster.join(101, 102)
                 let shards = try await cluster.shards(of: reached)
-                let start = cluster.world.now
-                let isDone = try await cluster.world.ends(within: .seconds(3)) {
+                let (start, limit) = (cluster.world.now, Duration.seconds(3))
+                let heal = {
+                    cluster.setLatency(nil, from: cluster.machines(of: [100]), to: cluster.machines(of: [101, 102]))
+                    cluster.setLatency(nil, from: cluster.machines(of: [101, 102]), to: cluster.machines(of: [100]))
+                }
+                cluster.world.enforces(limit, .tooSlow)
+                try await cluster.expect(within: limit) {
                     for key in values.indices where shards.contains(cluster.shard(of: key)) {
                         try await cluster.makeClient().expect(values[key], at: "\(key)")
                     }
+                } orReport: {
+                    heal()
+                    return cluster.heldUp(shards, of: reached, by: cut, since: start)
                 }
-                cluster.setLatency(nil, from: cluster.machines(of: [100]), to: cluster.machines(of: [101, 102]))
-                cluster.setLatency(nil, from: cluster.machines(of: [101, 102]), to: cluster.machines(of: [100]))
-                guard isDone else { throw cluster.heldUp(shards, of: reached, by: cut, since: start) }
+                heal()
                 try await cluster.leave(101, 102)
                 try await cluster.expect(values, by: client)
             }
@@ -375,11 +381,13 @@ extension ShardCluster {
         let haveTakenIt = try await world.wait(within: .seconds(2)) {
             [100, 102].allSatisfy { reached(by: $0) >= number }
         }
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .unanswered)
         guard haveTakenIt,
-            try await !world.ends(within: .seconds(10), { try await client.expect(values[key], at: "\(key)") })
+            try await !world.ends(within: limit, { try await client.expect(values[key], at: "\(key)") })
         else { return }
         throw LabFailure(
-            .tooSlow, nodes: machines(of: [100, 102]),
+            .unanswered, nodes: machines(of: [100, 102]),
             message: """
                 groups 100 and 102 have been in configuration \(number) for 10 s, which moves shard \(owned[1]) from \
                 the one to the other, and a client still has no answer about it. They can talk; group 101, which is \

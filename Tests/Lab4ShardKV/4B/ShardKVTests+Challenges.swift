@@ -101,24 +101,29 @@ extension ShardCluster {
         let client = makeClient()
         let before = values
         let words = values.map { _ in word(20) }
-        let isDone = try await world.ends(within: .seconds(10)) {
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .unanswered)
+        // MIT's tester waits for as long as the test may take.
+        try await expect(within: limit) {
             for key in before.indices where shards.contains(self.shard(of: key)) {
                 try await client.expect(before[key], at: "\(key)")
                 try await client.put("\(key)", words[key])
                 try await client.expect(words[key], at: "\(key)")
             }
+        } orReport: {
+            LabFailure(
+                .unanswered, nodes: machines(of: [101]),
+                message: """
+                    a client could not read and write the keys of shards \
+                    \(shards.map(String.init).joined(separator: " ")) in 10 seconds, while group 100 is down with \
+                    shards of its own; but \(reason). \(situation)
+                    """,
+                question: """
+                    Does a group that waits for some shards stop serving those that it has? Each shard by itself is \
+                    here or is not (challenge 2).
+                    """)
         }
         for key in values.indices where shards.contains(shard(of: key)) { values[key] = words[key] }
-        if isDone { return try expectSizes() }
-        throw LabFailure(
-            .tooSlow, nodes: machines(of: [101]),
-            message: """
-                a client could not read and write the keys of shards \(shards.map(String.init).joined(separator: " ")) \
-                in 10 seconds, while group 100 is down with shards of its own; but \(reason). \(situation)
-                """,
-            question: """
-                Does a group that waits for some shards stop serving those that it has? Each shard by itself is here \
-                or is not (challenge 2).
-                """)
+        try expectSizes()
     }
 }

@@ -228,7 +228,9 @@ extension ShardCluster {
                 answers.count += 1
             }
         }
-        try await sleep(for: .seconds(2))
+        let limit = Duration.seconds(2)
+        world.enforces(limit, .unanswered)
+        try await sleep(for: limit)
         let answered = answers.count
         for (client, task) in zip(clients, work) {
             client.leave()
@@ -236,10 +238,10 @@ extension ShardCluster {
         }
         guard answered != wanted else { return }
         throw LabFailure(
-            .unexpectedAnswer, nodes: machines(of: [100]),
+            answered > wanted ? .unexpectedAnswer : .unanswered, nodes: machines(of: [100]),
             message: """
-                of ten clients, each with a key of another shard, \(answered) had an answer; group 100 has \(wanted) \
-                of the ten shards, and nobody else can answer.
+                of ten clients, each with a key of another shard, \(answered) had an answer in two seconds; group 100 \
+                has \(wanted) of the ten shards, and nobody else can answer.
                 """,
             question: """
                 A group answers for the shards that are its own in its configuration, and refuses all other keys: \

@@ -32,7 +32,7 @@ final class ShardRulesTests: XCTestCase {
             duplicateTableEntries: 0, waitingRequests: 0)
         do throws(LabFailure) {
             _ = try rules.look(at: group, "S\(group).0", of: group, state, &configurations)
-            return nil
+            return rules.takeFindings().first
         } catch {
             return error
         }

@@ -111,7 +111,9 @@ extension AdverseShardMasterTests {
             for administrator in [reader, writer] { try await administrator.query() }
             guard let leader = cluster.servers.leader else { return }
             cluster.setLinks(of: leader, areUp: false)
-            let areDone = try await cluster.world.ends(within: .seconds(10)) {
+            let limit = Duration.seconds(10)
+            cluster.world.enforces(limit, .unanswered)
+            let areDone = try await cluster.world.ends(within: limit) {
                 async let query = reader.query()
                 try await writer.join(cluster.names([1]))
                 _ = try await query
@@ -119,7 +121,7 @@ extension AdverseShardMasterTests {
             if areDone { return }
             let number = cluster.servers.numbers[leader]
             throw LabFailure(
-                .tooSlow, nodes: [number, reader.machineNumber, writer.machineNumber], section: "8",
+                .unanswered, nodes: [number, reader.machineNumber, writer.machineNumber], section: "8",
                 message: """
                     a query and a join have not both been answered in 10 s, though their administrators reach all \
                     servers. \(cluster.world.names[number]), which led, is cut off from the other two.
@@ -143,9 +145,11 @@ extension AdverseShardMasterTests {
             let outage = 40 + cluster.world.random(below: 30)
             try await cluster.sleep(for: .seconds(outage))
             cluster.servers.startAll()
-            guard try await !cluster.world.wait(within: .seconds(10), until: { answered.isSet }) else { return }
+            let limit = Duration.seconds(10)
+            cluster.world.enforces(limit, .unanswered)
+            guard try await !cluster.world.wait(within: limit, until: { answered.isSet }) else { return }
             throw LabFailure(
-                .tooSlow, nodes: [administrator.machineNumber], section: "8",
+                .unanswered, nodes: [administrator.machineNumber], section: "8",
                 message: """
                     all servers were down for \(outage) s while an administrator waited for a join; 10 s after they \
                     started again it still has no answer.
@@ -176,7 +180,9 @@ extension AdverseShardMasterTests {
                 cluster.servers.start(newest)
             }
             guard cluster.servers.leader == leader else { return }
-            guard try await cluster.world.ends(within: .seconds(5), { try await join.value }) else {
+            let limit = Duration.seconds(5)
+            cluster.world.enforces(limit, .unanswered)
+            guard try await cluster.world.ends(within: limit, { try await join.value }) else {
                 throw LabFailure(
                     .unanswered, nodes: [cluster.servers.numbers[leader], administrator.machineNumber], section: "8",
                     message: """

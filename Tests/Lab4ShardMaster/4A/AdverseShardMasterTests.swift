@@ -127,19 +127,19 @@ final class AdverseShardMasterTests: LabTestCase {
             for server in 0..<cluster.servers.size {
                 guard let state = cluster.state(of: server) else { continue }
                 let name = cluster.servers.names[server]
-                guard state.duplicateTableEntries <= count, state.waitingRequests == 0 else {
-                    throw LabFailure(
+                guard state.duplicateTableEntries > count || state.waitingRequests > 0 else { continue }
+                try cluster.world.report(
+                    LabFailure(
                         .memoryGrows, nodes: [cluster.servers.numbers[server]], section: "8",
                         message: """
                             \(name)'s duplicate table has \(state.duplicateTableEntries) entries for \(count) \
                             administrators that changed something, and \(state.waitingRequests) requests wait in it, \
                             though every administrator has its answer.
                             """,
-                        question:
-                            "An administrator begins a command when it has the answer to the one before: what "
-                            + "must be remembered?"
-                    )
-                }
+                        question: """
+                            An administrator begins a command when it has the answer to the one before: what must be \
+                            remembered?
+                            """))
             }
         }
     }
@@ -218,7 +218,8 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
-    /// A group leaves and comes back with other servers, or joins with others while it is there.
+    /// A group leaves and comes back with other servers, or joins with others while it is there. In the second case it
+    /// may keep the servers that it has.
     func testGroupsComeBackWithOtherServers() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -227,6 +228,7 @@ final class AdverseShardMasterTests: LabTestCase {
             for round in 0..<3 {
                 for (group, isThere) in [(1, false), (2, true), (3, round == 0)] {
                     if !isThere { try await administrator.leave([group]) }
+                    let former = known[group]
                     known[group] = ["\(group)d\(round)", "\(group)a"]
                     var joining = [group: known[group]!]
                     if round == 1 {
@@ -235,6 +237,7 @@ final class AdverseShardMasterTests: LabTestCase {
                     }
                     try await administrator.join(joining)
                     let config = try await administrator.query()
+                    if isThere, config.groups[group] == former { known[group] = former }
                     if let different = known.keys.sorted().first(where: { config.groups[$0] != known[$0] }) {
                         throw cluster.wrongServers(of: different, known[different]!, in: config)
                     }
@@ -325,7 +328,9 @@ extension MasterCluster {
         to words: String, by administrator: Administrator<Clerk>,
         _ ask: @escaping @Sendable (Administrator<Clerk>) async throws -> Void
     ) async throws {
-        guard try await !world.ends(within: .seconds(10), { try await ask(administrator) }) else { return }
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .unanswered)
+        guard try await !world.ends(within: limit, { try await ask(administrator) }) else { return }
         throw LabFailure(
             .unanswered, nodes: servers.numbers, index: latestNumber,
             message: "a \(words) had no answer in 10 seconds, though all servers of the shard master run and can talk.",
@@ -342,6 +347,6 @@ extension MasterCluster {
                 group \(group) joined with the servers \(wanted), but configuration \(config.number) names \
                 \(config.groups[group] ?? []).
                 """,
-            question: "A group that joins has the servers that the join names, whatever was known of it before.")
+            question: "Does a group that comes back get the servers that its join names, or those that it once had?")
     }
 }

@@ -22,7 +22,7 @@ final class ConfigurationLogTests: XCTestCase {
         if let request { _ = log.begin(request) }
         do throws(LabFailure) {
             try log.record(config, seenAt: [80], by: "M0")
-            return nil
+            return log.takeFindings().first
         } catch {
             return error
         }
@@ -49,8 +49,26 @@ final class ConfigurationLogTests: XCTestCase {
     }
 
     func testAShardOfNobody() {
-        XCTAssertEqual(see(.join(names([1])), config(1, [0] + allOfOne.dropFirst(), [1]))?.kind, .unbalanced)
-        XCTAssertEqual(see(.join(names([1])), config(1, [7] + allOfOne.dropFirst(), [1]))?.kind, .unbalanced)
+        for owner in [0, 7] {
+            log = ConfigurationLog(shards: 10)
+            let failure = see(.join(names([1])), config(1, [owner] + allOfOne.dropFirst(), [1]))
+            XCTAssertEqual(failure?.kind, .shardWithoutOwner)
+        }
+    }
+
+    func testAPresentGroupMayKeepItsServers() throws {
+        see(.join(names([1])), config(1, allOfOne, [1]))
+        let request = ShardRequest.join([1: ["other"], 2: ["2"]])
+        let number = log.begin(request)
+        XCTAssertNil(see(nil, config(2, halves, [1, 2])))
+        try log.end(number, request, since: 1)
+        XCTAssertEqual(log.floor, 2)
+    }
+
+    func testANewGroupHasTheServersOfItsJoin() {
+        let failure = see(.join([1: ["other"]]), config(1, allOfOne, [1]))
+        XCTAssertEqual(failure?.kind, .unexpectedCommit)
+        XCTAssert(failure?.message.contains(#"Group 1 has the servers ["1"]"#) == true)
     }
 
     func testUnevenShards() {

@@ -1,0 +1,36 @@
+import Harness
+
+/// The one log of configurations of a run, and the administrators that wait; used on the run's thread only.
+package final class Configurations: @unchecked Sendable {
+    /// An administrator's request that has no answer yet.
+    struct Waiting {
+        let since: VirtualTime
+        let request: () -> String
+    }
+
+    package var log: ConfigurationLog
+    /// Whether the servers' configurations are inspected: otherwise there is nothing to compare answers with.
+    package var areChecked = false
+    /// By the number of the administrator's machine.
+    private(set) var waiting: [Int: Waiting] = [:]
+    private unowned let world: World
+
+    init(shards: Int, world: World) {
+        log = ConfigurationLog(shards: shards)
+        self.world = world
+    }
+
+    /// Runs a check that records configurations, and reports what the log finds without throwing.
+    package func check<Result>(
+        _ body: (inout ConfigurationLog) throws(LabFailure) -> Result
+    ) throws(LabFailure) -> Result {
+        defer { for finding in log.takeFindings() { world.violate(finding) } }
+        return try body(&log)
+    }
+
+    func administrator(_ machine: Int, didSend request: @autoclosure @escaping () -> String) {
+        waiting[machine] = Waiting(since: world.now, request: request)
+    }
+
+    func administratorDidStopWaiting(_ machine: Int) { waiting[machine] = nil }
+}

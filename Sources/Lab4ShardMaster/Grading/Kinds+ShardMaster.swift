@@ -1,0 +1,12 @@
+import Harness
+
+extension LabFailure.Kind {
+    /// Two different configurations have the same number.
+    public static let configurationsDiffer = Self(rawValue: "configurationsDiffer", severity: .safety)
+    /// A shard belongs to a group that is not in its configuration, or to nobody although there are groups.
+    public static let shardWithoutOwner = Self(rawValue: "shardWithoutOwner")
+    /// Shards are not divided evenly.
+    public static let unbalanced = Self(rawValue: "unbalanced", severity: .efficiency)
+    /// More shards changed their group than had to.
+    public static let needlessMoves = Self(rawValue: "needlessMoves", severity: .efficiency)
+}

@@ -57,7 +57,9 @@ extension MultiMasterCluster: Cluster {
 
     package func recover() async throws {
         endFaults()
-        let isDone = try await world.ends(within: .seconds(10)) {
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .notRecovered)
+        let isDone = try await world.ends(within: limit) {
             for replica in 0..<self.size {
                 try await self.end(of: self.append("recovered ", to: "recovered", by: replica), within: 900)
                 for reader in 0..<self.size { try await self.end(of: self.read(by: reader), within: 900) }

@@ -95,7 +95,8 @@ extension MultiMasterTests {
                 try await cluster.pass(60)
                 guard !stuck.isOver, !reading.isOver else {
                     throw LabFailure(
-                        .returnedTooEarly, nodes: [alone], section: stuck.isOver ? "rule 8" : "rule 11",
+                        stuck.isOver ? .returnedTooEarly : .readTooEarly, nodes: [alone],
+                        section: stuck.isOver ? "rule 8" : "rule 11",
                         message: "R\(alone) reaches nobody, and returns from a \(stuck.isOver ? "write" : "read").",
                         question: """
                             Who else must know of a write, and who may know of writes that this replica has never \
@@ -214,14 +215,17 @@ extension MultiMasterCluster {
             if number == 5 { reads = (0..<size).map { read(by: $0) } }
             try await pass(0.4)
         }
+        world.enforces(Double(writes - 5) * 0.4, "round trips", .tooSlow)
         guard let stuck = reads.first(where: { !$0.isOver }) else { return }
         let roundTrips = ((now - stuck.start) / roundTrip).formatted(.number.precision(.fractionLength(0)))
-        throw LabFailure(
-            .notSettled, nodes: [stuck.replica], section: "rule 11",
+        let failure = LabFailure(
+            .tooSlow, nodes: [stuck.replica], section: "rule 11",
             message: """
                 R\(stuck.replica) was asked to let its store be read, and has not returned after \(roundTrips) round \
                 trips, in which clients went on writing everywhere.
                 """,
             question: "Which writes must the store have when it is read, and which ones have only come since?")
+        try world.report(failure)
+        for read in reads { try await end(of: read) }
     }
 }

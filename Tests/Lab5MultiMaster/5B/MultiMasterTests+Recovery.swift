@@ -32,9 +32,10 @@ extension MultiMasterTests {
                     .requests(AcceptSlot.self, from: [unheard]) { $0.slot == slot })
                 cluster.crash(0)
                 for rule in [answers, commits, other] { rule.end() }
-                guard ballots.used.count > 1, ballots.used == ballots.used.sorted(),
-                    Set(ballots.used).count == ballots.used.count
-                else { throw sameBallot(ballots.used) }
+                // An invariant finds one ballot that goes to two replicas, which is unsafe.
+                if ballots.used.count < 2 || ballots.used != Set(ballots.used).sorted() {
+                    try cluster.world.report(sameBallot(ballots.used))
+                }
                 all.formUnion(["a\(mark)", "c\(mark)"])
                 try await cluster.expect(all, by: [1, 2])
                 questions.lose()
@@ -349,8 +350,9 @@ extension MultiMasterCluster {
     /// the earliest.
     fileprivate func expectPatience(with call: ClientCall) throws {
         let roundTrips = (now - call.start) / roundTrip
+        world.enforces(4, "round trips", .finishedTooEarly)
         guard roundTrips < 4 else { return }
-        throw LabFailure(
+        let failure = LabFailure(
             .finishedTooEarly, section: "rule 9",
             message: """
                 a slot of R\(call.replica)'s had been open for \
@@ -361,19 +363,19 @@ extension MultiMasterCluster {
                 Its owner is probably waiting for an answer, and has to begin again if another promises a larger \
                 ballot. How long is it left in peace?
                 """)
+        try world.report(failure)
     }
 }
 
 private func sameBallot(_ ballots: [Ballot]) -> LabFailure {
     LabFailure(
-        .ballotReused, nodes: [0], section: "rule 2",
+        .tooManyRPCs, nodes: [0], section: "rule 2",
         message: """
-            R0 asked R1 and then R2 to accept its write, in the ballots \
+            R1 did not answer, and R0 asked for its write to be accepted in the ballots \
             \(ballots.map(\.words).joined(separator: ", ")).
             """,
         question: """
-            Each attempt has a ballot of its own, larger than the one before: which one decides what the others must \
-            keep?
+            After a silence, does the replica ask the third one, in a larger ballot, instead of repeating its request?
             """)
 }
 

@@ -26,8 +26,9 @@ final class MultiMasterTests: LabTestCase {
             try cluster.expectNobodyToFinish(slotsOf: calls.count)
             let longest = calls.map { ($0.applied ?? cluster.now) - $0.start }.max() ?? .zero
             let roundTrips = longest / cluster.roundTrip
+            cluster.world.enforces(2.5, "round trips", .tooSlow)
             guard roundTrips > 2.51 else { return }
-            throw LabFailure(
+            let failure = LabFailure(
                 .tooSlow, section: "rule 10",
                 message: """
                     a write was applied where it was written \
@@ -38,6 +39,7 @@ final class MultiMasterTests: LabTestCase {
                     What does the replica wait for before it applies a slot, and who tells it that the others are \
                     decided?
                     """)
+            try cluster.world.report(failure)
         }
     }
 
@@ -52,10 +54,11 @@ final class MultiMasterTests: LabTestCase {
                 try await cluster.end(of: cluster.append("\(number) ", by: number % cluster.size))
                 try await cluster.pass(Double(cluster.random(below: 3)))
             }
+            cluster.world.enforces(30, "round trips", .tooSlow, citing: "5B.20")
             try await cluster.pass(30)
             try cluster.expectEverywhere(Set((0..<writes).map(String.init)))
-            guard accepts.count <= writes, commits.count <= 2 * writes else {
-                throw LabFailure(
+            if accepts.count > writes || commits.count > 2 * writes {
+                let failure = LabFailure(
                     .tooManyRPCs, section: "rule 5",
                     message: """
                         \(writes) writes, one after the other, took \(accepts.count) requests to accept and \
@@ -65,6 +68,7 @@ final class MultiMasterTests: LabTestCase {
                         One of the others is asked, and both are told. If slots are finished a second time: who didn't \
                         hear, or didn't heed, that they were decided, or couldn't wait?
                         """)
+                try cluster.world.report(failure.citing("5B.21"))
             }
             try await cluster.expectPatience()
         }
@@ -143,7 +147,7 @@ extension MultiMasterCluster {
     /// Every owner decides its slots within a round trip, and so nobody else may have begun to finish one.
     fileprivate func expectNobodyToFinish(slotsOf writes: Int) throws {
         guard attemptCount > writes else { return }
-        throw LabFailure(
+        let failure = LabFailure(
             .finishedTooEarly, section: "rule 9",
             message: """
                 \(writes) writes took \(attemptCount) attempts, though each was decided within a round trip by the \
@@ -153,6 +157,7 @@ extension MultiMasterCluster {
                 How long a slot has been open is counted from when it was first heard of. From when does your replica \
                 count while new slots come all the time?
                 """)
+        try world.report(failure)
     }
 
     /// Answers take two and a half round trips: nobody may give up who asked, or who waits for a slot's owner.
@@ -163,8 +168,8 @@ extension MultiMasterCluster {
             let call = append("late\(replica) ", by: replica)
             try await pass(3.5)
             let attempts = attemptCount - before
-            guard attempts <= replica + 1 else {
-                throw LabFailure(
+            if attempts > replica + 1 {
+                let failure = LabFailure(
                     .tooManyRPCs, section: "rules 2 and 9",
                     message: """
                         answers took two and a half round trips, and replicas made \(attempts) attempts at slots for \
@@ -174,6 +179,7 @@ extension MultiMasterCluster {
                         How long does a replica wait for the other before it asks the third, and how long may a slot \
                         be open before somebody else finishes it?
                         """)
+                try world.report(failure.citing("5B.22"))
             }
             try await end(of: call)
         }
@@ -185,13 +191,14 @@ extension MultiMasterCluster {
         for replica in 0..<size {
             let missing = expected.subtracting(stored(by: replica).split(separator: " ").map(String.init))
             guard let first = missing.min() else { continue }
-            throw LabFailure(
-                .notSettled, nodes: [replica], section: "rule 5",
+            let failure = LabFailure(
+                .tooSlow, nodes: [replica], section: "rule 5",
                 message: """
                     30 round trips after the last write R\(replica) has not applied '\(first)', and \
                     \(missing.count - 1) more.
                     """,
                 question: "Who tells the others that a slot is decided, and what do they do when they hear it?")
+            try world.report(failure.citing("5B.20"))
         }
     }
 }

@@ -32,7 +32,7 @@ final class MasterRulesTests: XCTestCase {
         var rules = MasterRules()
         do throws(LabFailure) {
             try body(&rules)
-            XCTAssertNil(kind, file: file, line: line)
+            XCTAssertEqual(rules.takeSlips().first?.kind, kind, file: file, line: line)
         } catch {
             XCTAssertEqual(error.kind, kind, error.message, file: file, line: line)
         }
@@ -100,8 +100,10 @@ final class MasterRulesTests: XCTestCase {
         expect(.ballotReused) { (rules) throws(LabFailure) in
             for receiver in [1, 2] { try rules.replica(0, didAsk: receiver, first) }
         }
-        expect(.ballotReused) { (rules) throws(LabFailure) in try rules.replica(1, didAsk: 2, first) }
-        expect(.ballotReused) { (rules) throws(LabFailure) in
+        expect(.malformedBallot) { (rules) throws(LabFailure) in
+            try rules.replica(1, didAsk: 2, first)
+        }
+        expect(.malformedBallot) { (rules) throws(LabFailure) in
             try rules.replica(0, didAsk: 1, request(a1, value(1, 1, 0), 0))
         }
     }
@@ -143,7 +145,7 @@ final class MasterRulesTests: XCTestCase {
                 try rules.look(at: 1, a1, after)
             }
         }
-        expect(.voteWentBack) { (rules) throws(LabFailure) in
+        expect(.needlessRefusal) { (rules) throws(LabFailure) in
             try rules.replica(1, didAnswer: request(a1, value(1, 1, 0), 2), .refused(Ballot(number: 1, proposer: 2)))
         }
     }
@@ -227,7 +229,7 @@ final class MasterRulesTests: XCTestCase {
         var known = SlotState()
         known.value = value(nil, 1, 1)
         for (answer, kind) in [
-            (value(1, 1, 1, 1), nil), (value(nil, 1, 1, 1), .wrongVote), (value(1, 1, 0, 1), .wrongVote),
+            (value(1, 1, 1, 1), nil), (value(nil, 1, 1, 1), .slotLeftEmpty), (value(1, 1, 0, 1), .wrongVote),
             (value(1, 1, 1), .wrongVote),
         ] as [(SlotValue, LabFailure.Kind?)] {
             expect(kind) { (rules) throws(LabFailure) in
@@ -265,7 +267,7 @@ final class MasterRulesTests: XCTestCase {
     /// any.
     func testTheFirstOfEqualsComesFirst() {
         for order in [[a1, b1], [b1, a1]] {
-            expect(order[0] == a1 ? nil : .ordersDiffer) { (rules) throws(LabFailure) in
+            expect(order[0] == a1 ? nil : .outOfTurn) { (rules) throws(LabFailure) in
                 try decide(request(a1, value(1, 1, 1)), by: 1, &rules)
                 try decide(request(b1, value(2, 1, 1), by: 1), by: 2, &rules)
                 for slot in order { try rules.replica(0, didApply: slot, write(slot == a1 ? 1 : 2)) }

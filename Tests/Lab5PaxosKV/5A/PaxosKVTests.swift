@@ -55,26 +55,32 @@ final class PaxosKVTests: LabTestCase {
             for number in 0..<writes { try await client.append("x", "\(number) ") }
             let (calls, limit) = (prepares.count + accepts.count, writes * 2 * cluster.size)
             let roundTrips = (cluster.now - start) / cluster.roundTrip / Double(writes)
+            let longest = 6.1
+            cluster.world.enforces(limit / writes, "calls", .tooManyRPCs)
+            cluster.world.enforces(longest, "round trips", .tooSlow)
             if calls > limit {
-                throw LabFailure(
-                    .tooManyRPCs, section: "2.5",
-                    message: """
-                        \(writes) writes by one client alone took \(calls) calls between servers; \(limit) are enough.
-                        """,
-                    question: """
-                        Does the clerk remember the newest version that it knows, and does a proposer ask each \
-                        acceptor once?
-                        """)
+                try cluster.world.report(
+                    LabFailure(
+                        .tooManyRPCs, section: "2.5",
+                        message: """
+                            \(writes) writes by one client alone took \(calls) calls between servers; \(limit) are \
+                            enough.
+                            """,
+                        question: """
+                            Does the clerk remember the newest version that it knows, and does a proposer ask each \
+                            acceptor once?
+                            """))
             }
-            if roundTrips > 6.1 {
-                throw LabFailure(
-                    .tooSlow, section: "2.5",
-                    message: """
-                        \(writes) writes by one client alone took \
-                        \(roundTrips.formatted(.number.precision(.fractionLength(1)))) round trips each; 6 are enough: \
-                        one to the server, and its two phases.
-                        """,
-                    question: "What does a proposer wait for that nobody else hinders?")
+            if roundTrips > longest {
+                try cluster.world.report(
+                    LabFailure(
+                        .tooSlow, section: "2.5",
+                        message: """
+                            \(writes) writes by one client alone took \
+                            \(roundTrips.formatted(.number.precision(.fractionLength(1)))) round trips each; 6 are \
+                            enough: one to the server, and its two phases.
+                            """,
+                        question: "What does a proposer wait for that nobody else hinders?"))
             }
         }
     }
@@ -173,18 +179,20 @@ final class PaxosKVTests: LabTestCase {
             try await late.append("x", "!")
             try await cluster.makeClient().expect("\(versions - 1)!", at: "x")
             let (roundTrips, limit) = ((cluster.now - start) / cluster.roundTrip, versions)
+            cluster.world.enforces(limit, "round trips", .tooSlow)
             guard roundTrips > Double(limit) else { return }
-            throw LabFailure(
-                .tooSlow, section: nil,
-                message: """
-                    a client that had missed \(versions) versions, and one that knew none, took \
-                    \(roundTrips.formatted(.number.precision(.fractionLength(0)))) round trips to write and to read; \
-                    \(limit) are allowed.
-                    """,
-                question: """
-                    If an acceptor has accepted something in a version, what is known of the versions before it? Then \
-                    who is behind needn't look at each.
-                    """)
+            try cluster.world.report(
+                LabFailure(
+                    .tooSlow, section: nil,
+                    message: """
+                        a client that had missed \(versions) versions, and one that knew none, took \
+                        \(roundTrips.formatted(.number.precision(.fractionLength(0)))) round trips to write and to \
+                        read; \(limit) are allowed.
+                        """,
+                    question: """
+                        If an acceptor has accepted something in a version, what is known of the versions before it? \
+                        Then who is behind needn't look at each.
+                        """))
         }
     }
 
@@ -286,15 +294,17 @@ extension PaxosCluster {
     fileprivate func expectAnAppend(when situation: String) async throws {
         let (client, start) = (makeClient(), now)
         try await client.append("x", ".")
-        let duration = now - start
-        guard duration > .seconds(3) else { return }
-        throw LabFailure(
-            .tooSlow, nodes: [client.machineNumber],
-            message: "\(situation), and an append by a new client took \(duration.inSeconds) s; 3 are allowed.",
-            question: """
-                How long does a clerk stay with a server that is silent, or that can't decide anything, and whom does \
-                it ask then?
-                """)
+        let (duration, limit) = (now - start, Duration.seconds(3))
+        world.enforces(limit, .tooSlow)
+        guard duration > limit else { return }
+        try world.report(
+            LabFailure(
+                .tooSlow, nodes: [client.machineNumber],
+                message: "\(situation), and an append by a new client took \(duration.inSeconds) s; 3 are allowed.",
+                question: """
+                    How long does a clerk stay with a server that is silent, or that can't decide anything, and whom \
+                    does it ask then?
+                    """))
     }
 
     /// Clients reach nobody for a minute, or somewhat less. When they do again, what they had asked for is soon done.
@@ -310,10 +320,11 @@ extension PaxosCluster {
             for client in clients { connect(client, to: Set(0..<size)) }
             let start = now
             try await group.waitForAll()
-            let duration = now - start
-            guard duration > .seconds(10) else { return }
+            let (duration, limit) = (now - start, Duration.seconds(10))
+            world.enforces(limit, .unanswered)
+            guard duration > limit else { return }
             throw LabFailure(
-                .tooSlow, nodes: clients.map(\.machineNumber),
+                .unanswered, nodes: clients.map(\.machineNumber),
                 message: """
                     clients had reached no server for up to a minute, and when they did again their appends took \
                     \(duration.inSeconds) s; 10 are allowed.
@@ -336,11 +347,14 @@ extension PaxosCluster {
             isDone.isSet = true
         }
         var calls: Int { world.network.traffic.calls - before }
+        let (limit, mostCalls) = (Duration.seconds(10), 20_000)
+        world.enforces(limit, .unanswered)
+        world.enforces(mostCalls, "calls", .unanswered)
         // Proposers that multiply would use up the steps of the run before the time is over, and that explains nothing.
-        try await world.wait(within: .seconds(10)) { isDone.isSet || calls > 20_000 }
+        try await world.wait(within: limit) { isDone.isSet || calls > mostCalls }
         guard !isDone.isSet else { return }
         throw LabFailure(
-            .tooSlow, nodes: Array(0..<size),
+            .unanswered, nodes: Array(0..<size),
             message: """
                 for 5 s three clients asked for an append to one key, while no server could reach another. Since then \
                 all have talked for \((now - start).inSeconds) s, in \(calls) calls, and not all three are done.

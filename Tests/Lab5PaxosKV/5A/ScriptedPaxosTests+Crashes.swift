@@ -36,9 +36,10 @@ extension ScriptedPaxosTests {
                 }
                 try await cluster.expect(cluster.propose("v1b", at: x, by: 0), "v1b")
                 if let vote = cluster.inspect(witness, x)?.vote, vote.ballot <= used {
-                    throw cluster.wrongDecision(
-                        "S0 used ballot \(used.oneLine), restarted, and proposes in \(vote.ballot.oneLine).",
-                        nodes: [0])
+                    throw LabFailure(
+                        .notDurable, nodes: [0], section: "2.5",
+                        message: "S0 used ballot \(used.oneLine), restarted, and proposes in \(vote.ballot.oneLine).",
+                        question: "Is the largest number that a proposer has used on its disk before it uses it?")
                 }
                 for rule in others { rule.end() }
                 for server in 0..<cluster.size { try await cluster.expect(cluster.read(x, by: server), "v1b") }
@@ -134,10 +135,12 @@ extension ScriptedPaxosTests {
             let client = cluster.makeClient()
             for version in 201...300 { try await client.expect(nil, at: "x", version: version) }
             try await cluster.expect(cluster.propose("w", at: Instance(key: "y", version: 1), by: 0), "w")
+            let bound = 300
+            cluster.world.enforces(bound, "bytes", .memoryGrows)
             for server in 0..<cluster.size {
                 let grown = cluster.diskSize(of: server) - before[server]
-                guard grown > 300 else { continue }
-                throw LabFailure(
+                guard grown > bound else { continue }
+                let failure = LabFailure(
                     .memoryGrows, nodes: [server], section: "2.5",
                     message: """
                         299 versions that nobody had written were read, and one was written. S\(server)'s disk holds \
@@ -147,6 +150,7 @@ extension ScriptedPaxosTests {
                         Who only asks needs no promise: the ballot zero is granted and leaves nothing behind. Or can \
                         one promise stand for all versions in which nothing was accepted?
                         """)
+                try cluster.world.report(failure)
             }
         }
     }
@@ -220,14 +224,16 @@ extension PaxosCluster {
         let blocked = block(3, from: [2, 3])
         let reading = read(x, by: 3)
         try await pass(50)
-        guard !reading.isOver else {
-            throw LabFailure(
-                .wrongDecision, nodes: [3], section: "2.2",
+        // The value is chosen, so returning it is safe. The next step finds a read that counts two as a majority.
+        if reading.isOver {
+            let failure = LabFailure(
+                .networkBypassed, nodes: [3], section: "2.2",
                 message: "S3 read a value and returned, though only S0 and S1 of four acceptors got its messages.",
                 question: """
                     How many acceptors of four are a majority? And is a server's own acceptor asked by message, like \
                     the others?
                     """)
+            try world.report(failure)
         }
         for rule in blocked { rule.end() }
         try await expect(reading, "v")
@@ -251,7 +257,9 @@ extension PaxosCluster {
         try await pass(3000)
         for rule in blocked { rule.end() }
         servers.startAll()
-        if try await world.wait(within: .seconds(10), until: { proposals.allSatisfy(\.isOver) }) { return }
+        let limit = Duration.seconds(10)
+        world.enforces(limit, .noDecision)
+        if try await world.wait(within: limit, until: { proposals.allSatisfy(\.isOver) }) { return }
         throw LabFailure(
             .noDecision, nodes: [0], section: "2.4",
             message: """

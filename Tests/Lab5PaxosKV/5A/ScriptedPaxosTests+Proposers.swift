@@ -79,7 +79,7 @@ extension ScriptedPaxosTests {
             try await cluster.pass(3)
             // A proposer that gives up on silent acceptors begins again; one that waits will hear these answers in
             // time.
-            try? await cluster.until("", within: 60) { attempts.count > 1 }
+            try await cluster.wait(roundTrips: 60) { attempts.count > 1 }
             cluster.crash(1)
             cluster.crash(2)
             late.end()
@@ -212,13 +212,15 @@ extension PaxosCluster {
         let count = calls.count + accepts.count
         calls.end()
         accepts.end()
+        world.enforces(limit, "calls", .tooManyRPCs)
         guard count > limit else { return }
-        throw LabFailure(
-            .tooManyRPCs, section: "2.5",
-            message: "to \(deed), with nobody else there, took \(count) calls; \(limit) are enough.",
-            question: """
-                Each phase asks each acceptor once. Who is asked more often, or in a third phase? Or was a ballot \
-                refused, being below one that this server had heard of?
-                """)
+        try world.report(
+            LabFailure(
+                .tooManyRPCs, section: "2.5",
+                message: "to \(deed), with nobody else there, took \(count) calls; \(limit) are enough.",
+                question: """
+                    Each phase asks each acceptor once. Who is asked more often, or in a third phase? Or was a ballot \
+                    refused, being below one that this server had heard of?
+                    """))
     }
 }

@@ -16,9 +16,15 @@ final class ScriptedPaxosTests: LabTestCase {
             try cluster.expect(try await script.prepare(second, x, at: [1, 2]), [nil, nil], after: [first, .zero])
             let refused = try await script.accept(hundred, in: first, x, at: [0, 1])
             try cluster.expectGrants(refused.map(\.isGranted), [true, false], of: x)
-            guard refused[1].promised == second else {
-                throw cluster.wrongDecision(
-                    "S1 refuses \(first.oneLine), and says that it promised \(refused[1].promised.oneLine).")
+            if refused[1].promised != second {
+                try cluster.world.report(
+                    LabFailure(
+                        .impreciseReply, nodes: [1], section: "2.2",
+                        message: """
+                            S1 refuses \(first.oneLine), and says that it promised \(refused[1].promised.oneLine); it \
+                            promised \(second.oneLine).
+                            """,
+                        question: "Which ballot does a refusal report?"))
             }
             let accepted = try await script.accept(twoHundred, in: second, x, at: [1, 2])
             try cluster.expectGrants(accepted.map(\.isGranted), [true, true], of: x)
@@ -139,16 +145,21 @@ final class ScriptedPaxosTests: LabTestCase {
                     return true
                 })
             try await cluster.expect(cluster.propose("v", at: x, by: 0), "v")
-            guard ballots.seen.count > 3 else { return try await cluster.refuseAValue(of: 0) }
-            throw LabFailure(
-                .noDecision, nodes: [0], section: "2.4",
-                message: """
-                    acceptors had promised numbers up to 5000, and S0 attempted \(ballots.seen.count) ballots until it \
-                    was above them: \(ballots.seen.sorted().map(\.oneLine).joined(separator: ", ")).
-                    """,
-                question: """
-                    Of all the promised ballots that the refusals tell, with which one does the next attempt begin?
-                    """)
+            let bound = 3
+            cluster.world.enforces(bound, "ballots", .tooManyRPCs)
+            if ballots.seen.count > bound {
+                let failure = LabFailure(
+                    .tooManyRPCs, nodes: [0], section: "2.4",
+                    message: """
+                        acceptors had promised numbers up to 5000, and S0 attempted \(ballots.seen.count) ballots \
+                        until it was above them: \(ballots.seen.sorted().map(\.oneLine).joined(separator: ", ")).
+                        """,
+                    question: """
+                        Of all the promised ballots that the refusals report, above which does the next attempt begin?
+                        """)
+                try cluster.world.report(failure)
+            }
+            try await cluster.refuseAValue(of: 0)
         }
     }
 
@@ -173,7 +184,9 @@ final class ScriptedPaxosTests: LabTestCase {
                 for rule in blocked { rule.end() }
                 let others = cluster.block(1, from: [0])
                 accepts.end()
-                try await cluster.expect(proposal, third ?? (isRead ? nil : "own"))
+                // Finishing "foo" when nobody reports a vote is safe, and an invariant has reported that slip.
+                let isBorrowed = try await cluster.end(of: proposal)?.content == "foo" && third == nil
+                if !isBorrowed { try await cluster.expect(proposal, third ?? (isRead ? nil : "own")) }
                 for rule in others + [prepares] { rule.end() }
             }
         }
@@ -231,30 +244,32 @@ extension PaxosCluster {
         let late = messages.count(.requests(Prepare.self, from: [server]) { $0.ballot > .zero && $0.ballot < larger })
         try await expect(proposal, "v")
         guard late.count > 0 else { return }
-        throw LabFailure(
-            .noDecision, nodes: [server], section: "2.4",
-            message: """
-                acceptors refused S\(server)'s value, for they had promised \(larger.oneLine), and said so. Its next \
-                attempt was in a smaller ballot.
-                """,
-            question: "What does a proposer learn from a refusal, in the first phase and in the second?")
+        try world.report(
+            LabFailure(
+                .tooManyRPCs, nodes: [server], section: "2.4",
+                message: """
+                    acceptors refused S\(server)'s value, for they had promised \(larger.oneLine), and said so. Its \
+                    next attempt was in a smaller ballot.
+                    """,
+                question: "What does a proposer learn from a refusal, in the first phase and in the second?"))
     }
 
     /// These acceptors must promise, and tell these votes, and which ballots they had promised before.
     fileprivate func expect(_ promises: [Promise], _ expected: [PaxosValue?], after earlier: [Ballot]) throws {
         try expectGrants(promises.map(\.isGranted), promises.map { _ in true }, of: promises[0].instance)
         for (promise, ballot) in zip(promises, earlier) where promise.promised != ballot {
-            throw LabFailure(
-                .wrongReply, nodes: [promise.from], section: "2.2",
+            let failure = LabFailure(
+                .impreciseReply, nodes: [promise.from], section: "2.2",
                 message: """
                     S\(promise.from) promises \(promise.ballot.oneLine) and says that the largest ballot that it had \
                     promised before was \(promise.promised.oneLine); it was \(ballot.oneLine).
                     """,
                 question: "Is the answer made of what the acceptor knew before this request, or of what it knows now?")
+            try world.report(failure)
         }
         for (promise, value) in zip(promises, expected) where promise.vote?.value != value {
             throw LabFailure(
-                .wrongReply, nodes: [promise.from], section: "2.2",
+                .brokenPromise, nodes: [promise.from], section: "2.2",
                 message: """
                     S\(promise.from) promises \(promise.ballot.oneLine) and tells \
                     \(promise.vote.map { "its vote for '\($0.value.content)'" } ?? "no vote"), but it has accepted \

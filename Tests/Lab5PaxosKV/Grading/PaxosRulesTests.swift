@@ -33,7 +33,7 @@ final class PaxosRulesTests: XCTestCase {
         var rules = PaxosRules(servers: 3)
         do throws(LabFailure) {
             try body(&rules)
-            XCTAssertNil(kind, file: file, line: line)
+            XCTAssertEqual(rules.takeSlips().first?.kind, kind, file: file, line: line)
         } catch {
             XCTAssertEqual(error.kind, kind, error.message, file: file, line: line)
         }
@@ -95,12 +95,12 @@ final class PaxosRulesTests: XCTestCase {
     func testWrongBallots() {
         for wrong in [ballot(0), ballot(1, 0), ballot(1, 2)] {
             expect(.wrongBallot) { (rules) throws(LabFailure) in
-                try rules.server(0, didAsk: Prepare(instance: x, ballot: wrong))
+                rules.server(0, didAsk: Prepare(instance: x, ballot: wrong))
             }
         }
         expect(nil) { (rules) throws(LabFailure) in
-            try rules.server(0, didAsk: Prepare(instance: x, ballot: .zero))
-            try rules.server(1, didAsk: Prepare(instance: x, ballot: ballot(7, 2)))
+            rules.server(0, didAsk: Prepare(instance: x, ballot: .zero))
+            rules.server(1, didAsk: Prepare(instance: x, ballot: ballot(7, 2)))
         }
     }
 
@@ -145,7 +145,7 @@ final class PaxosRulesTests: XCTestCase {
             Promise(prepare, from: 0, isGranted: false, promised: ballot(1), vote: nil),
             Promise(prepare, from: 0, isGranted: false, promised: ballot(2), vote: nil),
         ] {
-            expect(.wrongReply) { (rules) throws(LabFailure) in
+            expect(wrong.isGranted ? .wrongReply : .impreciseReply) { (rules) throws(LabFailure) in
                 try rules.acceptor(0, didAnswer: prepare, wrong)
             }
         }
@@ -176,7 +176,7 @@ final class PaxosRulesTests: XCTestCase {
         expect(.unbackedValue, propose(two, with: [voted, promise(ballot(2), by: 2, vote: newer)]))
         expect(nil, propose(one, with: [voted, promise(ballot(2), by: 2, vote: newer)]))
         // Nobody tells a vote: then it must be the proposer's own, if that is known.
-        for (server, kind) in [(nil, .unbackedValue), (1, .unbackedValue), (0, nil)] as [(Int?, LabFailure.Kind?)] {
+        for (server, kind) in [(nil, .borrowedValue), (1, .borrowedValue), (0, nil)] as [(Int?, LabFailure.Kind?)] {
             expect(kind) { (rules) throws(LabFailure) in
                 rules.value(one, isGivenTo: server)
                 try propose(one, with: [empty, promise(ballot(2), by: 2)])(&rules)

@@ -34,7 +34,7 @@ extension MultiMasterCluster {
 
     /// A replica is cut off, and its clients give up a write and a read: their tasks are cancelled. Nobody else has
     /// heard of the write's slot, so when the replica is back it must finish that itself, or no read returns there.
-    /// - Throws: `notSettled`.
+    /// - Throws: `tooSlow` or `notSettled`.
     public func giveUp(at replica: Int) async throws {
         guard let running = replicas.running[replica] else { return }
         setLinks(of: replica, areUp: false)
@@ -53,17 +53,20 @@ extension MultiMasterCluster {
         try await pass(12)
         setLinks(of: replica, areUp: true)
         let reading = read(by: replica)
-        if try await world.wait(within: roundTrip * 100, until: { reading.isOver }) { return }
-        throw LabFailure(
-            .notSettled, nodes: [replica], section: "rule 9",
-            message: """
-                R\(replica) was cut off, and its clients gave up a write and a read: their tasks were cancelled. For \
-                100 round trips it has reached the others again, and a new read there has not returned.
-                """,
-            question: """
-                A slot stays open when its client gives up, and only its owner may know of it. Who finishes it then? \
-                What does a task leave behind that ends with a CancellationError?
-                """)
+        let (requirement, isOver) = (enforce(roundTrips: 100), { reading.isOver })
+        if try await world.wait(within: roundTrip * 100, until: isOver) { return }
+        try await awaitOverdue(citing: requirement, until: isOver) { kind in
+            LabFailure(
+                kind, nodes: [replica], section: "rule 9",
+                message: """
+                    R\(replica) was cut off, and its clients gave up a write and a read: their tasks were cancelled. \
+                    For 100 round trips it has reached the others again, and a new read there has not returned.
+                    """,
+                question: """
+                    A slot stays open when its client gives up, and only its owner may know of it. Who finishes it \
+                    then? What does a task leave behind that ends with a CancellationError?
+                    """)
+        }
     }
 
     /// Clients write and read everywhere; each that hears nothing for long asks another replica.

@@ -8,44 +8,51 @@ extension MultiMasterCluster {
     /// - Parameters:
     ///   - fact: what that is, in words: "R0 asks for its write to be accepted".
     ///   - roundTrips: how long it may take.
-    /// - Throws: `notSettled` if it doesn't happen.
+    /// - Throws: `tooSlow` if it happens late, and `notSettled` if it doesn't happen.
     public func until(_ fact: String, within roundTrips: Double = 100, _ hasHappened: () -> Bool) async throws {
-        let end = world.now + roundTrip * roundTrips
-        while !hasHappened() {
-            guard world.now < end else {
-                throw LabFailure(
-                    .notSettled, section: "rule 9",
-                    message: "in \(roundTrips.formatted()) round trips it didn't happen that \(fact).",
-                    question: "What does the replica wait for? One of the others is enough, and one may be silent.")
-            }
-            try await world.sleep(for: .microseconds(500))
+        let requirement = enforce(roundTrips: roundTrips)
+        awaited = (now, { fact })
+        defer { awaited = nil }
+        if try await wait(roundTrips: roundTrips, until: hasHappened) { return }
+        try await awaitOverdue(citing: requirement, until: hasHappened) { kind in
+            LabFailure(
+                kind, section: "rule 9",
+                message: "in \(roundTrips.formatted()) round trips it didn't happen that \(fact).",
+                question: "What does the replica wait for? One of the others is enough, and one may be silent.")
         }
     }
 
     /// A call must end in time, from now on.
     /// - Returns: what a read has found; nil for a write.
-    /// - Throws: `notSettled`.
+    /// - Throws: `tooSlow` or `notSettled`.
     @discardableResult
     public func end(of call: ClientCall, within roundTrips: Double = 100) async throws -> String? {
-        let limit = world.now + roundTrip * (roundTrips + 0.01)
-        try? await until("", within: roundTrips + 1) { call.isOver }
-        if let end = call.end, end <= limit { return call.value }
+        let (limit, requirement) = (world.now + roundTrip * (roundTrips + 0.01), enforce(roundTrips: roundTrips))
+        awaited = (now, { "R\(call.replica) returns from \(call.write?.oneLine ?? "a read")" })
+        defer { awaited = nil }
+        let isOver = { call.isOver }
+        if try await wait(roundTrips: roundTrips + 1, until: isOver), let end = call.end, end <= limit {
+            return call.value
+        }
         let deed = call.write.map { "do \($0.oneLine)" } ?? "let its store be read"
         let places = slots(of: call).map { slot in
             let known = (0..<size).map { "R\($0) \(words(of: inspect($0, slot)))" }
-            return "\(slot): \(known.joined(separator: ", "))"
+            return " \(slot): \(known.joined(separator: ", "))."
         }
-        throw LabFailure(
-            .notSettled, nodes: [call.replica], section: "rule 9",
-            message: """
-                R\(call.replica) was asked to \(deed), and has not returned after \(roundTrips.formatted()) round \
-                trips, though another replica answers it. \(places.joined(separator: "; "))
-                """,
-            question: """
-                Whom does the replica ask, how long does it wait for one that is silent, and who is asked then? And \
-                who finishes the slots that this one waits for, and how many at a time? If a write has lost its slot: \
-                does it get another, each time?
-                """)
+        try await awaitOverdue(citing: requirement, until: isOver) { kind in
+            LabFailure(
+                kind, nodes: [call.replica], section: "rule 9",
+                message: """
+                    R\(call.replica) was asked to \(deed), and has not returned after \(roundTrips.formatted()) round \
+                    trips, though another replica answers it.\(places.joined())
+                    """,
+                question: """
+                    Whom does the replica ask, how long does it wait for one that is silent, and who is asked then? \
+                    And who finishes the slots that this one waits for, and how many at a time? If a write has lost \
+                    its slot: does it get another, each time?
+                    """)
+        }
+        return call.value
     }
 
     /// A write must take one round trip.
@@ -54,8 +61,9 @@ extension MultiMasterCluster {
         try await end(of: call)
         guard let end = call.end, let write = call.write else { return }
         let roundTrips = (end - call.start) / roundTrip
+        world.enforces(1, "round trip", .tooSlow)
         guard roundTrips > 1.01 else { return }
-        throw LabFailure(
+        let failure = LabFailure(
             .tooSlow, nodes: [call.replica], section: "rule 8",
             message: """
                 \(write.oneLine) took R\(call.replica) \
@@ -66,6 +74,7 @@ extension MultiMasterCluster {
                 What does the replica do before it asks, and what after the answer? Nobody else proposes in its \
                 column, and one of the others with itself is a majority.
                 """)
+        try world.report(failure)
     }
 
     private func words(of state: SlotState?) -> String {

@@ -48,13 +48,15 @@ extension MultiMasterCluster: MessageWatcher {
     /// What is decided nobody refuses to hear: before anybody would finish the slot the replica must know it.
     private func expect(_ replica: Int, toKnow decision: CommitSlot) {
         let life = replicas.running[replica]?.replica
-        world.after(roundTrip * 3) { [weak self] in
+        let roundTrips = 3
+        world.enforces(roundTrips, "round trips", .tooSlow, citing: "5B.20")
+        world.after(roundTrip * roundTrips) { [weak self] in
             guard let self, replicas.running[replica]?.replica === life,
                 inspect(replica, decision.slot)?.isCommitted == false
             else { return }
-            world.fail(
+            world.violate(
                 LabFailure(
-                    .notSettled, nodes: [replica], section: "rule 5",
+                    .tooSlow, nodes: [replica], section: "rule 5",
                     message: """
                         R\(replica) was told that \(decision.slot) is decided as \(decision.value.oneLine), and three \
                         round trips later it doesn't know that.
@@ -62,7 +64,8 @@ extension MultiMasterCluster: MessageWatcher {
                     question: """
                         CommitSlot has no ballot, and is never refused: does it matter what the replica had promised \
                         or accepted there?
-                        """))
+                        """
+                ).citing("5B.20"))
         }
     }
 
@@ -90,9 +93,10 @@ extension MultiMasterCluster: MessageWatcher {
     /// Whether to read a disk: the less often the more is on it, since that is how long it takes.
     private func isTrialDue(_ slots: Int) -> Bool { slots <= 8 || trialChoices.chance(4 / Double(slots)) }
 
-    /// Ends the run if a rule is broken.
+    /// Reports slips, and ends the run if any other rule is broken.
     func check(_ body: (inout MasterRules) throws(LabFailure) -> Void) {
         do throws(LabFailure) { try body(&rules) } catch { world.fail(error) }
+        for slip in rules.takeSlips() { world.violate(slip) }
     }
 }
 

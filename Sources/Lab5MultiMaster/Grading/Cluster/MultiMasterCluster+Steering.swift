@@ -46,17 +46,20 @@ extension MultiMasterCluster {
     ///   - mayAccept: whether it may accept. It may always refuse, for it may have promised itself a larger ballot.
     ///   - replica: who is asked.
     ///   - request: what for.
-    /// - Throws: `wrongAnswer` if it accepts and may not, or does neither.
+    /// - Throws: `wrongAnswer` if it accepts and may not, and `notSettled` if it neither accepts nor refuses.
     public func expect(mayAccept: Bool, whenAsking replica: Int, for request: AcceptSlot) async throws {
         let platform = world.boot(scriptMachine, disk: SimulatedDisk())
         let peer = Peer(from: Node(platform: platform), to: replica, name: world.names[replica])
-        let reply = await peer.call(request, timeout: .seconds(1))
+        let limit = Duration.seconds(1)
+        world.enforces(limit, .notSettled)
+        let reply = await peer.call(request, timeout: limit)
         world.crash(platform)
         switch reply {
         case .accepted where mayAccept, .refused: return
         default:
+            let kind: LabFailure.Kind = if case .accepted = reply { .wrongAnswer } else { .notSettled }
             throw LabFailure(
-                .wrongAnswer, nodes: [replica], section: "rule 3",
+                kind, nodes: [replica], section: "rule 3",
                 message: """
                     R\(replica) was asked to accept \(request.value.oneLine) for \(request.slot) in ballot \
                     \(request.ballot.words), and \(reply.map { "answers \(oneLine($0))" } ?? "doesn't answer"). It \

@@ -40,6 +40,8 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     var isBegun = false
     /// Decides when a disk is read.
     var trialChoices: ChoiceStream
+    /// What the test is waiting for, in words that follow "until".
+    var awaited: (since: VirtualTime, fact: () -> String)?
     private var writes = 0
     /// The machine on which the test plays a replica.
     private(set) lazy var scriptMachine = world.addMachine("script", isServer: false)

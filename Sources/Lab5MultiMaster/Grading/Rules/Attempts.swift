@@ -38,7 +38,7 @@ struct Attempts {
         let attempt = Attempt(slot: request.slot, ballot: request.ballot)
         guard request.ballot.number >= 1, request.ballot.proposer == sender + 1 else {
             throw LabFailure(
-                .ballotReused, nodes: [sender], section: "rule 2",
+                .malformedBallot, nodes: [sender], section: "rule 2",
                 message: """
                     R\(sender) uses ballot \(request.ballot.words) for \(request.slot). Its ballots have numbers from \
                     1, and \(sender + 1) as their proposer.

@@ -70,16 +70,17 @@ struct Choices {
 
     /// A replica accepts a value.
     /// - Parameter known: what it knew when it was asked; nil if that is uncertain.
+    /// - Returns: a slip, if it leaves the slot empty without need.
     mutating func replica(
         _ replica: Int, didAccept value: SlotValue, _ request: AcceptSlot, knowing known: SlotState?
-    ) throws(LabFailure) {
+    ) throws(LabFailure) -> LabFailure? {
         let vote = Vote(slot: request.slot, ballot: request.ballot)
         accepted[vote] = accepted[vote] ?? value
-        guard let known, !known.isCommitted else { return }
+        guard let known, !known.isCommitted else { return nil }
         let last = max(known.voted, request.voted)
         guard last > .zero else { return try check(value, of: replica, request, known.value) }
         let votes = [(known.voted, known.value), (request.voted, request.value)].filter { $0.0 == last }.compactMap(\.1)
-        guard let first = votes.first, !votes.contains(value) else { return }
+        guard let first = votes.first, !votes.contains(value) else { return nil }
         throw LabFailure(
             .wrongVote, nodes: [replica], section: "rule 3",
             message: """
@@ -96,12 +97,15 @@ struct Choices {
     /// Neither of the two has accepted anything.
     private func check(
         _ value: SlotValue, of replica: Int, _ request: AcceptSlot, _ own: SlotValue?
-    ) throws(LabFailure) {
+    ) throws(LabFailure) -> LabFailure? {
         let seen = request.value.dependencies.union(own?.dependencies ?? Frontier())
         let write = request.value.write ?? own?.write
-        if write == nil || value.write == write, value.dependencies.isSuperset(of: seen) { return }
-        throw LabFailure(
-            .wrongVote, nodes: [replica], section: "rule 3",
+        let seesAll = value.dependencies.isSuperset(of: seen)
+        if write == nil || value.write == write, seesAll { return nil }
+        // A write that loses its slot gets another, so that does no harm.
+        let isHarmless = seesAll && value.write == nil
+        let failure = LabFailure(
+            isHarmless ? .slotLeftEmpty : .wrongVote, nodes: [replica], section: "rule 3",
             message: """
                 R\(replica) is asked to accept \(request.value.oneLine) for \(request.slot), where it had \
                 \(own.map { "written down \($0.oneLine)" } ?? "nothing"). Neither of the two has accepted anything \
@@ -111,5 +115,7 @@ struct Choices {
                 What is only written down binds nobody. If one of the two knows the write, what stands there, and \
                 after what?
                 """)
+        guard isHarmless else { throw failure }
+        return failure
     }
 }

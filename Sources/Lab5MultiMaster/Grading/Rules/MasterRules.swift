@@ -19,6 +19,13 @@ struct MasterRules {
     private var proposed: [RequestID: Set<Slot>] = [:]
     /// Of each column, how many slots are decided from its first on without a gap.
     private var decided = Frontier()
+    private var slips: [LabFailure] = []
+
+    /// Returns the slips that were found since the last call. They are not thrown, because a run goes on after them.
+    mutating func takeSlips() -> [LabFailure] {
+        defer { slips = [] }
+        return slips
+    }
 
     // MARK: - Messages
 
@@ -48,14 +55,15 @@ struct MasterRules {
             try self.replica(replica, takesForDecided: value, at: request.slot)
         case .refused(let ballot):
             guard ballot <= request.ballot else { return }
-            throw LabFailure(
-                .voteWentBack, nodes: [replica], section: "rule 3",
+            let slip = LabFailure(
+                .needlessRefusal, nodes: [replica], section: "rule 3",
                 message: """
                     R\(replica) refuses ballot \(request.ballot.words) for \(request.slot), and says that it had \
                     promised \(ballot.words).
                     """,
                 question:
                     "A replica refuses only what is below its promise, and who is refused must hear which that is.")
+            slips.append(slip)
         }
     }
 
@@ -72,7 +80,9 @@ struct MasterRules {
         guard case .accepted(let value) = reply else { return }
         // What is decided must stand there, whatever this replica knew.
         let isDecided = value == slots.value(at: request.slot)
-        try choices.replica(replica, didAccept: value, request, knowing: isDecided ? nil : known)
+        if let slip = try choices.replica(replica, didAccept: value, request, knowing: isDecided ? nil : known) {
+            slips.append(slip)
+        }
     }
 
     /// An answer reaches who asked.
@@ -134,12 +144,14 @@ struct MasterRules {
             throw LabFailure(
                 .notDecided, nodes: [replica], section: "rule 10",
                 message: "R\(replica) applies \(slot), and nobody knows that to be decided.",
-                question: "Only what is decided is applied: what else may still come to stand there?")
+                question: "Only what is decided is applied: what else may still come to stand there?"
+            ).citing("5B.6")
         }
         let isDone = value.write.map { order.place(of: $0) != nil } ?? true
         if write == nil ? isDone : write == value.write {
             if order.isAhead(replica) {
-                try turns.replica(replica, isFirstToApply: slot) { slots.value(at: $0) }
+                let slip = turns.replica(replica, isFirstToApply: slot) { [slots] in slots.value(at: $0) }
+                if let slip { slips.append(slip) }
             }
             return try order.replica(replica, didApply: slot, write)
         }

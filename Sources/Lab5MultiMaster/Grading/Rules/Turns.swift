@@ -13,9 +13,10 @@ struct Turns {
 
     /// A replica applies a slot, and none has applied it before.
     /// - Parameter decided: what is decided for a slot; nil if nobody knows it.
+    /// - Returns: a slip, if it is another slot's turn.
     mutating func replica(
         _ replica: Int, isFirstToApply slot: Slot, decided: (Slot) -> SlotValue?
-    ) throws(LabFailure) {
+    ) -> LabFailure? {
         let heads = heads
         func needs(_ column: Int) -> [Int] {
             guard let value = decided(heads[column]) else { return [] }
@@ -26,10 +27,10 @@ struct Turns {
         let candidates = reached.filter { decided(heads[$0]) != nil }.map { (needs: needs($0).count, column: $0) }
         let turn = candidates.min { $0 < $1 }.map { heads[$0.column] } ?? slot
         applied.insert(slot)
-        guard turn != slot else { return }
+        guard turn != slot else { return nil }
         let needed = candidates.sorted { $0 < $1 }.map { "\(heads[$0.column]) needs \($0.needs)" }
-        throw LabFailure(
-            .ordersDiffer, nodes: [replica], section: "rule 10",
+        return LabFailure(
+            .outOfTurn, nodes: [replica], section: "rule 10",
             message: """
                 R\(replica) applies \(slot), and it is \(turn)'s turn. \
                 Of the other columns \(needed.joined(separator: ", ")).

@@ -8,45 +8,47 @@ extension PaxosCluster {
     /// - Parameters:
     ///   - fact: what that is, in words: "S0 asks for its value to be accepted".
     ///   - roundTrips: how long it may take.
-    /// - Throws: `noDecision` if it doesn't happen.
+    /// - Throws: `tooSlow` if it happens late, and `noDecision` if it doesn't happen.
     public func until(_ fact: String, within roundTrips: Double = 100, _ hasHappened: () -> Bool) async throws {
-        let end = world.now + roundTrip * roundTrips
-        while !hasHappened() {
-            guard world.now < end else {
-                throw LabFailure(
-                    .noDecision, section: "2.2",
-                    message: "in \(roundTrips.formatted()) round trips it didn't happen that \(fact).",
-                    question: """
-                        Whom has the proposer asked, who has answered, and what does it do next? A majority is enough; \
-                        after a refusal, or silence, it begins again.
-                        """)
-            }
-            try await world.sleep(for: .microseconds(500))
+        let requirement = enforce(roundTrips: roundTrips)
+        if try await wait(roundTrips: roundTrips, until: hasHappened) { return }
+        try await awaitOverdue(citing: requirement, until: hasHappened) { kind in
+            LabFailure(
+                kind, section: "2.2",
+                message: "in \(roundTrips.formatted()) round trips it didn't happen that \(fact).",
+                question: """
+                    Whom has the proposer asked, who has answered, and what does it do next? A majority is enough; \
+                    after a refusal, or silence, it begins again.
+                    """)
         }
     }
 
     /// A proposal must end in time.
     /// - Returns: the value.
-    /// - Throws: `noDecision`.
+    /// - Throws: `tooSlow` or `noDecision`.
     @discardableResult
     public func end(of proposal: Proposal, within roundTrips: Double = 100) async throws -> PaxosValue? {
-        let end = world.now + roundTrip * (roundTrips + 0.01)
-        try? await until("", within: roundTrips + 1) { proposal.isOver }
-        if proposal.isOver, proposal.time <= end { return proposal.value }
-        throw LabFailure(
-            .noDecision, nodes: [proposal.server], section: "2.4",
-            message: """
-                S\(proposal.server) was asked about \(proposal.instance.oneLine), and has not returned after \
-                \(roundTrips.formatted()) round trips, though a majority answers it. \(situation(of: proposal.instance))
-                """,
-            question: """
-                How many acceptors does the proposer wait for, how long for one that is silent, and what does it do \
-                when it is refused: with which ballot does it go on, and when?
-                """)
+        let (end, requirement) = (world.now + roundTrip * (roundTrips + 0.01), enforce(roundTrips: roundTrips))
+        let isOver = { proposal.isOver }
+        if try await wait(roundTrips: roundTrips + 1, until: isOver), proposal.time <= end { return proposal.value }
+        try await awaitOverdue(citing: requirement, until: isOver) { kind in
+            LabFailure(
+                kind, nodes: [proposal.server], section: "2.4",
+                message: """
+                    S\(proposal.server) was asked about \(proposal.instance.oneLine), and has not returned after \
+                    \(roundTrips.formatted()) round trips, though a majority answers it. \
+                    \(situation(of: proposal.instance))
+                    """,
+                question: """
+                    How many acceptors does the proposer wait for, how long for one that is silent, and what does it \
+                    do when it is refused: with which ballot does it go on, and when?
+                    """)
+        }
+        return proposal.value
     }
 
     /// A proposal must end in time with this value, or with none if it is nil.
-    /// - Throws: `noDecision` or `wrongDecision`.
+    /// - Throws: `tooSlow`, `noDecision` or `wrongDecision`.
     public func expect(_ proposal: Proposal, _ expected: String?, within roundTrips: Double = 100) async throws {
         let value = try await end(of: proposal, within: roundTrips)?.content
         guard value != expected else { return }
@@ -84,11 +86,11 @@ extension PaxosCluster {
     /// - Parameters:
     ///   - granted: whether each took part.
     ///   - expected: whether each should have.
-    /// - Throws: `wrongReply`.
+    /// - Throws: `brokenPromise` if one took part that should have refused, and otherwise `wrongReply`.
     public func expectGrants(_ granted: [Bool], _ expected: [Bool], of instance: Instance) throws {
         guard granted != expected else { return }
         throw LabFailure(
-            .wrongReply, section: "2.2",
+            zip(granted, expected).contains { $0 && !$1 } ? .brokenPromise : .wrongReply, section: "2.2",
             message: """
                 acceptors were asked to take part in a ballot of \(instance.oneLine); they said \(words(granted)), and \
                 it should be \(words(expected)). \(situation(of: instance))

@@ -22,7 +22,7 @@ extension PaxosCluster: MessageWatcher {
         _ request: Prepare, _ message: Message, _ rules: inout PaxosRules
     ) throws(LabFailure) {
         guard message.isReply else {
-            if isServer(message.sender) { try rules.server(message.sender, didAsk: request) }
+            if isServer(message.sender) { rules.server(message.sender, didAsk: request) }
             return
         }
         guard let promise = message.reply(to: Prepare.self) else { return }
@@ -91,9 +91,10 @@ extension PaxosCluster: MessageWatcher {
             question: "Of how many acceptors must a reader know that they have accepted nothing?")
     }
 
-    /// Ends the run if a rule is broken.
+    /// Reports slips, and ends the run if any other rule is broken.
     func check(_ body: (inout PaxosRules) throws(LabFailure) -> Void) {
         do throws(LabFailure) { try body(&rules) } catch { world.fail(error) }
+        for slip in rules.takeSlips() { world.violate(slip) }
     }
 }
 

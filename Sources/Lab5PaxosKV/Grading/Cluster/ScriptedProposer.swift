@@ -5,6 +5,9 @@ import LabKit
 public final class ScriptedProposer: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
+    /// How long an acceptor may take to answer.
+    fileprivate static let patience: Duration = .seconds(1)
+
     private let node: Node
     private let acceptors: [Peer]
 
@@ -74,7 +77,7 @@ public final class ScriptedProposer: @unchecked Sendable {
     private func ask<Request: RPC>(_ request: Request, at acceptors: [Int]) async throws -> [Request.Reply] {
         var replies: [Request.Reply] = []
         for acceptor in acceptors {
-            guard let reply = await self.acceptors[acceptor].call(request, timeout: .seconds(1)) else {
+            guard let reply = await self.acceptors[acceptor].call(request, timeout: Self.patience) else {
                 throw LabFailure(
                     .wrongReply, nodes: [acceptor], section: "2.2",
                     message: "S\(acceptor) doesn't answer \(oneLine(request)), though it runs and can be reached.",
@@ -91,6 +94,7 @@ extension PaxosCluster {
     public func makeScript() -> ScriptedProposer {
         let machine = world.addMachine("P\(scripts)", isServer: false)
         scripts += 1
+        world.enforces(ScriptedProposer.patience, .wrongReply)
         let platform = world.boot(machine, disk: SimulatedDisk())
         let node = Node(platform: platform)
         return ScriptedProposer(

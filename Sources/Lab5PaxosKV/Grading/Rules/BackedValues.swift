@@ -35,13 +35,14 @@ struct BackedValues {
     }
 
     /// A server proposes a value.
-    func check(_ request: Accept, from server: Int) throws(LabFailure) {
+    /// - Returns: a slip, if the value is safe to propose but not the server's own.
+    func check(_ request: Accept, from server: Int) throws(LabFailure) -> LabFailure? {
         let attempt = Attempt(proposer: server, instance: request.instance, ballot: request.ballot)
         let all = (promises[attempt] ?? [:]).sorted { $0.key < $1.key }.map { ($0.key, $0.value.vote) }
-        if isBacked(request.value, by: all.map(\.1)) { return }
+        if isBacked(request.value, by: all.map(\.1)) { return nil }
         if isFree(all.map(\.1)) {
-            if owners[request.value]?.contains(server) ?? true { return }
-            throw notItsOwn(request, server)
+            if owners[request.value]?.contains(server) ?? true { return nil }
+            return notItsOwn(request, server)
         }
         let votes = all.map { (acceptor, vote) -> String in
             guard let vote else { return "S\(acceptor) without a vote" }
@@ -57,12 +58,13 @@ struct BackedValues {
             question: """
                 Which acceptors, each counted once, have promised this very ballot? And which of the votes that they \
                 told decides what may be proposed?
-                """)
+                """
+        ).citing(all.count < quorum ? "5A.4" : nil)
     }
 
     private func notItsOwn(_ request: Accept, _ server: Int) -> LabFailure {
         LabFailure(
-            .unbackedValue, nodes: [server], section: "2.2",
+            .borrowedValue, nodes: [server], section: "2.2",
             message: """
                 S\(server) proposes '\(request.value.content)' for \(request.instance.oneLine) in ballot \
                 \(request.ballot.oneLine). Nobody has asked it to propose that, and no acceptor that promised this \

@@ -23,10 +23,10 @@ struct BallotRules {
                 """)
     }
 
-    /// A server uses a ballot.
-    func check(_ ballot: Ballot, of instance: Instance, from server: Int) throws(LabFailure) {
-        if ballot.number >= 1, ballot.proposer == server + 1 { return }
-        throw LabFailure(
+    /// A server uses a ballot. If a wrong one does harm, two values are proposed in it.
+    func slip(in ballot: Ballot, of instance: Instance, from server: Int) -> LabFailure? {
+        if ballot.number >= 1, ballot.proposer == server + 1 { return nil }
+        return LabFailure(
             .wrongBallot, nodes: [server], section: "2.2",
             message: """
                 S\(server) uses ballot \(ballot.oneLine) for \(instance.oneLine). Its ballots have numbers from 1, and \

@@ -23,7 +23,6 @@ struct KeptPromises {
 
     /// An acceptor's promise leaves it.
     mutating func acceptor(_ acceptor: Int, didPromise promise: Promise) throws(LabFailure) {
-        try checkAnswer(acceptor, promise.ballot, promise.isGranted, promise.promised, promise.instance)
         guard promise.isGranted, promise.ballot > .zero else { return }
         let place = Place(acceptor: acceptor, instance: promise.instance)
         let vote = promise.vote?.ballot ?? .zero
@@ -35,12 +34,12 @@ struct KeptPromises {
 
     /// An acceptor tells that it has accepted.
     mutating func acceptor(_ acceptor: Int, didAnswer reply: Accepted) throws(LabFailure) {
-        try checkAnswer(acceptor, reply.ballot, reply.isGranted, reply.promised, reply.instance)
         guard reply.isGranted else { return }
         let place = Place(acceptor: acceptor, instance: reply.instance)
         let promise = told[place]?.promises.first { reply.ballot > $0.vote && reply.ballot < $0.ballot }
         if let promise {
             throw broken(place, promise.ballot, promise.vote == .zero ? nil : promise.vote, accepted: reply.ballot)
+                .citing("5A.2")
         }
         told[place, default: Told()].accepted.append(reply.ballot)
     }
@@ -68,17 +67,20 @@ struct KeptPromises {
             question: """
                 An acceptor only moves on: which of its two rules lowers what it has promised or accepted, or doesn't \
                 raise what it must raise? To accept a ballot is to promise it, too.
-                """)
+                """
+        ).citing(new > state.promised ? "5A.2" : nil)
     }
 
-    private func checkAnswer(
+    /// Compares what an acceptor answers with the promise that it reports.
+    /// - Returns: a slip, if it refuses without naming a larger ballot.
+    func checkAnswer(
         _ acceptor: Int, _ ballot: Ballot, _ isGranted: Bool, _ promised: Ballot, _ instance: Instance
-    ) throws(LabFailure) {
+    ) throws(LabFailure) -> LabFailure? {
         // It doesn't matter what an acceptor says to who only asks.
-        if isGranted ? promised <= ballot : promised > ballot || ballot == .zero { return }
+        if isGranted ? promised <= ballot : promised > ballot || ballot == .zero { return nil }
         let deed = isGranted ? "takes part in" : "refuses"
-        throw LabFailure(
-            isGranted ? .brokenPromise : .wrongReply, nodes: [acceptor], section: "2.2",
+        let failure = LabFailure(
+            isGranted ? .brokenPromise : .impreciseReply, nodes: [acceptor], section: "2.2",
             message: """
                 S\(acceptor) \(deed) ballot \(ballot.oneLine) in \(instance.oneLine), and says that it had promised \
                 \(promised.oneLine).
@@ -87,6 +89,8 @@ struct KeptPromises {
                 An acceptor takes part in a ballot unless it has promised a larger one, and a proposer that is refused \
                 must hear which.
                 """)
+        if isGranted { throw failure }
+        return failure
     }
 
     private func broken(_ place: Place, _ promised: Ballot, _ vote: Ballot?, accepted: Ballot) -> LabFailure {

@@ -10,6 +10,7 @@ struct PaxosRules {
     private var values: BackedValues
     /// What acceptors must not forget.
     private(set) var durability = Durability()
+    private var slips: [LabFailure] = []
 
     /// - Parameter servers: how many acceptors there are.
     init(servers: Int) {
@@ -17,23 +18,34 @@ struct PaxosRules {
         values = BackedValues(servers: servers)
     }
 
+    /// Returns the slips that were found since the last call. They are not thrown, because a run goes on after them.
+    mutating func takeSlips() -> [LabFailure] {
+        defer { slips = [] }
+        return slips
+    }
+
+    private mutating func note(_ slip: LabFailure?) {
+        if let slip { slips.append(slip) }
+    }
+
     /// A server asks for promises, or only asks.
-    func server(_ server: Int, didAsk request: Prepare) throws(LabFailure) {
-        if request.ballot != .zero { try ballots.check(request.ballot, of: request.instance, from: server) }
+    mutating func server(_ server: Int, didAsk request: Prepare) {
+        if request.ballot != .zero { note(ballots.slip(in: request.ballot, of: request.instance, from: server)) }
     }
 
     /// A server asks for a value to be accepted, or the test does, which plays proposers that have other ballots.
     mutating func machine(_ machine: Int, isServer: Bool, didAsk request: Accept) throws(LabFailure) {
         try ballots.check(request)
         guard isServer else { return }
-        try ballots.check(request.ballot, of: request.instance, from: machine)
-        try values.check(request, from: machine)
+        note(ballots.slip(in: request.ballot, of: request.instance, from: machine))
+        note(try values.check(request, from: machine))
     }
 
     /// An acceptor answers `Prepare`.
     mutating func acceptor(_ acceptor: Int, didAnswer request: Prepare, _ promise: Promise) throws(LabFailure) {
         try checkEcho(
             acceptor, promise.from, promise.instance == request.instance && promise.ballot == request.ballot)
+        note(try promises.checkAnswer(acceptor, promise.ballot, promise.isGranted, promise.promised, promise.instance))
         try promises.acceptor(acceptor, didPromise: promise)
         durability.acceptor(acceptor, didPromise: promise)
         if let vote = promise.vote { try chosen.acceptor(acceptor, didAccept: vote, at: promise.instance) }
@@ -42,6 +54,7 @@ struct PaxosRules {
     /// An acceptor answers `Accept`.
     mutating func acceptor(_ acceptor: Int, didAnswer request: Accept, _ reply: Accepted) throws(LabFailure) {
         try checkEcho(acceptor, reply.from, reply.instance == request.instance && reply.ballot == request.ballot)
+        note(try promises.checkAnswer(acceptor, reply.ballot, reply.isGranted, reply.promised, reply.instance))
         try promises.acceptor(acceptor, didAnswer: reply)
         guard reply.isGranted else { return }
         let vote = Vote(ballot: request.ballot, value: request.value)

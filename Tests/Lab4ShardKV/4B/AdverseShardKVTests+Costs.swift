@@ -32,9 +32,7 @@ extension AdverseShardKVTests {
             let (start, before, count) = (cluster.world.now, cluster.world.network.traffic, 200)
             for number in 0..<count { try await client.append("\(number % 10)", " \(number)") }
             let (duration, rpcs) = (cluster.world.now - start, cluster.world.network.traffic.calls - before.calls)
-            // Three between two heartbeats, as in Lab 3.
-            try cluster.expectTime(
-                duration, atMost: .seconds(Double(count) / 30), to: "append \(count) times, one after the other")
+
             // For each append: the request, and at most two messages to each follower. Besides that, ten heartbeats a
             // second and twenty questions of each group for the next configuration, each of which goes through the
             // master's log.
@@ -65,6 +63,11 @@ extension AdverseShardKVTests {
                 )
                 try cluster.report(failure, exceeding: bound, since: before, over: duration)
             }
+            // Three between two heartbeats, as in Lab 3.
+            let limit = Duration.seconds(Double(count) / 30)
+            let cause = duration > limit ? try await cluster.requirementOfSlowRaft(probing: client) : nil
+            try cluster.expectTime(
+                duration, atMost: limit, to: "append \(count) times, one after the other", citing: cause)
             try await cluster.expectFewQuestions()
             try await cluster.expectQuickMove(by: client)
             try await cluster.expectLeadersToMoveShards()
@@ -256,7 +259,9 @@ extension ShardCluster {
             world.now - start, atMost: .milliseconds(1500), to: "move a shard to the other group and serve it there")
     }
 
-    fileprivate func expectTime(_ duration: Duration, atMost bound: Duration, to purpose: String) throws {
+    fileprivate func expectTime(
+        _ duration: Duration, atMost bound: Duration, to purpose: String, citing requirement: String? = nil
+    ) throws {
         world.enforces(bound, .tooSlow)
         guard duration > bound else { return }
         try world.report(
@@ -266,7 +271,8 @@ extension ShardCluster {
                 question: """
                     Who waits, and for what: a clerk for the shard master before each operation, or for a group that \
                     doesn't have the key; a group's leader for its next look at the shard master; a shard for its turn?
-                    """))
+                    """
+            ).citing(requirement))
     }
 
     /// Group 100 comes back and hands over a shard to group 101, and whoever has waited for it must soon have an

@@ -109,16 +109,14 @@ extension Rubric {
                 kinds: [.unanswered],
                 tests: ["testClientsRestart"]),
             Requirement(
-                "4B.12",
-                """
-                Raft's state on a disk is at most 8 times `maxRaftState`, and if that is nil, a server takes no \
-                snapshot.
-                """,
-                kinds: [.stateTooLarge],
-                tests: ["testSnapshot", "testJoinLeave"],
-                alsoIn: ["testStaticShards", "testChallenge2Unaffected", "testChallenge2Partial"]),
+                "4B.12", "Raft's state on a disk is at most 8 times `maxRaftState`, also during a migration.",
+                kinds: [.stateTooLarge], tests: ["testSnapshot"],
+                alsoIn: ["testStaticShards", "testJoinLeave", "testChallenge2Unaffected", "testChallenge2Partial"]),
             Requirement(
-                "4B.13",
+                "4B.13", "A server takes no snapshots if `maxRaftState` is nil.",
+                kinds: [.unrequestedSnapshot], tests: ["testJoinLeave"], alsoIn: ["testStaticShards"]),
+            Requirement(
+                "4B.14",
                 """
                 A group deletes the shards that it has handed over (challenge one): all disks together hold at most \
                 117,000 bytes for thirty values of a thousand bytes, and 126,000 bytes for ten values of three \
@@ -128,7 +126,7 @@ extension Rubric {
                 tests: ["testChallenge1Delete", "testDeletionAfterLostAnswers"],
                 alsoIn: ["testWhoHasLeftDeletesAll"]),
             Requirement(
-                "4B.14",
+                "4B.15",
                 """
                 A group serves the shards that it keeps without interruption, and each new shard as soon as it arrives \
                 (challenge two): a client reads and writes them within 10 s, even if other shards can never arrive.
@@ -136,7 +134,7 @@ extension Rubric {
                 kinds: [.unanswered, .stoppedServing],
                 tests: ["testChallenge2Unaffected", "testChallenge2Partial"]),
             Requirement(
-                "4B.15",
+                "4B.16",
                 """
                 A shard is served by its new group within 3 s, even if another group and one of the new group's \
                 servers are slow to reach.
@@ -144,7 +142,7 @@ extension Rubric {
                 kinds: [.tooSlow],
                 tests: ["testAGroupThatCannotBeReachedHoldsUpNobody"]),
             Requirement(
-                "4B.16",
+                "4B.17",
                 """
                 A server's duplicate tables have at most one entry for each client and shard, and no request keeps \
                 waiting in a server once every client has its answer.
@@ -152,7 +150,7 @@ extension Rubric {
                 kinds: [.memoryGrows],
                 tests: ["testManyClientsComeAndGo"]),
             Requirement(
-                "4B.17",
+                "4B.18",
                 """
                 Two hundred consecutive appends take at most 6.667 s, and a shard that moves is served by its new \
                 group within 1.5 s.
@@ -160,7 +158,7 @@ extension Rubric {
                 kinds: [.tooSlow],
                 tests: ["testSpeed"]),
             Requirement(
-                "4B.18",
+                "4B.19",
                 """
                 The service uses at most 380 RPCs a second for heartbeats and polling, 5 RPCs for each append and 60 \
                 RPCs more for a series of appends; a follower makes at most 10 RPCs in two seconds, and groups stop \
@@ -169,12 +167,12 @@ extension Rubric {
                 kinds: [.tooManyRPCs],
                 tests: ["testSpeed"]),
             Requirement(
-                "4B.19",
+                "4B.20",
                 "Clerks and servers communicate only by messages, so an append takes at least 2 RPCs.",
                 kinds: [.tooFewRPCs],
                 tests: ["testSpeed"]),
             Requirement(
-                "4B.20",
+                "4B.21",
                 """
                 Clerks and groups pause before they retry: while one client waits for a shard, the service uses at \
                 most 1,180 RPCs a second.
@@ -182,7 +180,7 @@ extension Rubric {
                 kinds: [.tooManyRPCs],
                 tests: ["testAWaitingClerkAsksSeldom", "testWhoIsBehindIsAskedSeldom"]),
             Requirement(
-                "4B.21",
+                "4B.22",
                 """
                 A client that has waited for a shard, however long, has its answer within 2 s after the shard is \
                 served.
@@ -190,7 +188,7 @@ extension Rubric {
                 kinds: [.tooSlow],
                 tests: ["testAWaitingClerkAsksSeldom"]),
             Requirement(
-                "4B.22",
+                "4B.23",
                 """
                 When all faults have ended and all groups join, a new client can write and read a key of every shard \
                 within 15 s.
@@ -198,7 +196,7 @@ extension Rubric {
                 kinds: [.notRecovered], isGeneral: true,
                 tests: ["testSeveralConfigurationsBehind"]),
             Requirement(
-                "4B.23",
+                "4B.24",
                 """
                 `inspect()` reports the shards that the state machine really serves, so within 5 s of that recovery \
                 every group reports all of its own.
@@ -206,7 +204,7 @@ extension Rubric {
                 kinds: [.misuse],
                 tests: ["testJoinLeave"]),
             Requirement(
-                "4B.24",
+                "4B.25",
                 "The checker must be able to decide within its budget whether the clients' history is linearizable.",
                 kinds: [.undecided], isGeneral: true,
                 tests: ["testUnreliable3"]),

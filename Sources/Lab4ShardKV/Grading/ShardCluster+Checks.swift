@@ -12,7 +12,7 @@ extension ShardCluster {
 
     /// Raft's state on each disk may take eight times `maxRaftState` (MIT's bound); without that there are no
     /// snapshots.
-    /// - Throws: `stateTooLarge`.
+    /// - Throws: `stateTooLarge`, or `unrequestedSnapshot`.
     public func expectSizes() throws {
         world.enforces(8, "times", .stateTooLarge, citing: "4B.12")
         for group in groupNumbers {
@@ -36,12 +36,12 @@ extension ShardCluster {
         if maxRaftState == nil, group.snapshotSize(of: server) > 0 {
             try world.report(
                 LabFailure(
-                    .stateTooLarge, nodes: [number], section: "7",
+                    .unrequestedSnapshot, nodes: [number], section: "7",
                     message: """
                         \(world.names[number]) saved a snapshot, though maxRaftState is nil: then it should take none.
                         """,
                     question: "When does the server take a snapshot, and what does it do if nobody gave it a limit?"
-                ).citing("4B.12"))
+                ))
         }
     }
 
@@ -249,7 +249,7 @@ extension ShardCluster {
         let latest = master.configurations.log.latest
         var silent: (group: Int, shard: Int)?
         let (polls, pause) = (100, Duration.milliseconds(50))
-        world.enforces(pause * polls, .misuse, citing: "4B.23")
+        world.enforces(pause * polls, .misuse, citing: "4B.24")
         for _ in 0..<polls {
             silent = latest.shards.enumerated().first { shard, group in !reports(group, of: shard) }
                 .map { (group: $0.element, shard: $0.offset) }
@@ -265,7 +265,7 @@ extension ShardCluster {
                 \(latest.number). Let it report what the state machine decides by. \(situation)
                 """,
             question: "From which variables does inspect() take its shards, and from which does the state machine?"
-        ).citing("4B.23")
+        ).citing("4B.24")
     }
 
     func reports(_ group: Int, of shard: Int) -> Bool {

@@ -68,7 +68,7 @@ final class ShardCheckTests: XCTestCase {
 
     func testASnapshotThatNobodyAskedFor() {
         let failure = run(SavesASnapshot.self, Lab4ShardKV.Clerk.self) { try $0.expectSizes() }
-        assert(failure, .stateTooLarge, says: "S100.0 saved a snapshot", asks: "nobody gave it a limit")
+        assert(failure, .unrequestedSnapshot, says: "S100.0 saved a snapshot", asks: "nobody gave it a limit")
     }
 
     func testAServiceThatReportsNoShards() {

@@ -13,14 +13,16 @@ package struct Requirement: Codable, Sendable {
     package let alsoIn: [String]
     /// Whether it is checked in any test, also in those of later labs.
     package let isGeneral: Bool
+    /// Whether MIT's tester enforces it wherever MIT's tests check it, so that the mit profile does too.
+    package let isMITs: Bool
 
     /// A test's name is its method. If two parts of a lab have that method, write `3B/testName`.
     package init(
         number: String, severity: Severity, sentence: String, kinds: [String], tests: [String], alsoIn: [String],
-        isGeneral: Bool
+        isGeneral: Bool, isMITs: Bool
     ) {
         (self.number, self.severity, self.sentence, self.kinds) = (number, severity, sentence, kinds)
-        (self.tests, self.alsoIn, self.isGeneral) = (tests, alsoIn, isGeneral)
+        (self.tests, self.alsoIn, self.isGeneral, self.isMITs) = (tests, alsoIn, isGeneral, isMITs)
     }
 
     /// The part that it belongs to, such as `2A`.

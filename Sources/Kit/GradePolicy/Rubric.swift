@@ -55,9 +55,11 @@ package struct Rubric: Codable, Sendable {
         return isOfInvariant ? general ?? named.first : named.first ?? general
     }
 
-    /// Whether a test is about a requirement, so that a slip against it fails the test.
-    package func charges(_ number: String, in test: TestName) -> Bool {
-        position(of: test) != nil
-            && requirements.contains { $0.number == number && $0.tests.contains(where: test.matches) }
+    /// Whether a slip against a requirement fails a test.
+    package func charges(_ number: String, in test: TestName, profile: Profile) -> Bool {
+        guard position(of: test) != nil, let requirement = requirements.first(where: { $0.number == number }) else {
+            return false
+        }
+        return requirement.tests.contains(where: test.matches) || profile == .mit && requirement.isMITs && isMITs(test)
     }
 }

@@ -36,7 +36,7 @@ extension Rubric {
             alsoIn: [
                 "testSnapshotInstall", "testSnapshotInstallUnreliable", "testSnapshotInstallCrash",
                 "testSnapshotInstallUnreliableCrash", "testRepeatedAndLateSnapshots",
-            ]),
+            ], isMITs: true),
         Requirement(
             "3B.4",
             "Entries keep their indexes after a snapshot, also when all servers restart.",
@@ -159,7 +159,7 @@ extension Rubric {
                 "testSnapshotUnreliableRecover", "testSnapshotUnreliableRecoverConcurrentPartition",
                 "testSnapshotUnreliableRecoverConcurrentPartitionLinearizable", "testCrashDuringSnapshot",
                 "testALargeStoreHasAShortLog", "testSnapshotsWhileOthersWait",
-            ]),
+            ], isMITs: true),
         Requirement(
             smallSnapshots,
             "The snapshot of a store with one short key and one client takes at most 500 bytes.",

@@ -114,7 +114,7 @@ extension Rubric {
                 alsoIn: ["testStaticShards", "testJoinLeave", "testChallenge2Unaffected", "testChallenge2Partial"]),
             Requirement(
                 "4B.13", "A server takes no snapshots if `maxRaftState` is nil.",
-                kinds: [.unrequestedSnapshot], tests: ["testJoinLeave"], alsoIn: ["testStaticShards"]),
+                kinds: [.unrequestedSnapshot], tests: ["testJoinLeave"], alsoIn: ["testStaticShards"], isMITs: true),
             Requirement(
                 "4B.14",
                 """

@@ -70,7 +70,7 @@ extension Rubric {
                 "4A.7",
                 "After a join or a leave, any two groups differ by at most one shard.",
                 kinds: [.unbalanced], isGeneral: true,
-                tests: ["testMinimalTransfers", "testConcurrentJoinAndLeave"]),
+                tests: ["testMinimalTransfers", "testConcurrentJoinAndLeave"], isMITs: true),
             Requirement(
                 "4A.8",
                 "A join or a leave moves as few shards as an even division allows.",

@@ -21,6 +21,7 @@ final class JudgeTests: XCTestCase {
         XCTAssertEqual(verdict("testTimers", body), "9A.2; tooSlow")
         XCTAssertEqual(verdict("testSpeed", body), "9A.3; 9A.2")
         XCTAssertEqual(scenario("testSpeed", body).run(seed: 1).virtualSeconds, 1)
+        XCTAssertEqual(verdict("testPlain", in: .mit, body), "9A.3; 9A.2")
         XCTAssertEqual(verdict("testPlain", in: .strict, body), "9A.2; ")
     }
 
@@ -93,7 +94,7 @@ final class JudgeTests: XCTestCase {
         }.run(seed: 1)
         let message = try XCTUnwrap(result.failure?.message)
         XCTAssert(
-            message.contains("C0 sent Ask 10 times, last as Ask(id: 7), and the last reply was Reply(isDone: false)"),
+            message.contains("C0 sent Ask(id: 7) 10 times, and the last reply was Reply(isDone: false)"),
             message)
         XCTAssertEqual(result.finding?.citation.requirement, "Kit.5")
     }

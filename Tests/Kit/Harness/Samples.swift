@@ -35,7 +35,8 @@ extension Rubric {
             Requirement(
                 "9A.1", "Somebody leads.", kinds: [.noLeader], isGeneral: true, tests: ["testPlain", "testOwn"]),
             Requirement("9A.2", "Nobody is early.", kinds: [.tooSoon], isGeneral: true, tests: ["testTimers"]),
-            Requirement("9A.3", "It is quick.", kinds: [.tooSlow], tests: ["testSpeed"], alsoIn: ["testPlain"]),
+            Requirement(
+                "9A.3", "It is quick.", kinds: [.tooSlow], tests: ["testSpeed"], alsoIn: ["testPlain"], isMITs: true),
             Requirement("9A.10", "One vote a term.", kinds: [.votedTwice], isGeneral: true, tests: ["testNew"]),
         ], mitTests: ["testPlain"], standardPoints: ["testSpeed": 1], standardOnly: ["testNew"])
 }

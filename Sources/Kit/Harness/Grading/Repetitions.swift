@@ -1,49 +1,52 @@
 /// Finds what was going round in circles when a run reached its time limit.
 enum Repetitions {
-    /// The requests of one kind that one machine sent.
-    private struct Calls {
+    /// The copies of one request that one machine sent.
+    private struct Request {
         let caller: Int
-        let method: Substring
+        let text: String
         var count: Int = 0
-        var last: String = ""
         var lastReply: String?
     }
 
-    /// Fewer requests than this are not a repetition.
+    /// Fewer copies than this are not a repetition.
     private static let fewest: Int = 3
     private static let requests: [UInt64] = [TraceKind.requestArrived, .requestLost, .unanswered].map(\.code)
 
-    /// The most frequent requests among the latest events. Clients come first, because servers always send heartbeats.
+    /// The request that was repeated most among the latest events.
+    /// - Parameter waiting: the machines that the failure is about, whose requests are preferred. Clients come before
+    ///   servers, which always repeat their heartbeats.
     /// - Returns: nil if nothing was repeated.
-    static func sentence(about world: World) -> String? {
+    static func sentence(about world: World, waiting: [Int]) -> String? {
+        func rank(_ request: Request) -> (Int, Int, Int) {
+            (world.names.isServer(request.caller) ? 0 : 1, waiting.contains(request.caller) ? 1 : 0, request.count)
+        }
         let events = world.simulator.trace.events
-        let repeated = calls(in: events).filter { $0.count >= fewest }.sorted {
-            (world.names.isServer($0.caller) ? 1 : 0, $1.count) < (world.names.isServer($1.caller) ? 1 : 0, $0.count)
-        }
-        guard let start = events.first?.time, !repeated.isEmpty else { return nil }
-        let clauses = repeated.prefix(3).map { calls in
-            let reply = calls.lastReply.map { "the last reply was \($0)" } ?? "it got no reply"
-            let sent = "\(world.names[calls.caller]) sent \(calls.method) \(calls.count) times"
-            return "\(sent), last as \(calls.last), and \(reply)"
-        }
-        return "In the last \((world.now - start).inSeconds) s, \(clauses.joined(separator: "; "))."
+        guard let start = events.first?.time,
+            let request = requests(in: events).filter({ $0.count >= fewest }).max(by: { rank($0) < rank($1) })
+        else { return nil }
+        let sent = "\(world.names[request.caller]) sent \(request.text) \(request.count) times"
+        let reply = request.lastReply.map { "the last reply was \($0)" } ?? "it got no reply"
+        return "In the last \((world.now - start).inSeconds) s, \(sent), and \(reply)."
     }
 
-    private static func calls(in events: [TraceEvent]) -> [Calls] {
-        var all: [Calls] = []
+    /// Each distinct request, in the order in which it was first sent.
+    private static func requests(in events: [TraceEvent]) -> [Request] {
+        var (all, indices): ([Request], [String: Int]) = ([], [:])
         for event in events {
             let isReply = event.kind.code == TraceKind.replyArrived.code
-            guard isReply || requests.contains(event.kind.code), let text = event.detail?.describe(event.kind),
+            guard isReply || requests.contains(event.kind.code), let detail = event.detail,
                 let caller = event.kind.code == TraceKind.requestArrived.code ? event.object : event.subject
             else { continue }
-            let method = text.prefix { $0 != "(" && $0 != " " }
-            let index = all.firstIndex { $0.caller == caller && $0.method == method } ?? all.count
-            if index == all.count { all.append(Calls(caller: caller, method: method)) }
+            let text = detail.describe(.requestSent)
+            let index = indices["\(caller) \(text)", default: all.count]
+            if index == all.count {
+                indices["\(caller) \(text)"] = index
+                all.append(Request(caller: caller, text: text))
+            }
             if isReply {
-                all[index].lastReply = String(text.drop { $0 != "→" }.dropFirst(2))
+                all[index].lastReply = String(detail.describe(event.kind).drop { $0 != "→" }.dropFirst(2))
             } else {
                 all[index].count += 1
-                all[index].last = text
             }
         }
         return all

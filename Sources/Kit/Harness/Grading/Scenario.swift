@@ -93,7 +93,9 @@ package struct Scenario<Subject: Cluster>: Sendable {
             isRecovering.isSet = true
             do { try await cluster.recover() } catch is ScenarioEnded {}
         }
-        if hasRunOut.isSet, let repeated = Repetitions.sentence(about: world) { failure?.message += " \(repeated)" }
+        if hasRunOut.isSet, let repeated = Repetitions.sentence(about: world, waiting: failure?.nodes ?? []) {
+            failure?.message += " \(repeated)"
+        }
         var tolerated = world.findings.tolerated
         // MIT's tests end before the recovery.
         if let late = failure, isRecovering.isSet, judge.isExcused(late) {

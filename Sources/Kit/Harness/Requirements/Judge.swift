@@ -43,7 +43,8 @@ package struct Judge: Sendable {
         if let ending { return (cite(ending), others) }
         let charged = others.indices.filter { index in
             let citation = others[index].citation
-            return citation.severity.isSlip && citation.requirement.map { rubric.charges($0, in: test) } == true
+            return citation.severity.isSlip
+                && citation.requirement.map { rubric.charges($0, in: test, profile: profile) } == true
         }
         let worst = charged.min { others[$0].citation < others[$1].citation }
         return (worst.map { others.remove(at: $0) }, others)

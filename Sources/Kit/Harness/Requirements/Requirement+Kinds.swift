@@ -6,14 +6,15 @@ extension Requirement {
     ///   - isGeneral: whether it is checked in any test, also in those of later labs.
     ///   - tests: the tests that are about it. A slip fails these, so it names one or two.
     ///   - alsoIn: other tests that check it. There a slip is a warning.
+    ///   - isMITs: whether a slip fails each of MIT's tests that checks it, in the mit profile.
     package init(
         _ number: String, _ sentence: String, kinds: [LabFailure.Kind], isGeneral: Bool = false, tests: [String] = [],
-        alsoIn: [String] = []
+        alsoIn: [String] = [], isMITs: Bool = false
     ) {
         precondition(Set(kinds.map(\.severity)).count == 1, "the kinds of \(number) must have one severity")
         self.init(
             number: number, severity: kinds[0].severity, sentence: sentence, kinds: kinds.map(\.rawValue), tests: tests,
-            alsoIn: alsoIn, isGeneral: isGeneral)
+            alsoIn: alsoIn, isGeneral: isGeneral, isMITs: isMITs)
     }
 }
 

@@ -31,7 +31,7 @@ extension Rubric {
             The log holds only the commands given to `start`, from index 1 on, so a new leader appends no no-op \
             entry.
             """,
-            kinds: [.extraEntry], isGeneral: true, tests: ["testBasicAgree"]),
+            kinds: [.extraEntry], isGeneral: true, tests: ["testBasicAgree"], isMITs: true),
         Requirement(
             "2B.5",
             "A server votes only for a candidate whose log is at least as up-to-date as its own (section 5.4.1).",

@@ -4,7 +4,9 @@ import SimulatedWorld
 ///
 /// raft.tla has no snapshots; in CCF's ccfraft.tla a compacted log is still the same log.
 final class SnapshotRule: ChangeRule {
-    static let sources = [Source(paper: "7", specification: "(none there)", finds: .wrongSnapshot)]
+    static let sources = [
+        Source(paper: "7", specification: "(none there)", finds: .wrongSnapshot, .commitBelowSnapshot)
+    ]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let (before, after) = (change.before, change.after)

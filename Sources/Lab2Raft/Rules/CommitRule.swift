@@ -38,6 +38,7 @@ final class CommitRule: ChangeRule {
                     missing where the leader raises commitIndex (Figure 2, rules for leaders)?
                     """)
         }
+        if let failure = quorumMissed(change, entryTerm: term, in: cluster) { throw failure }
         throw LabFailure(
             .committedTooEarly, nodes: [change.server], term: leader.term, index: leader.commitIndex, section: "5.3",
             message: """
@@ -49,6 +50,33 @@ final class CommitRule: ChangeRule {
                 What does a successful reply prove? The follower has the entries of *that* request: matchIndex is its \
                 prevLogIndex plus the number of its entries, whatever nextIndex or the log are by now. (If that is \
                 right, which follower answers that it has what it does not have?)
+                """)
+    }
+
+    /// Where members change, the number of copies says little: what matters is which voters store the entry.
+    /// - Returns: nil if the members are fixed.
+    private func quorumMissed(_ change: Change, entryTerm: Int, in cluster: ClusterView) -> LabFailure? {
+        guard let electorate = cluster.electorate else { return nil }
+        let (leader, index) = (change.server, change.after.commitIndex)
+        let holders = cluster.servers.indices.filter { cluster.term(at: index, on: $0) == entryTerm }
+        let voters = holders.filter { electorate.hasVote($0, for: leader) }
+        let others = holders.filter { !voters.contains($0) }
+        let names = { (servers: [Int]) in servers.map(cluster.name).joined(separator: ", ") }
+        let uncounted = others.map { $0 == leader ? "\(cluster.name($0)) itself" : cluster.name($0) }
+        return LabFailure(
+            .committedTooEarly, nodes: [leader], term: change.after.term, index: index, section: "6",
+            message: """
+                \(cluster.name(leader)) leads term \(change.after.term) and committed index \(index) without a quorum. \
+                By the last membership in its log \(cluster.quorum(for: leader)). Voters that store the entry: \
+                \(voters.isEmpty ? "none" : names(voters)).
+                """
+                    + (others.isEmpty
+                        ? "" : " Stored without a vote, and so not counted: \(uncounted.joined(separator: ", "))."),
+            question: others.contains(leader)
+                ? "The leader has no vote in that membership. Does it still count its own copy?"
+                : """
+                Does the leader count only voters, by the last membership in its log, and each group separately? If \
+                so, does matchIndex cover only what a follower has confirmed?
                 """)
     }
 }

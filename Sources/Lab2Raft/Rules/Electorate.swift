@@ -3,8 +3,8 @@ package protocol Electorate: AnyObject {
     /// Whether the servers that a condition holds for can elect a server, or let it commit, by the membership in its
     /// log.
     func isQuorum(for server: Int, _ condition: (_ server: Int) -> Bool) -> Bool
-    /// Whether a server has a vote, by the membership in its log.
-    func hasVote(_ server: Int) -> Bool
+    /// Whether a voter counts, by the membership in a server's log.
+    func hasVote(_ voter: Int, for server: Int) -> Bool
     /// Who is enough for a server, in words: "two of S0, S1 and S2".
     func quorum(for server: Int) -> String
 }
@@ -17,7 +17,7 @@ extension ClusterView {
     }
 
     /// Whether a server has a vote: all do, unless members change.
-    func hasVote(_ server: Int) -> Bool { electorate?.hasVote(server) ?? true }
+    func hasVote(_ server: Int) -> Bool { electorate?.hasVote(server, for: server) ?? true }
 
     /// Who is enough for a server, to follow "but".
     func quorum(for server: Int) -> String {

@@ -60,6 +60,7 @@ extension MemberCluster: Cluster {
     package func recover() async throws {
         isWriting = false
         servers.endFaults()
+        world.enforces(.seconds(15), .notRecovered)
         let end = world.now + .seconds(15)
         while world.now < end {
             guard let leader = leaders.first, let (command, place) = submit(to: leader), place.isLeader else {
@@ -84,6 +85,18 @@ extension MemberCluster: Cluster {
                 Whose votes does a candidate need by the membership in its own log, and do they give them? Who is sent \
                 entries? And can somebody who was removed keep the others from an election for ever?
                 """)
+    }
+
+    package var whatWasWaitedFor: LabFailure? {
+        guard let waiting else { return nil }
+        let subject = waiting.goal.map { "these members: \($0.words)" } ?? "a new command to be committed"
+        return LabFailure(
+            waiting.goal == nil ? .noAgreement : .goalNotReached, nodes: leaders, since: waiting.since, section: "6",
+            message: """
+                the time of the test is up, and the tester has waited since \(waiting.since) for \(subject). \
+                \(situation)
+                """,
+            question: "Which step takes so long: an election, a learner that catches up, or a commit?")
     }
 
     package var figures: Figures {

@@ -1,9 +1,13 @@
 import Harness
-import KeyValueClients
-import Lab2RaftGrading
-import Linearizability
+import Lab7MembershipGrading
 
 extension Rubric {
     /// The requirements of this lab, and how each profile counts its tests.
-    package static let curp: Rubric = Rubric(lab: "Lab8Curp", buildsOn: [.raft], requirements: [])
+    package static let curp: Rubric = Rubric(
+        lab: "Lab8Curp", buildsOn: [.membership], requirements: fastPathRequirements + recoveryRequirements,
+        // The fast path is the point of the lab, so the tests of its speed keep their points.
+        standardPoints: [
+            "testAFollowerIsDownOfThree": 2, "testAGetAfterAWrite": 3, "testNothingIsLeftBehind": 3,
+            "testALateRecord": 2, "testAnOrphan": 3, "testASnapshotInsteadOfTheLog": 3,
+        ])
 }

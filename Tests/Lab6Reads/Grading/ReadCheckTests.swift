@@ -34,7 +34,7 @@ final class ReadCheckTests: XCTestCase {
 
     func testAGetThatWaitsForEver() {
         expect(
-            .tooSlow, says: "still has no answer, though all servers run and can talk again since 5 s",
+            .unanswered, says: "still has no answer, though all servers run and can talk again since 5 s",
             of: ReadServer.self, LyingClerk<Sleeps>.self
         ) { cluster in try await cluster.expect(cluster.makeClient(.readIndex).begin("x"), "") }
     }

@@ -154,6 +154,7 @@ extension MemberCluster {
         // The first may be the one that commits the last step, of which those hear who leave with it.
         for _ in 0..<2 { try await write(within: .seconds(10)) }
         let index = servers.lastApplied
+        world.enforces(.seconds(3), .noAgreement)
         guard try await !world.wait(within: .seconds(3), until: { servers.lastApplied(on: learner) >= index }) else {
             return
         }

@@ -310,6 +310,7 @@ extension MemberCluster {
     /// Somebody who has a vote must lead in the end: who leads without one does so only until the others have agreed to
     /// the membership that takes it away.
     fileprivate func expectLeaderWithVote() async throws {
+        world.enforces(.seconds(5), .goalNotReached)
         let hasVote = try await world.wait(within: .seconds(5)) {
             leaders.first.map { membership(of: $0)?.membership.voters.contains($0) == true } ?? false
         }
@@ -328,6 +329,7 @@ extension MemberCluster {
 
     /// One of two voters has restarted, and only its own log says that it has no vote any more. Somebody must lead.
     fileprivate func expectLeader(afterRestartOf leaving: Int) async throws {
+        world.enforces(.seconds(30), .noLeader)
         if try await world.wait(within: .seconds(30), until: { !leaders.isEmpty }) { return }
         throw LabFailure(
             .noLeader, nodes: [leaving], section: "6",

@@ -148,6 +148,26 @@ final class MembershipTests: LabTestCase {
         }
     }
 
+    /// A get waits for the only other voter, which is down. That voter is removed, and the second time made a learner.
+    /// No reply will ever come, and the leader needs none: later gets must not queue behind the first.
+    func testTheQuorumShrinksWhileAGetWaits() {
+        let both = Voters.majority([0, 1])
+        members(MemberServer.self, servers: 2, first: both, points: 3) { cluster in
+            for staysLearner in [false, true] {
+                let leader = try await cluster.settle()
+                let other = 1 - leader
+                try await cluster.read()
+                cluster.servers.crash(other)
+                cluster.beginReading(at: leader)
+                try await cluster.sleep(for: .milliseconds(30))
+                try await cluster.commit(Membership(voters: .majority([leader]), learners: staysLearner ? [other] : []))
+                try await cluster.read()
+                cluster.servers.start(other)
+                try await cluster.change(to: Membership(voters: both))
+            }
+        }
+    }
+
     /// Two administrators look at the members at the same time, and each adds a server. The second would remove the
     /// first's. At last one of both servers is removed, and hears nothing any more.
     func testTwoAdministrators() {

@@ -108,7 +108,7 @@ final class MembershipCheckTests: XCTestCase {
         expect(.noLeader, says: "none of S3 was elected in 5 s.", of: MemberServer.self) {
             _ = try await $0.leader(among: [3])
         }
-        expect(.noAgreement, says: "no new command was committed in 1 ms.", of: MemberServer.self) {
+        expect(.tooSlow, says: "to commit a command; 1 ms are enough.", of: MemberServer.self) {
             try await $0.write(at: try await $0.settle(), within: .milliseconds(1))
         }
         expect(.unexpectedCommit, says: "which can't be committed, because it is Monday.", of: MemberServer.self) {

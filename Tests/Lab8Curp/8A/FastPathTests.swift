@@ -47,7 +47,12 @@ final class FastPathTests: LabTestCase {
                 let second = other.begin { try await $0.put("x", "second \(number)") }
                 try await cluster.expect(first, roundTrips: 1, since: "nothing came before it")
                 try await cluster.expect(second, roundTrips: 3, since: "by then a majority has it in its log")
-                try await one.expect("second \(number)", at: "x")
+                // If the first put was slow, it may have reached the leader after the second.
+                if let end = first.end, end - first.start <= cluster.latency * 2.8 {
+                    try await one.expect("second \(number)", at: "x")
+                } else {
+                    try await one.get("x")
+                }
                 try await cluster.expectQuiet()
             }
         }
@@ -127,7 +132,7 @@ final class FastPathTests: LabTestCase {
             let reign = try await cluster.settle(reader)
             let last = cluster.lastIndex(at: reign.leader)
             let log = cluster.holdLog(of: reign.leader)
-            try await cluster.expect(roundTrips: 1, since: "nothing conflicts with it") {
+            try await cluster.expectFastPath(since: "nothing conflicts with it") {
                 try await writer.put("x", "1")
             }
             let reading = reader.begin { try await $0.expect("1", at: "x") }
@@ -156,6 +161,7 @@ final class FastPathTests: LabTestCase {
             let script = cluster.makeScript()
             let leader = try await cluster.settle(cluster.makeClient()).leader
             let command = script.command(.put("1"), at: "k")
+            cluster.world.enforces(.seconds(1), .unanswered)
             guard await script.sync(command.id, at: leader) == nil else { return }
             throw LabFailure(
                 .unanswered, nodes: [leader], section: "3.2.3",
@@ -224,14 +230,16 @@ final class FastPathTests: LabTestCase {
             for server in 0..<cluster.size {
                 // Two clients more: one has begun the test, one has just deleted a key.
                 guard let remembered = cluster.inspect(server)?.remembered, remembered > clients + 2 else { continue }
-                throw LabFailure(
-                    .memoryGrows, nodes: [server], section: "3.5",
-                    message: """
-                        S\(server) remembers \(remembered) results and waiting commands, though nobody has asked for \
-                        anything for a second, and there were \(clients + 2) clients, one command at a time.
-                        """,
-                    question:
-                        "A client tells with each command which results it has: who forgets those, and who doesn't?")
+                try cluster.world.report(
+                    LabFailure(
+                        .memoryGrows, nodes: [server], section: "3.5",
+                        message: """
+                            S\(server) remembers \(remembered) results and waiting commands, though nobody has asked for \
+                            anything for a second, and there were \(clients + 2) clients, one command at a time.
+                            """,
+                        question:
+                            "A client tells with each command which results it has: who forgets those, and who doesn't?"
+                    ).citing("8A.19"))
             }
         }
     }

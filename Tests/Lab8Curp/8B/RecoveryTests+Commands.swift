@@ -37,7 +37,7 @@ extension RecoveryTests {
             let orphan = script.command(.append("0 "), at: "x")
             // It comes twice, and is one command all the same.
             for _ in 1...2 { _ = await script.record(orphan, at: [odd], in: reign.view) }
-            try await cluster.expect(roundTrips: 1, since: "four of five have it on record") {
+            try await cluster.expect(roundTrips: 1, since: "4 of 5 servers can record it, and 4 are enough") {
                 try await client.append("x", "1 ")
             }
             let reports = others.map { cluster.messages.hold(.replies(to: Collect.self, from: [$0])) }
@@ -162,7 +162,9 @@ extension RecoveryTests {
                 try await cluster.complete(command, by: script, in: reign)
             }
             // Two gets of one key don't conflict.
-            for _ in 1...2 { try await cluster.complete(script.command(.get, at: "k"), by: script, in: reign) }
+            try await cluster.expectNoFalseConflict {
+                for _ in 1...2 { try await cluster.complete(script.command(.get, at: "k"), by: script, in: reign) }
+            }
             let other = cluster.makeScript()
             let late = other.command(.append("late"), at: "first")
             try await cluster.complete(other.command(.put("1"), at: "second"), by: other, in: reign)

@@ -97,7 +97,7 @@ extension RecoveryTests {
             try await cluster.expectQuiet()
             // Only the leader has this in its log, and two of three members are left.
             let log = cluster.holdLog(of: next.leader)
-            try await cluster.expect(roundTrips: 1, since: "all three members have it on record") {
+            try await cluster.expectFastPath(since: "nothing conflicts with it") {
                 try await late.append("x", "!")
             }
             cluster.servers.crash(next.leader)
@@ -123,6 +123,7 @@ extension RecoveryTests {
             let silence = cluster.messages.drop(.requests(from: Set(0..<6), to: [believer]))
             _ = try await cluster.servers.waitForLeader(among: [3, 5], within: .seconds(5))
             let attempt = late.begin { try await $0.append("x", "1") }
+            cluster.world.enforces(.seconds(5), .unanswered)
             let isOver = try await cluster.world.wait(within: .seconds(5)) { attempt.isOver }
             silence.end()
             guard isOver else {

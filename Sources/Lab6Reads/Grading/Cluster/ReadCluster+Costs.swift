@@ -12,23 +12,32 @@ extension ReadCluster {
             let (cost, least) = (try await measure(mode), mode.cost(servers: size))
             // Some leaders tell at once what is committed, and not with the next heartbeat.
             let messages = least.messages + (mode == .log ? 2 * Double(size - 1) : 0)
+            world.enforces(messages, "messages", .tooManyRPCs)
             if cost.messages > messages {
-                throw expensive(
-                    .tooManyRPCs, mode, "\(cost.messages.formatted()) messages", "\(messages.formatted()) are enough",
-                    "Who is asked that need not be, or asked twice? Requests and replies count.")
+                try await report(
+                    traffic: expensive(
+                        .tooManyRPCs, mode, "\(cost.messages.formatted()) messages",
+                        "\(messages.formatted()) are enough",
+                        "Who is asked that need not be, or asked twice? Requests and replies count."))
             }
+            world.enforces(least.roundTrips + 0.5, "round trips", .tooSlow)
             if cost.roundTrips > least.roundTrips + 0.5 {
-                throw expensive(
-                    .tooSlow, mode, "\(cost.roundTrips.formatted(.number.precision(.fractionLength(1)))) round trips",
-                    "\(least.roundTrips.formatted()) are enough",
-                    "What does the get wait for: the next regular heartbeat, a question that need not be asked, "
-                        + "an index?"
-                )
+                try report(
+                    slow: mode,
+                    expensive(
+                        .tooSlow, mode,
+                        "\(cost.roundTrips.formatted(.number.precision(.fractionLength(1)))) round trips",
+                        "\(least.roundTrips.formatted()) are enough",
+                        """
+                        What does the get wait for: the next regular heartbeat, a question that need not be asked, an \
+                        index?
+                        """))
             }
             if cost.entries > least.entries {
-                throw expensive(
-                    .readInLog, mode, "\(cost.entries) entries of the log", "it needs none",
-                    "Does a leader put an entry into the log for each get, or once in a term?")
+                try world.report(
+                    expensive(
+                        .readInLog, mode, "\(cost.entries) entries of the log", "it needs none",
+                        "Does a leader put an entry into the log for each get, or once in a term?"))
             }
         }
     }
@@ -52,33 +61,37 @@ extension ReadCluster {
         // A regular heartbeat may come between them.
         let rounds = roundTrips + 2
         let coming = "\(count) gets by ReadIndex came within \(roundTrips) round trip\(roundTrips == 1 ? "" : "s")"
+        world.enforces(2, "more requests", .tooManyRPCs)
         if requests.count > rounds * (size - 1) {
-            throw LabFailure(
-                .tooManyRPCs, nodes: [leader], section: "8",
-                message: """
-                    \(coming), and S\(leader) sent \(requests.count) requests to the \(size - 1) others; \(rounds) \
-                    to each are enough.
-                    """,
-                question: """
-                    While a question is under way, who comes must wait for the next one: does each get send its own, \
-                    or does one answer serve all that came before it was sent?
-                    """)
+            try await report(
+                traffic: LabFailure(
+                    .tooManyRPCs, nodes: [leader], section: "8",
+                    message: """
+                        \(coming), and S\(leader) sent \(requests.count) requests to the \(size - 1) others; \(rounds) \
+                        to each are enough.
+                        """,
+                    question: """
+                        While a question is under way, who comes must wait for the next one: does each get send its own, \
+                        or does one answer serve all that came before it was sent?
+                        """))
         }
         let slowest = readings.compactMap { reading in reading.end.map { $0 - reading.start } }.max() ?? .zero
+        world.enforces(3.5, "round trips", .tooSlow)
         // One to wait for the question that is under way, and two as always.
         guard slowest / (latency * 2) > 3.5 else { return }
-        throw LabFailure(
-            .tooSlow, nodes: [leader], section: "8",
-            message: """
-                \(coming), and one of them took \
-                \((slowest / (latency * 2)).formatted(.number.precision(.fractionLength(1)))) of these; 3 are enough: \
-                one until the question is answered that is under way, and two as always.
-                """,
-            question: """
-                Gets that come while the leader asks for others wait for the next question. What sends that one: the \
-                answer to the first, another get, or the next regular heartbeat? And does its answer serve those that \
-                came before it, whoever has come since?
-                """)
+        try world.report(
+            LabFailure(
+                .tooSlow, nodes: [leader], section: "8",
+                message: """
+                    \(coming), and one of them took \
+                    \((slowest / (latency * 2)).formatted(.number.precision(.fractionLength(1)))) of these; 3 are enough: \
+                    one until the question is answered that is under way, and two as always.
+                    """,
+                question: """
+                    Gets that come while the leader asks for others wait for the next question. What sends that one: the \
+                    answer to the first, another get, or the next regular heartbeat? And does its answer serve those that \
+                    came before it, whoever has come since?
+                    """))
     }
 
     private func expensive(

@@ -8,13 +8,14 @@ import Simulation
 extension ReadCluster {
     /// A get that has begun must end soon, with this value.
     /// - Parameter reason: why it can, to follow "though"; by default that everybody can talk again.
-    /// - Throws: `tooSlow`, or `staleRead` if it has another.
+    /// - Throws: `unanswered`, or `staleRead` if it has another.
     public func expect(
         _ reading: Reading, _ expected: String, within limit: Duration = .seconds(5), because reason: String? = nil
     ) async throws {
+        world.enforces(limit, .unanswered)
         guard try await world.wait(within: limit, until: { reading.value != nil }) else {
             throw LabFailure(
-                .tooSlow, nodes: [reading.machine], section: "8",
+                .unanswered, nodes: [reading.machine], section: "8",
                 message: """
                     \(world.names[reading.machine])'s get of '\(reading.key)' \(reading.mode.words) began at \
                     \(reading.start) and still has no answer, though \
@@ -38,6 +39,7 @@ extension ReadCluster {
     func expectAnswers(
         _ answered: MessageRule, to asked: MessageRule, from servers: [Int], since event: String, question: String
     ) async throws {
+        world.enforces(.seconds(10), .unanswered, citing: "6A.8")
         if try await wait(within: .seconds(10), until: { answered.count >= asked.count }) { return }
         throw LabFailure(
             .unanswered, nodes: servers, section: "8",
@@ -46,7 +48,8 @@ extension ReadCluster {
                 \(asked.count - answered.count) of these requests still have no answer, not even that there is none. \
                 \(situation)
                 """,
-            question: question)
+            question: question
+        ).citing("6A.8")
     }
 
     /// A get has missed what was written before it began.

@@ -191,17 +191,19 @@ extension ReadCluster {
             if world.now - start > latency * 16 { slow.append(world.now - start) }
             try await write
         }
+        world.enforces(8, "round trips", .tooSlow)
         guard slow.count > 2, let longest = slow.max() else { return }
-        throw LabFailure(
-            .tooSlow, section: "8",
-            message: """
-                \(slow.count) of ten gets \(mode.words) took up to \(longest.inMilliseconds) ms, since another \
-                client's write was committed at the same time; a message takes \(latency.inMilliseconds) ms.
-                """,
-            question: """
-                A get needs the log executed up to an index, or further: what wakes it, and what if the server is past \
-                that index when the get begins to wait?
-                """)
+        try world.report(
+            LabFailure(
+                .tooSlow, section: "8",
+                message: """
+                    \(slow.count) of ten gets \(mode.words) took up to \(longest.inMilliseconds) ms, since another \
+                    client's write was committed at the same time; a message takes \(latency.inMilliseconds) ms.
+                    """,
+                question: """
+                    A get needs the log executed up to an index, or further: what wakes it, and what if the server is past \
+                    that index when the get begins to wait?
+                    """))
     }
 
     /// What is past or beside the point holds up no get.
@@ -221,13 +223,16 @@ extension ReadCluster {
             fastest = min(fastest, world.now - start)
         }
         let (taken, least) = (fastest / (latency * 2), reader.mode.cost(servers: size).roundTrips)
+        world.enforces(0.5, "round trips", .tooSlow)
         guard taken > least + 0.5 else { return }
-        throw LabFailure(
-            .tooSlow, nodes: [reader.machine], section: "8",
-            message: """
-                \(circumstances) took \(taken.formatted(.number.precision(.fractionLength(1)))) round trips or more; \
-                \(least.formatted()) are enough.
-                """,
-            question: question)
+        try report(
+            slow: reader.mode,
+            LabFailure(
+                .tooSlow, nodes: [reader.machine], section: "8",
+                message: """
+                    \(circumstances) took \(taken.formatted(.number.precision(.fractionLength(1)))) round trips or more; \
+                    \(least.formatted()) are enough.
+                    """,
+                question: question))
     }
 }

@@ -108,6 +108,7 @@ extension ReadCluster {
             let others = others(than: leader)
             let (last, term) = (servers.inspect(leader)?.lastIndex ?? 0, servers.inspect(leader)?.term ?? 0)
             try await crash(leader, afterCommitting: mode.rawValue, for: writer)
+            world.enforces(.seconds(5), .noLeader)
             guard let successor = try await servers.waitForLeader(among: others, within: .seconds(5)) else {
                 throw LabFailure(
                     .noLeader, nodes: others, section: "5.2",
@@ -176,15 +177,16 @@ extension ReadCluster {
         let states = (0..<size).compactMap { servers.inspect($0) }
         let (end, newest) = (states.map(\.lastIndex).max() ?? index, states.map(\.term).max() ?? term)
         guard end - index > newest - term else { return }
-        throw LabFailure(
-            .readInLog, nodes: servers.connectedServers, term: newest, section: "8",
-            message: """
-                a leader was new, and three gets came to it within \((latency / 5 * 2).inMilliseconds) ms: they left \
-                \(end - index) entries in the log, and one in a term is enough. \(situation)
-                """,
-            question: """
-                The first get at a new leader needs an entry of its term. What does the next one need, that comes \
-                before this entry is committed?
-                """)
+        try world.report(
+            LabFailure(
+                .readInLog, nodes: servers.connectedServers, term: newest, section: "8",
+                message: """
+                    a leader was new, and three gets came to it within \((latency / 5 * 2).inMilliseconds) ms: they left \
+                    \(end - index) entries in the log, and one in a term is enough. \(situation)
+                    """,
+                question: """
+                    The first get at a new leader needs an entry of its term. What does the next one need, that comes \
+                    before this entry is committed?
+                    """))
     }
 }

@@ -84,7 +84,7 @@ extension ReadCluster {
     /// Nobody may stand for election while a lease could last that it has confirmed, by the worst clocks, and who
     /// starts doesn't know whether it has. How long leases last, a leader shows that is cut off and goes on answering;
     /// then all servers start again and again, each alone.
-    /// - Throws: `electionTooSoon`.
+    /// - Throws: `leasePromiseBroken`.
     public func expectPatienceAfterStarts() async throws {
         let leader = try await settle(makeClient(), "1")
         let reader = try await makeLeaseReader(leader, "1")
@@ -102,7 +102,7 @@ extension ReadCluster {
                 continue
             }
             throw LabFailure(
-                .electionTooSoon, nodes: [hasty, leader], section: "5.2",
+                .leasePromiseBroken, nodes: [hasty, leader], section: "5.2",
                 message: """
                     S\(leader) was cut off, and answered gets by its lease for \(lease.inMilliseconds) ms more. Where \
                     clocks may be wrong by \((clockError * 100).formatted()) %, that is right only if nobody who has \

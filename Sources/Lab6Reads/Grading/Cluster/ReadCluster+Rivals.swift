@@ -174,6 +174,7 @@ extension ReadCluster {
         for other in others { servers.setLink(from: deposed, to: other, isUp: true) }
         servers.crash(leader)
         let voters = others.filter { $0 != leader }
+        world.enforces(.seconds(10), .noLeader)
         guard try await servers.waitForLeader(among: voters, within: .seconds(10)) != nil else {
             throw LabFailure(
                 .noLeader, nodes: voters, section: "5.2",
@@ -206,16 +207,17 @@ extension ReadCluster {
         let term = servers.status(of: leader)?.term ?? 0
         let isDeposed = { self.servers.status(of: leader).map { !$0.isLeader || $0.term != term } ?? true }
         guard try await world.wait(within: duration, until: isDeposed) else { return }
-        throw LabFailure(
-            .unstableTerm, nodes: [leader, rival], term: term, since: servers.end(ofTerm: term), section: "5.2",
-            message: """
-                S\(leader) doesn't lead term \(term) any more, though nothing failed but that S\(rival) \(event). \
-                \(situation)
-                """,
-            question: """
-                Why does S\(rival) stand for election, and may it? And what do servers do with its newer term that \
-                have just heard the leader, and what does the leader itself?
-                """)
+        try world.report(
+            LabFailure(
+                .unstableTerm, nodes: [leader, rival], term: term, since: servers.end(ofTerm: term), section: "5.2",
+                message: """
+                    S\(leader) doesn't lead term \(term) any more, though nothing failed but that S\(rival) \(event). \
+                    \(situation)
+                    """,
+                question: """
+                    Why does S\(rival) stand for election, and may it? And what do servers do with its newer term that \
+                    have just heard the leader, and what does the leader itself?
+                    """))
     }
 
     /// The leader is cut off now, with clients that read there. As soon as another is elected, it is given a write. Who

@@ -46,6 +46,7 @@ extension ReadCluster {
     /// - Throws: `notRecovered`.
     func expectToTakeWrites(_ leader: Int, though past: String, question: String) async throws {
         let writer = makeClient(nearest: leader)
+        world.enforces(.seconds(5), .notRecovered)
         guard try await !world.ends(within: .seconds(5), { try await writer.put("x", "again") }) else { return }
         throw LabFailure(
             .notRecovered, nodes: [leader], term: servers.inspect(leader)?.term, section: "8",

@@ -10,25 +10,44 @@ extension ReadCluster {
     ///   - successor: who is to lead.
     ///   - limit: how long that may take.
     ///   - hasHappened: what to wait for; by default that the successor leads.
-    /// - Throws: `notHandedOver` if that takes longer.
+    /// - Throws: `tooSlow` if that takes longer, and `notHandedOver` if it has not happened 5 s after that.
     public func handOver(
         from leader: Int, to successor: Int, within limit: Duration = .milliseconds(500),
         until hasHappened: (() -> Bool)? = nil
     ) async throws {
+        let (start, wasLeader) = (world.now, servers.status(of: leader)?.isLeader == true)
         transferLeadership(from: leader, to: successor)
-        let leads = { self.servers.status(of: successor)?.isLeader == true }
-        if try await wait(within: limit, until: hasHappened ?? leads) { return }
-        throw LabFailure(
-            .notHandedOver, nodes: [leader, successor], term: servers.inspect(leader)?.term,
+        let hasHappened = hasHappened ?? { self.servers.status(of: successor)?.isLeader == true }
+        let grace = Duration.seconds(5)
+        world.enforces(limit, .tooSlow)
+        world.enforces(grace, .notHandedOver)
+        if try await wait(within: limit, until: hasHappened) { return }
+        guard wasLeader else {
+            throw world.endScenario(
+                with: LabFailure(
+                    .unstableTerm, nodes: [leader], section: "5.2",
+                    message: """
+                        S\(leader) was to hand its leadership over to S\(successor), but had already lost it, though a \
+                        majority could reach it. \(situation)
+                        """))
+        }
+        let (term, situation) = (servers.inspect(leader)?.term, situation)
+        let isLate = try await wait(within: grace, until: hasHappened)
+        let outcome = isLate ? "It took \((world.now - start).inMilliseconds) ms" : "Nor does it 5 s after that"
+        var failure = LabFailure(
+            isLate ? .tooSlow : .notHandedOver, nodes: [leader, successor], term: term,
             message: """
-                S\(leader) was asked to hand its leadership over to S\(successor), which could hear it. \
-                \(limit.inMilliseconds) ms later S\(successor) doesn't lead. \(situation)
+                S\(leader) was asked to hand its leadership over to S\(successor), which it could reach. \
+                \(limit.inMilliseconds) ms later S\(successor) doesn't lead. \(situation) \(outcome).
                 """,
             question: """
                 The leader tells its successor to stand for election at once. Has that one all entries by then, also \
                 if clients write all the time? And who refuses its vote because it has just heard the leader: how can \
                 it know that the leader wishes so? And does the leader wait for an answer of somebody who may be down?
                 """)
+        failure.lastEvent = start + limit
+        guard isLate else { throw failure }
+        try world.report(failure)
     }
 
     /// A leader hands over while eight clients write all the time.

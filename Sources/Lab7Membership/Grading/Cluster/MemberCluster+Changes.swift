@@ -23,18 +23,41 @@ extension MemberCluster {
 
     /// A proposal must be answered so, at once.
     /// - Parameter reason: why, to follow "for".
-    /// - Throws: `wrongProposalAnswer`.
+    /// - Throws: `wrongProposalAnswer`, `changeOverwritten`, `lagMisjudged` or `wrongRefusalReason`.
     public func expect(
         _ expected: ProposalAnswer, to membership: Membership, at leader: Int, after index: Int? = nil,
         for reason: String
     ) throws {
         guard let index = index ?? self.membership(of: leader)?.index else { return }
         let answer = propose(membership, at: leader, after: index)
-        if answer != expected { throw wrongAnswer(answer, expected.words, to: membership, at: leader, for: reason) }
+        if case .lagging = expected { world.enforces(100, "entries", .lagMisjudged) }
+        guard answer != expected else { return }
+        if answer == .notLeader { try expectStillLeader(leader) }
+        let kind = harm(of: answer, insteadOf: expected, at: leader)
+        let failure = wrongAnswer(answer, expected.words, kind: kind, to: membership, at: leader, for: reason)
+        guard kind.severity.isSlip else { throw failure }
+        // The rest of the scenario assumes that the members are still the old ones.
+        if case .accepted = answer { throw world.endScenario(with: failure) }
+        try world.report(failure)
+    }
+
+    /// Which kind of failure a wrong answer is. The invariants report an accepted change that is unsafe for Raft.
+    private func harm(
+        of answer: ProposalAnswer, insteadOf expected: ProposalAnswer, at leader: Int
+    ) -> LabFailure.Kind {
+        switch (answer, expected) {
+        case (.accepted, .outdated): .changeOverwritten
+        case (.accepted, .lagging): .lagMisjudged
+        // A learner will catch up, but a voter that is down would block every change for ever.
+        case (.lagging(let server), .accepted) where membership(of: leader)?.membership.voters.contains(server) != true:
+            .lagMisjudged
+        case (.accepted, _), (_, .accepted): .wrongProposalAnswer
+        default: .wrongRefusalReason
+        }
     }
 
     /// A leader must refuse members that could decide without any that the last ones need.
-    /// - Throws: `wrongProposalAnswer`.
+    /// - Throws: `wrongProposalAnswer` or `wrongRefusalReason`.
     public func expectIncoherent(_ membership: Membership, at leader: Int) throws {
         try expect(
             .notCoherent, to: membership, at: leader,
@@ -42,10 +65,11 @@ extension MemberCluster {
     }
 
     private func wrongAnswer(
-        _ answer: ProposalAnswer, _ expected: String, to membership: Membership, at leader: Int, for reason: String
+        _ answer: ProposalAnswer, _ expected: String, kind: LabFailure.Kind = .wrongProposalAnswer,
+        to membership: Membership, at leader: Int, for reason: String
     ) -> LabFailure {
         LabFailure(
-            .wrongProposalAnswer, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
+            kind, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
             message: """
                 S\(leader) was asked for these members: \(membership.words). It answered \(answer.words), and should \
                 have answered \(expected), for \(reason). \(situation)
@@ -64,6 +88,7 @@ extension MemberCluster {
     public func accept(
         _ membership: Membership, within limit: Duration = .seconds(5)
     ) async throws -> (leader: Int, index: Int) {
+        world.enforces(min(limit, .seconds(2)), .wrongProposalAnswer)
         var (leader, answer) = (try await leader(within: limit), ProposalAnswer.notYet)
         try await world.wait(within: limit, lookingEvery: .milliseconds(5)) {
             leader = leaders.first ?? leader
@@ -81,6 +106,9 @@ extension MemberCluster {
     /// Whoever leads must take other members, and commit them.
     /// - Throws: `wrongProposalAnswer` or `goalNotReached`.
     public func commit(_ membership: Membership, within limit: Duration = .seconds(10)) async throws {
+        world.enforces(.seconds(2), .goalNotReached)
+        waiting = (membership, world.now)
+        defer { waiting = nil }
         let end = world.now + limit
         while world.now < end {
             let (leader, index) = try await accept(membership, within: limit)
@@ -105,6 +133,9 @@ extension MemberCluster {
     public func change(
         to goal: Membership, within limit: Duration = .seconds(20), alreadyAsked leader: Int? = nil
     ) async throws {
+        world.enforces(.seconds(5), .goalNotReached)
+        waiting = (goal, world.now)
+        defer { waiting = nil }
         var asked = leader.flatMap { leader in servers.status(of: leader).map { (leader: leader, term: $0.term) } }
         let isDone = try await world.wait(within: limit) {
             guard let leader = leaders.first, let term = servers.status(of: leader)?.term,

@@ -5,8 +5,9 @@ import LabKit
 
 extension MemberCluster {
     /// Whoever leads must soon find out that it does, and let a get go on that sees all that was committed before.
-    /// - Throws: `wrongReadIndex`.
+    /// - Throws: `noReadIndex` or `wrongReadIndex`.
     public func read(within limit: Duration = .seconds(5)) async throws {
+        world.enforces(limit, .noReadIndex)
         let end = world.now + limit
         while world.now < end {
             let (leader, last) = (try await leader(within: limit), servers.lastApplied)
@@ -15,9 +16,12 @@ extension MemberCluster {
             if let index = answer.index { return try expect(index, toReach: last, at: leader) }
         }
         throw LabFailure(
-            .wrongReadIndex, nodes: leaders, section: "8",
+            .noReadIndex, nodes: leaders, section: "8",
             message: "readIndex() of whoever led told no index in \(limit.inSeconds) s. \(situation)",
-            question: "Who has to answer the leader's heartbeats, by the last membership in its log, and do they?")
+            question: """
+                Who has to answer the leader's heartbeats, by the last membership in its log, and do they? If the \
+                quorum shrinks while a get waits, what checks that get again?
+                """)
     }
 
     private func expect(_ index: Int, toReach last: Int, at leader: Int) throws {

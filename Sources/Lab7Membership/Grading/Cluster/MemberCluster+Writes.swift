@@ -20,6 +20,7 @@ extension MemberCluster {
         among candidates: [Int]? = nil, within limit: Duration = .seconds(5),
         lookingEvery pause: Duration = .milliseconds(5)
     ) async throws -> Int {
+        world.enforces(.seconds(3), .noLeader)
         let candidates = candidates ?? Array(0..<size)
         var leader: Int?
         try await world.wait(within: limit, lookingEvery: pause) {
@@ -87,6 +88,9 @@ extension MemberCluster {
     ///   - limit: how long it may take, an election included.
     /// - Throws: `noAgreement`.
     public func write(among candidates: [Int]? = nil, within limit: Duration = .seconds(5)) async throws {
+        world.enforces(.seconds(3), .noAgreement)
+        waiting = (nil, world.now)
+        defer { waiting = nil }
         let start = world.now
         while world.now - start < limit {
             let leader = try await leader(among: candidates, within: limit)
@@ -104,12 +108,40 @@ extension MemberCluster {
     }
 
     /// A leader must commit a new command in time.
-    /// - Throws: `noAgreement`.
+    /// - Throws: `tooSlow` if it is late, and `noAgreement` if it is still not committed 3 s after that.
     public func write(at leader: Int, within limit: Duration) async throws {
-        guard let (command, place) = submit(to: leader), place.isLeader,
-            try await world.wait(
-                within: limit, lookingEvery: .milliseconds(1), until: { servers.command(at: place.index) == command })
-        else { throw notCommitted(by: [leader], within: limit) }
+        let (start, grace) = (world.now, Duration.seconds(3))
+        world.enforces(limit, .tooSlow)
+        world.enforces(grace, .noAgreement)
+        guard let (command, place) = submit(to: leader), place.isLeader else {
+            try expectStillLeader(leader)
+            throw notCommitted(by: [leader], within: limit)
+        }
+        let isCommitted = { self.servers.command(at: place.index) == command }
+        if try await world.wait(within: limit, lookingEvery: .milliseconds(1), until: isCommitted) { return }
+        guard try await world.wait(within: grace, lookingEvery: .milliseconds(1), until: isCommitted) else {
+            try expectStillLeader(leader)
+            throw notCommitted(by: [leader], within: limit + grace, since: start)
+        }
+        try world.report(
+            LabFailure(
+                .tooSlow, nodes: [leader], index: place.index, section: "6",
+                message: """
+                    S\(leader) could reach a quorum, but took \((world.now - start).inMilliseconds) ms to commit a \
+                    command; \(limit.inMilliseconds) ms are enough. \(situation)
+                    """,
+                question: "What does the leader wait for: the next heartbeat, or a server that it no longer needs?"))
+    }
+
+    /// Ends a scenario that needs a leader which has lost its leadership.
+    /// - Throws: `unstableTerm`.
+    func expectStillLeader(_ leader: Int) throws {
+        guard servers.status(of: leader)?.isLeader != true else { return }
+        throw world.endScenario(
+            with: LabFailure(
+                .unstableTerm, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
+                message: "S\(leader) has lost its leadership, though nothing required that. \(situation)",
+                question: "Which server started an election, or why did the leader step down?"))
     }
 
     /// Submits many commands in a short time, and waits until all are committed.
@@ -143,19 +175,21 @@ extension MemberCluster {
     /// A leader must take commands as long as it leads, though it can't commit them now. It may refuse some for a
     /// moment, to hand over its leadership.
     /// - Parameter reason: why it might not, to follow "though".
-    /// - Throws: `wrongSubmission`.
+    /// - Throws: `refusedWhileLeaving`.
     public func expectTaken(by leader: Int, though reason: String) async throws {
+        world.enforces(.seconds(2), .refusedWhileLeaving)
         let isTaken = try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(20)) {
             servers.status(of: leader)?.isLeader != true || submit(to: leader)?.1.isLeader != false
         }
         if isTaken { return }
-        throw LabFailure(
-            .wrongSubmission, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
-            message: """
-                S\(leader) says that it leads, and for 2 s its start() has refused every command. It must take them, \
-                though \(reason). \(situation)
-                """,
-            question: "Until when does a leader lead that has no vote any more, and who takes commands meanwhile?")
+        try world.report(
+            LabFailure(
+                .refusedWhileLeaving, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
+                message: """
+                    S\(leader) says that it leads, and for 2 s its start() has refused every command. It must take them, \
+                    though \(reason). \(situation)
+                    """,
+                question: "Until when does a leader lead that has no vote any more, and who takes commands meanwhile?"))
     }
 
     /// A leader can't commit anything now, however long it waits.

@@ -33,6 +33,8 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
     private var commandCount = 0
     /// Whether a client writes all the time.
     var isWriting = false
+    /// The members that the scenario is waiting for, or nil for a command, and since when.
+    var waiting: (goal: Membership?, since: VirtualTime)?
 
     package init(_ setup: Setup, in world: World) {
         let first = setup.first

@@ -91,7 +91,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
             try expectLast(sight, of: server)
             try expectVote(sight, since: last, of: server)
         } catch {
-            world.fail(error)
+            world.violate(error)
         }
         for place in changes.indices where !changes[place].isCommitted {
             let index = changes[place].entry.index
@@ -144,7 +144,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         disturbances[disturbance, default: 0] += 1
         guard disturbances[disturbance] == 5 else { return }
         let since = isStranger(server) ? "never did" : "both have known that for more than a second"
-        world.fail(
+        world.violate(
             LabFailure(
                 .outsiderDisturbed, nodes: [caller, server], term: sight.state.term, section: "6",
                 message: """
@@ -256,7 +256,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     /// after that.
     private func voters(of server: Int) -> [Voters] {
         guard let sight = see(server) else { return [first.voters] }
-        do throws(LabFailure) { try note(sight, of: server) } catch { world.fail(error) }
+        do throws(LabFailure) { try note(sight, of: server) } catch { world.violate(error) }
         let last = lastChange(in: sight, of: server)
         guard let last, last.step == world.simulator.steps, sight.state.role == .leader else {
             return [last?.entry.membership.voters ?? first.voters]
@@ -269,7 +269,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         voters(of: server).contains { $0.canDecide(condition) }
     }
 
-    package func hasVote(_ server: Int) -> Bool { voters(of: server)[0].contains(server) }
+    package func hasVote(_ voter: Int, for server: Int) -> Bool { voters(of: server)[0].contains(voter) }
 
     package func quorum(for server: Int) -> String { voters(of: server)[0].words }
 }

@@ -5,48 +5,7 @@ import Simulation
 // What scenarios expect.
 
 extension CurpCluster {
-    // MARK: - Round trips
-
-    /// Something may take only so many round trips.
-    /// - Parameters:
-    ///   - most: how many.
-    ///   - reason: why they are enough, to follow "since".
-    /// - Throws: `tooSlow`.
-    public func expect(roundTrips most: Int, since reason: String, _ body: () async throws -> Void) async throws {
-        let start = world.now
-        try await body()
-        try expect(world.now - start, roundTrips: most, since: reason, nodes: [])
-    }
-
-    /// What a client has begun may take only so many round trips.
-    /// - Throws: `tooSlow`, or what was wrong with it.
-    public func expect(_ attempt: Attempt, roundTrips most: Int, since reason: String) async throws {
-        try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
-            if let failure = attempt.failure { throw failure }
-            return attempt.isOver
-        }
-        try expect(
-            (attempt.end ?? world.now) - attempt.start, roundTrips: most, since: reason, nodes: [attempt.client])
-    }
-
-    /// Something that took so long may take only so many round trips.
-    func expect(
-        _ duration: Duration, roundTrips most: Int, since reason: String, nodes: [Int]
-    ) throws(LabFailure) {
-        let roundTrips = duration / (latency * 2)
-        // Whoever waits for one more message takes half a round trip longer, at least.
-        guard roundTrips > Double(most) + 0.4 else { return }
-        throw LabFailure(
-            .tooSlow, nodes: nodes, section: "3.2",
-            message: """
-                a command took \(roundTrips.formatted(.number.precision(.fractionLength(1)))) round trips; \
-                \(most == 1 ? "one is" : "\(most) are") enough, since \(reason). \(situation)
-                """,
-            question: """
-                Are the leader and all witnesses asked at the same time? What does the clerk wait for then that it \
-                need not wait for, and when does it know that too few have the command on record?
-                """)
-    }
+    // MARK: - Clients
 
     /// What a client has begun can't be over.
     /// - Parameter reason: why, to follow "because".
@@ -69,17 +28,19 @@ extension CurpCluster {
     public func expect(entries most: Int, since last: Int, at leader: Int, after event: String) throws {
         let added = lastIndex(at: leader) - last
         guard added > most else { return }
-        throw LabFailure(
-            .tooManyRPCs, nodes: [leader], section: "3.2",
-            message: """
-                the log of S\(leader) has \(added) more entries after \(event). \
-                \(most == 0 ? "None is" : "\(most) are") needed.
-                """,
-            question: """
-                A get leaves nothing in the log, and a command one entry. What does the leader do with a get when a \
-                write to its key isn't executed yet: does it wait, or does it refuse, so that the clerk makes a \
-                command of it?
-                """)
+        try world.report(
+            LabFailure(
+                .tooManyRPCs, nodes: [leader], section: "3.2",
+                message: """
+                    the log of S\(leader) has \(added) more entries after \(event). \
+                    \(most == 0 ? "None is" : "\(most) are") needed.
+                    """,
+                question: """
+                    A get leaves nothing in the log, and a command one entry. What does the leader do with a get when a \
+                    write to its key isn't executed yet: does it wait, or does it refuse, so that the clerk makes a \
+                    command of it?
+                    """
+            ).citing("8A.13"))
     }
 
     /// The index of the last entry in a server's log.
@@ -87,26 +48,28 @@ extension CurpCluster {
 
     // MARK: - Witnesses
 
+    /// Whether no running server has anything on record.
+    var isQuiet: Bool { servers.runningServers.allSatisfy { inspect($0)?.commands.isEmpty ?? true } }
+
     /// Soon nothing is on record any more, and no server remembers more than the last result of each client.
     /// - Throws: `memoryGrows`.
     public func expectQuiet() async throws {
-        let isQuiet = try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(2)) {
-            servers.runningServers.allSatisfy { inspect($0)?.commands.isEmpty ?? true }
-        }
-        if isQuiet { return }
+        world.enforces(.seconds(1), .memoryGrows)
+        if try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(2), until: { isQuiet }) { return }
         let server = servers.runningServers.first { inspect($0)?.commands.isEmpty == false } ?? 0
         let commands = inspect(server)?.commands ?? []
-        throw LabFailure(
-            .memoryGrows, nodes: [server], section: "3.5",
-            message: """
-                nobody has asked for anything for a second, and S\(server) still has \(commands.count) on record, \
-                first of all this: \(commands.first?.oneLine ?? ""). Nothing that conflicts with it takes one round \
-                trip.
-                """,
-            question: """
-                What takes a command off the record: its execution, on every server? What if it comes only after that, \
-                or if its client asked the witnesses and never reached the leader?
-                """)
+        try world.report(
+            LabFailure(
+                .memoryGrows, nodes: [server], section: "3.5",
+                message: """
+                    nobody has asked for anything for a second, and S\(server) still has \(commands.count) on record, \
+                    first of all this: \(commands.first?.oneLine ?? ""). Nothing that conflicts with it takes one round \
+                    trip.
+                    """,
+                question: """
+                    What takes a command off the record: its execution, on every server? What if it comes only after that, \
+                    or if its client asked the witnesses and never reached the leader?
+                    """))
     }
 
     /// A server must not accept a command.
@@ -130,12 +93,27 @@ extension CurpCluster {
     public func complete(
         _ command: CurpCommand, by script: ScriptedClient, in reign: Reign, without missing: Int? = nil
     ) async throws {
+        world.enforces(ScriptedClient.patience, .wronglyRefused)
         let members = membership(of: reign.leader)
         let witnesses = others(than: reign.leader).filter { $0 != missing && members?.contains($0) != false }
         async let proposal = script.propose(command, to: reign.leader, in: reign.view)
         let records = await script.record(command, at: witnesses, in: reign.view)
         guard case .accepted = await proposal else { throw refused(command, by: reign.leader) }
         if let place = records.firstIndex(where: { $0 != .accepted }) { throw refused(command, by: witnesses[place]) }
+    }
+
+    /// Runs commands that commute, and that no later step needs on record. To refuse one of them only costs time.
+    /// - Throws: `tooSlow`.
+    package func expectNoFalseConflict(_ body: () async throws -> Void) async throws {
+        do {
+            try await body()
+        } catch let failure as LabFailure where failure.kind == .wronglyRefused {
+            try world.report(
+                LabFailure(
+                    .tooSlow, nodes: failure.nodes, section: failure.section, message: failure.message,
+                    question: failure.question
+                ).citing("8A.4"))
+        }
     }
 
     private func refused(_ command: CurpCommand, by server: Int) -> LabFailure {
@@ -154,6 +132,7 @@ extension CurpCluster {
     public func expect(
         _ answered: MessageRule, toReach asked: MessageRule, by leader: Int, who event: String = "was deposed"
     ) async throws {
+        world.enforces(.seconds(5), .unanswered, citing: "8B.10")
         if try await world.wait(within: .seconds(5), until: { answered.count >= asked.count }) { return }
         throw LabFailure(
             .unanswered, nodes: [leader], section: "3.2.3",
@@ -165,7 +144,8 @@ extension CurpCluster {
             question: """
                 Somebody waits in a leader until a command is executed. What ends the waiting when it isn't the leader \
                 any more? And what if two wait for the same command?
-                """)
+                """
+        ).citing("8B.10")
     }
 
     // MARK: - Members
@@ -190,16 +170,23 @@ extension CurpCluster {
 
     /// When a new leader opens its view, it has executed what was complete before. A witness may tell it later what it
     /// has missed, as if that were an orphan; but others may have read by then.
-    /// - Throws: `wrongValue`.
+    /// - Throws: `wrongValue`, or `notRecovered` if no view is opened.
     public func expectRecovered(_ value: String, at key: String, after last: View) async throws {
         var leader: Int?
-        try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
+        world.enforces(.seconds(5), .notRecovered)
+        let isOpen = try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
             leader = newestLeader(among: servers.runningServers)
             return leader.flatMap { inspect($0)?.view } ?? .none > last
         }
         guard let leader, let values = values(of: leader) else { return }
         let found = values[key] ?? ""
         guard found != value else { return }
+        guard isOpen else {
+            throw LabFailure(
+                .notRecovered, nodes: [leader], section: "3.4",
+                message: "the leader crashed, and 5 s later S\(leader) leads but has not opened a view. \(situation)",
+                question: "What does a new leader wait for before it puts its marker into the log?")
+        }
         throw LabFailure(
             .wrongValue, nodes: [leader], section: "3.4",
             message: """
@@ -284,17 +271,20 @@ extension CurpCluster {
     /// - Throws: `stateTooLarge` if it has no snapshot.
     public func expectSnapshot(on server: Int, after event: String, limit: Int) throws {
         guard servers.inspect(server)?.snapshotIndex == 0 else { return }
-        throw LabFailure(
-            .stateTooLarge, nodes: [server], section: "3.3",
-            message: "S\(server) has taken no snapshot after \(event), though its maxRaftState is \(limit) bytes.",
-            question:
-                "Who looks how large Raft's state is (node.disk.raftState), and hands Raft the store, as in Lab 3B?")
+        try world.report(
+            LabFailure(
+                .stateTooLarge, nodes: [server], section: "3.3",
+                message: "S\(server) has taken no snapshot after \(event), though its maxRaftState is \(limit) bytes.",
+                question:
+                    "Who looks how large Raft's state is (node.disk.raftState), and hands Raft the store, as in Lab 3B?"
+            ))
     }
 
     /// A server was down when a view was opened, and is back. It must soon be in that view, or in a newer one, though
     /// the marker may be in no log any more.
     /// - Throws: `notRecovered`.
     public func expect(_ view: View, bySnapshotAt server: Int) async throws {
+        world.enforces(.seconds(5), .notRecovered)
         if try await world.wait(within: .seconds(5), until: { inspect(server)?.view ?? .none >= view }) { return }
         throw LabFailure(
             .notRecovered, nodes: [server], section: "3.4",
@@ -315,29 +305,34 @@ extension CurpCluster {
     ///   - limit: their `maxRaftState`, in bytes.
     /// - Throws: `stateTooLarge`.
     public func expectShortLogs(after event: String, limit: Int) async throws {
+        world.enforces(.seconds(1), .stateTooLarge)
+        world.enforces(8, "times", .stateTooLarge)
         func tooLarge() -> Int? { servers.runningServers.first { servers.raftStateSize(of: $0) > 8 * limit } }
         try await world.wait(within: .seconds(1)) { tooLarge() == nil }
         guard let server = tooLarge() else { return }
-        throw LabFailure(
-            .stateTooLarge, nodes: [server], section: "3.3",
-            message: """
-                a second after \(event), Raft's state takes \(servers.raftStateSize(of: server)) bytes on \
-                S\(server), though its maxRaftState is \(limit) bytes.
-                """,
-            question: "Does a server take a snapshot also when one entry has taken Raft's state far beyond the limit?")
+        try world.report(
+            LabFailure(
+                .stateTooLarge, nodes: [server], section: "3.3",
+                message: """
+                    a second after \(event), Raft's state takes \(servers.raftStateSize(of: server)) bytes on \
+                    S\(server), though its maxRaftState is \(limit) bytes.
+                    """,
+                question:
+                    "Does a server take a snapshot also when one entry has taken Raft's state far beyond the limit?"))
     }
 
     /// A witness has just executed a marker, and so has nothing on record of the view before.
     /// - Throws: `memoryGrows`.
     public func expectOffTheRecord(_ command: CurpCommand, at witness: Int) throws {
         guard let state = inspect(witness), state.commands.contains(where: { $0.id == command.id }) else { return }
-        throw LabFailure(
-            .memoryGrows, nodes: [witness], section: "3.4",
-            message: """
-                S\(witness) is in \(state.view.oneLine), and still has on record what it was asked for in the view \
-                before: \(command.oneLine).
-                """,
-            question: "What wasn't recovered can't have been complete. What does a marker leave on the record?")
+        try world.report(
+            LabFailure(
+                .memoryGrows, nodes: [witness], section: "3.4",
+                message: """
+                    S\(witness) is in \(state.view.oneLine), and still has on record what it was asked for in the view \
+                    before: \(command.oneLine).
+                    """,
+                question: "What wasn't recovered can't have been complete. What does a marker leave on the record?"))
     }
 
     /// A witness has just accepted a command that no leader knows, and must have it on record.
@@ -380,13 +375,15 @@ extension CurpCluster {
         try await client.put("after it", "1")
         try await expectEverywhere("1", at: "after it")
         guard let server = servers.runningServers.first(where: { values(of: $0)?["deleted"] != nil }) else { return }
-        throw LabFailure(
-            .memoryGrows, nodes: [server], section: "3.5",
-            message: """
-                a key was written and deleted, and values() of S\(server) still names it. It must be as if it had \
-                never been written.
-                """,
-            question: "What does a store remember of each key that was ever deleted?")
+        try world.report(
+            LabFailure(
+                .memoryGrows, nodes: [server], section: "3.5",
+                message: """
+                    a key was written and deleted, and values() of S\(server) still names it. It must be as if it had \
+                    never been written.
+                    """,
+                question: "What does a store remember of each key that was ever deleted?"
+            ).citing("8A.19"))
     }
 
     /// A client was told a key's value. If that is not the empty one, somebody must have executed the write: else it
@@ -407,13 +404,25 @@ extension CurpCluster {
     }
 
     /// Soon all servers have executed the same log, and a key has this value everywhere.
-    /// - Throws: `storesDiffer`.
+    /// - Throws: `storesDiffer`, or `noAgreement` if the servers with another value are merely behind.
     public func expectEverywhere(_ value: String, at key: String) async throws {
+        world.enforces(.seconds(3), .noAgreement)
         let isEverywhere = try await world.wait(within: .seconds(3)) {
             servers.runningServers.allSatisfy { values(of: $0)?[key] ?? "" == value }
         }
         if isEverywhere { return }
         let found = servers.runningServers.map { "S\($0) '\(values(of: $0)?[key] ?? "")'" }
+        let isWrong = servers.runningServers.contains { isUpToDate($0) && values(of: $0)?[key] ?? "" != value }
+        // The write of a client that is still waiting need not be in the log.
+        guard isWrong, clients.longestWaiting == nil else {
+            throw LabFailure(
+                .noAgreement, nodes: servers.runningServers, section: "3.3",
+                message: """
+                    after 3 s, not all servers have executed the log that makes '\(key)' '\(value)'. It is \
+                    \(found.joined(separator: ", ")). \(situation)
+                    """,
+                question: "Has a leader opened its view, and does every server execute what is committed?")
+        }
         throw LabFailure(
             .storesDiffer, nodes: servers.runningServers, section: "3.3",
             message: """
@@ -425,5 +434,13 @@ extension CurpCluster {
                 has executed before: also if a later one of the same client came first, and if the client has its \
                 result?
                 """)
+    }
+
+    /// Whether a server is in the present leader's view and has executed that leader's whole log.
+    private func isUpToDate(_ server: Int) -> Bool {
+        guard let leader = newestLeader(among: servers.runningServers), let state = inspect(server) else {
+            return false
+        }
+        return state.view.term == servers.status(of: leader)?.term && state.lastApplied >= lastIndex(at: leader)
     }
 }

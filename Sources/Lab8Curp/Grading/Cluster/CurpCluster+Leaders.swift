@@ -23,6 +23,7 @@ extension CurpCluster {
     /// Waits until a leader has opened a newer view, and all that run are in it.
     /// - Throws: `notRecovered` if that takes over 5 s.
     public func waitForView(after last: View) async throws -> Reign {
+        world.enforces(.seconds(5), .notRecovered)
         var reign: Reign?
         try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(2)) {
             reign = self.reign(after: last)
@@ -64,6 +65,7 @@ extension CurpCluster {
     /// - Returns: the new leader.
     /// - Throws: `notRecovered` if nobody asks in 5 s.
     public func waitForQuestions(among candidates: [Int], _ reports: [MessageRule]) async throws -> Int {
+        world.enforces(.seconds(5), .notRecovered)
         let haveAsked = try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(2)) {
             reports.contains { $0.heldCount > 0 } && newestLeader(among: candidates) != nil
         }

@@ -20,14 +20,17 @@ extension CurpCluster {
             requests.end()
             let added = (servers.inspect(reign.leader)?.lastIndex ?? 0) - entries
             // One to each server, and one for those who ask for the result in any case.
-            guard requests.count <= size + 1, added == 1 else {
-                throw LabFailure(
-                    .tooManyRPCs, nodes: [client.machine], section: "3.2",
-                    message: """
-                        for one append to \(size) servers the clerk sent \(requests.count) requests, and the log has \
-                        \(added) more entries. \(size + 1) requests and one entry are enough.
-                        """,
-                    question: "Who is asked twice, and what is put into the log that is there already?")
+            world.enforces(size + 1, "requests", .tooManyRPCs, citing: "8A.5")
+            if requests.count > size + 1 || added != 1 {
+                try world.report(
+                    LabFailure(
+                        .tooManyRPCs, nodes: [client.machine], section: "3.2",
+                        message: """
+                            for one append to \(size) servers the clerk sent \(requests.count) requests, and the log has \
+                            \(added) more entries. \(size + 1) requests and one entry are enough.
+                            """,
+                        question: "Who is asked twice, and what is put into the log that is there already?"
+                    ).citing("8A.5"))
             }
         }
         let last = lastIndex(at: reign.leader)
@@ -37,12 +40,14 @@ extension CurpCluster {
 
         let script = makeScript()
         let log = holdLog(of: reign.leader)
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            for number in 1...50 {
-                let command = script.command(.put("1"), at: "x\(number)")
-                group.addTask { try await self.complete(command, by: script, in: reign) }
+        try await expectNoFalseConflict {
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                for number in 1...50 {
+                    let command = script.command(.put("1"), at: "x\(number)")
+                    group.addTask { try await self.complete(command, by: script, in: reign) }
+                }
+                try await group.waitForAll()
             }
-            try await group.waitForAll()
         }
         log.end()
         try await expectQuiet()
@@ -63,9 +68,7 @@ extension CurpCluster {
             record.end()
             try await sleep(for: latency * 1.5)
         }
-        if !first.isOver {
-            try await expect(first, roundTrips: size, since: "a superquorum has it on record")
-        }
+        try await expectEnoughRecords(for: first, at: "x")
         for record in records { record.end() }
         log.end()
         try await expectQuiet()
@@ -100,13 +103,23 @@ extension CurpCluster {
             reads.append(world.now - middle)
         }
         // An entry may have to wait for the answer to a heartbeat, so the fastest counts.
-        try expect(
-            writes.min()!, roundTrips: roundTrips,
-            since: roundTrips == 1 ? "the others are a superquorum" : "a majority has it in its log by then",
-            nodes: [client.machine])
-        try expect(
+        let reason =
+            roundTrips == 1
+            ? "\(size - 1) of \(size) servers can record it, and \(superquorum(of: size)) are enough"
+            : "a majority has it in its log by then"
+        if let failure = slowness(
+            writes.min()!, roundTrips: roundTrips, since: reason, nodes: [client.machine],
+            citing: roundTrips == 1 ? "8A.12" : nil)
+        {
+            let isRaftsFault = roundTrips > 1 ? try await isRaftSlow(at: reign.leader) : false
+            try world.report(isRaftsFault ? failure.citing("2B.19") : failure)
+        }
+        if let failure = slowness(
             reads.min()!, roundTrips: 1, since: "a majority can tell the client that the leader still leads",
-            nodes: [client.machine])
+            nodes: [client.machine], citing: "8A.12")
+        {
+            try world.report(failure)
+        }
         try await client.expect("1 2 3 4 5 ", at: "x")
     }
 
@@ -117,7 +130,7 @@ extension CurpCluster {
         _ = try await settle(client)
         let reign = try await settle(other)
         let log = holdLog(of: reign.leader)
-        try await expect(roundTrips: 1, since: "nothing conflicts with it") { try await client.append("x", "1 ") }
+        try await expectFastPath(since: "nothing conflicts with it") { try await client.append("x", "1 ") }
         servers.crash(reign.leader)
         if size > 3 { servers.crash(others(than: reign.leader)[servers.random(below: size - 1)]) }
         log.lose()

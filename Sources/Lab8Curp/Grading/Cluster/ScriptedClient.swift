@@ -7,7 +7,7 @@ public final class ScriptedClient: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     /// How long a server may take that can answer at once.
-    private static let patience = Duration.milliseconds(15)
+    static let patience = Duration.milliseconds(15)
 
     /// The number of its machine.
     public let machine: Int

@@ -73,7 +73,7 @@ final class CurpRules {
     }
 
     private func check(_ body: () throws(LabFailure) -> Void) {
-        do throws(LabFailure) { try body() } catch { world.fail(error) }
+        do throws(LabFailure) { try body() } catch { world.violate(error) }
     }
 }
 

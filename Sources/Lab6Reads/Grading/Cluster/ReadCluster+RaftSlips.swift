@@ -1,0 +1,21 @@
+import Harness
+import Lab2RaftGrading
+import LabKit
+
+// Costs that come from the Raft underneath. Lab 2 charges them, so here they cite its requirements and are warnings.
+
+extension ReadCluster {
+    /// Reports too many messages. If the leader sends heartbeats too often, those were counted with the gets.
+    func report(traffic failure: LabFailure) async throws {
+        let calls = world.network.traffic.calls
+        try await sleep(for: .seconds(1))
+        // Ten a second are allowed, and the second may begin and end with one.
+        let isRaftsFault = world.network.traffic.calls - calls > 11 * (size - 1)
+        try world.report(isRaftsFault ? failure.citing("2A.14") : failure)
+    }
+
+    /// Reports a slow get. One through the log takes as long as Raft needs to commit its entry.
+    func report(slow mode: ReadMode, _ failure: LabFailure) throws {
+        try world.report(mode == .log ? failure.citing("2B.19") : failure)
+    }
+}

@@ -1,0 +1,148 @@
+import Harness
+import LabKit
+import Simulation
+
+// How long commands may take, and what it means if they take longer.
+
+extension CurpCluster {
+    /// Something may take only so many round trips.
+    /// - Parameters:
+    ///   - most: how many.
+    ///   - reason: why they are enough, to follow "since".
+    /// - Throws: `tooSlow`.
+    public func expect(roundTrips most: Int, since reason: String, _ body: () async throws -> Void) async throws {
+        let (start, term) = (world.now, newestTerm)
+        try await body()
+        guard let failure = slowness(world.now - start, roundTrips: most, since: reason) else { return }
+        // The rest of the scenario assumes the same leader.
+        guard newestTerm == term else { throw world.endScenario(with: failure) }
+        try world.report(failure)
+    }
+
+    /// What a client has begun may take only so many round trips. A thousand or more mean that it must merely end.
+    /// - Throws: `tooSlow`, `unanswered`, or what was wrong with it.
+    public func expect(_ attempt: Attempt, roundTrips most: Int, since reason: String) async throws {
+        let grace = Duration.seconds(10)
+        world.enforces(grace, .unanswered)
+        try await wait(for: attempt, within: .seconds(2))
+        if most >= 1000 {
+            guard exceeds(duration(of: attempt), roundTrips: most) else { return }
+        } else {
+            guard slowness(duration(of: attempt), roundTrips: most, since: reason) != nil else { return }
+            if try await wait(for: attempt, within: grace) {
+                let failure = slowness(duration(of: attempt), roundTrips: most, since: reason, nodes: [attempt.client])
+                if let failure { try world.report(failure) }
+                return
+            }
+        }
+        throw LabFailure(
+            .unanswered, nodes: [attempt.client], since: attempt.start, section: "3.2",
+            message: """
+                \(world.names[attempt.client]) had no answer to its command for \(duration(of: attempt).inSeconds) s, \
+                though \(reason). \(situation)
+                """,
+            question: "If too few have a command on record, does the clerk ask for its result, and ask again?")
+    }
+
+    /// A command must complete in one round trip while the test keeps its leader from committing anything.
+    /// - Throws: `tooSlow`, or `noFastPath` if only another leader completes it.
+    package func expectFastPath(since reason: String, _ body: () async throws -> Void) async throws {
+        // Leftover records are a slip of their own, and may rightly conflict with the command.
+        let (start, term, wasQuiet) = (world.now, newestTerm, isQuiet)
+        try await expect(roundTrips: 1, since: reason) {
+            try await body()
+            guard wasQuiet, newestTerm != term, exceeds(world.now - start, roundTrips: 1) else { return }
+            throw LabFailure(
+                .noFastPath, since: start, section: "3.2",
+                message: """
+                    a command had no result while its leader could not commit, though \(reason) and every member \
+                    could be reached. It completed only after an election, \((world.now - start).inMilliseconds) ms \
+                    later. \(situation)
+                    """,
+                question: """
+                    Does the leader return a result before the command is committed, do the witnesses accept it, and \
+                    does the clerk go on with a superquorum?
+                    """)
+        }
+    }
+
+    /// A superquorum has been sent a command, and the leader cannot commit it: the client must go on.
+    /// - Throws: `tooSlow`.
+    func expectEnoughRecords(for attempt: Attempt, at key: String) async throws {
+        let holders = (0..<size).filter { inspect($0)?.commands.contains { $0.key == key } == true }
+        let enough = superquorum(of: size)
+        if !attempt.isOver { try await wait(for: attempt, within: .seconds(2)) }
+        world.enforces(enough, "of \(size)", .tooSlow)
+        guard exceeds(duration(of: attempt), roundTrips: size) else { return }
+        let failure = LabFailure(
+            .tooSlow, nodes: [attempt.client], since: attempt.start, section: "3.2",
+            message: """
+                \(holders.count) of \(size) servers had recorded \(world.names[attempt.client])'s command \
+                (\(holders.isEmpty ? "none" : servers.names(holders))), and \(enough) of \(size) are enough, the \
+                leader included. The test let the command reach \(enough) servers and held back the leader's log. The \
+                client did not go on: it \(attempt.isOver ? "took" : "was still waiting after") \
+                \(duration(of: attempt).inMilliseconds) ms.
+                """,
+            question: holders.count < enough
+                ? "Is the command sent to all members at once, and why did one that received it not record it?"
+                : """
+                How many records does the clerk wait for? Of n servers, n / 4 may be silent, rounded down. Does it \
+                count the leader's own record?
+                """)
+        // By now the followers may have elected another leader.
+        throw world.endScenario(with: failure)
+    }
+
+    /// The failure if something took more than so many round trips; nil if it did not.
+    /// - Parameter requirement: by default that of the fast path for one round trip, and else that of the slow path.
+    func slowness(
+        _ duration: Duration, roundTrips most: Int, since reason: String, nodes: [Int] = [],
+        citing requirement: String? = nil
+    ) -> LabFailure? {
+        let requirement = requirement ?? (most == 1 ? "8A.4" : "8A.11")
+        world.enforces(most, most == 1 ? "round trip" : "round trips", .tooSlow, citing: requirement)
+        guard exceeds(duration, roundTrips: most) else { return nil }
+        return LabFailure(
+            .tooSlow, nodes: nodes, section: "3.2",
+            message: """
+                a command took \((duration / (latency * 2)).formatted(.number.precision(.fractionLength(1)))) round \
+                trips; \(most == 1 ? "one is" : "\(most) are") enough, since \(reason). \(situation)
+                """,
+            question: """
+                Are the leader and all witnesses asked at the same time? What does the clerk wait for then that it \
+                need not wait for, and when does it know that too few have the command on record?
+                """
+        ).citing(requirement)
+    }
+
+    /// Whether Raft itself needs more than a round trip to commit an entry. Lab 2 charges that.
+    func isRaftSlow(at leader: Int) async throws -> Bool {
+        var late = 0
+        for _ in 0..<5 {
+            guard let entry = servers.submit("", to: leader), entry.isLeader else { return false }
+            try await sleep(for: latency * 2.8)
+            if servers.inspect(leader)?.commitIndex ?? 0 < entry.index { late += 1 }
+        }
+        // One or two may have waited for the reply to a heartbeat.
+        return late > 2
+    }
+
+    /// Whoever waits for one more message takes half a round trip longer, at least.
+    private func exceeds(_ duration: Duration, roundTrips most: Int) -> Bool {
+        duration / (latency * 2) > Double(most) + 0.4
+    }
+
+    private func duration(of attempt: Attempt) -> Duration { (attempt.end ?? world.now) - attempt.start }
+
+    private var newestTerm: Int { (0..<size).compactMap { servers.status(of: $0)?.term }.max() ?? 0 }
+
+    /// - Returns: whether the attempt is over.
+    /// - Throws: what was wrong with it.
+    @discardableResult
+    private func wait(for attempt: Attempt, within limit: Duration) async throws -> Bool {
+        try await world.wait(within: limit, lookingEvery: .milliseconds(1)) {
+            if let failure = attempt.failure { throw failure }
+            return attempt.isOver
+        }
+    }
+}

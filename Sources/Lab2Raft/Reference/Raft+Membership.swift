@@ -14,6 +14,10 @@ extension Raft {
     public func propose(_ membership: Membership, after index: Int) -> ProposalAnswer {
         let answer = step { $0.propose(membership, after: index) }
         step { $0.replicate() }
+        // Only replies confirm the reads that wait, and a leader that is now a quorum by itself may get none.
+        if core.isLeader, core.quorum.isReached(by: { $0 == core.me }) {
+            didFollow(core.me, inTerm: core.term, sentAt: node.clock.now)
+        }
         return answer
     }
 

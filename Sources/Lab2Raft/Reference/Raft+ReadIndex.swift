@@ -49,6 +49,8 @@ extension Raft {
 
     /// A follower has answered a request that was sent at that time.
     func didFollow(_ peer: Int, inTerm term: Int, sentAt time: NodeClock.Instant) {
+        // This reply may have committed the leader's own removal (Lab 7), and then no successor will contact it.
+        if !core.isLeader, core.term == term { reads.waiting.giveUp() }
         reads.confirmations.note(peer, inTerm: term, sentAt: time)
         confirmReads()
     }

@@ -70,8 +70,8 @@ extension Rubric {
         Requirement(
             "8A.10",
             """
-            A clerk waits for no more records than a superquorum, the leader's included: 3 of 3, 4 of 5, 6 of 7 and 7 \
-            of 9.
+            A clerk waits for no more than a superquorum, the leader included: 3 records with three servers, \
+            4 records with five, 6 records with seven and 7 records with nine.
             """,
             kinds: [.tooSlow], tests: ["testASuperquorumOfFive", "testASuperquorumOfNine"],
             alsoIn: ["testASuperquorumOfThree", "testASuperquorumOfSeven"]),

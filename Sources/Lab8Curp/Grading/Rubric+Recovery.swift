@@ -127,7 +127,8 @@ extension Rubric {
         Requirement(
             "8B.19",
             """
-            With an even number of members a clerk also waits for no more records than a superquorum, such as 5 of 6.
+            With an even number of members a clerk also waits for no more than a superquorum, such as 5 records \
+            with six.
             """,
             kinds: [.tooSlow], tests: ["testASuperquorumOfSix"]),
         Requirement(

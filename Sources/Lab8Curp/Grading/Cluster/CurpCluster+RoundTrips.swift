@@ -72,7 +72,7 @@ extension CurpCluster {
         let holders = (0..<size).filter { inspect($0)?.commands.contains { $0.key == key } == true }
         let enough = superquorum(of: size)
         if !attempt.isOver { try await wait(for: attempt, within: .seconds(2)) }
-        world.enforces(enough, "of \(size)", .tooSlow)
+        world.enforces(enough, "records", .tooSlow)
         guard exceeds(duration(of: attempt), roundTrips: size) else { return }
         let failure = LabFailure(
             .tooSlow, nodes: [attempt.client], since: attempt.start, section: "3.2",

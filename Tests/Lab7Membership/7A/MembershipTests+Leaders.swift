@@ -285,13 +285,13 @@ extension MemberCluster {
             with: LabFailure(
                 .unstableTerm, nodes: [leader, removed], term: servers.status(of: leader)?.term, section: "6",
                 message: """
-                    S\(removed), which was removed and doesn't know it, could be heard again when \(moment). S\(leader) \
-                    lost its leadership of term \(term ?? 0), though nothing else failed. \(situation)
+                    S\(removed), which was removed and doesn't know it, could be heard again when \(moment). \
+                    S\(leader) lost its leadership of term \(term ?? 0), though nothing else failed. \(situation)
                     """,
                 question: """
-                    A server that has just heard the leader has no reason to vote for another, whatever its own log says \
-                    of the members: does it refuse, and does it leave its term as it is, too? And does the leader itself? \
-                    Is the leader heard also by a snapshot, and by entries that don't fit the log?
+                    A server that has just heard the leader has no reason to vote for another, whatever its own log \
+                    says of the members: does it refuse, and does it leave its term as it is, too? And does the leader \
+                    itself? Is the leader heard also by a snapshot, and by entries that don't fit the log?
                     """))
     }
 

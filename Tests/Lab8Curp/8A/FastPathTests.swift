@@ -234,8 +234,8 @@ final class FastPathTests: LabTestCase {
                     LabFailure(
                         .memoryGrows, nodes: [server], section: "3.5",
                         message: """
-                            S\(server) remembers \(remembered) results and waiting commands, though nobody has asked for \
-                            anything for a second, and there were \(clients + 2) clients, one command at a time.
+                            S\(server) remembers \(remembered) results and waiting commands, though nobody has asked \
+                            for anything for a second, and there were \(clients + 2) clients, one command at a time.
                             """,
                         question:
                             "A client tells with each command which results it has: who forgets those, and who doesn't?"

@@ -71,8 +71,8 @@ extension ReadCluster {
                         to each are enough.
                         """,
                     question: """
-                        While a question is under way, who comes must wait for the next one: does each get send its own, \
-                        or does one answer serve all that came before it was sent?
+                        While a question is under way, who comes must wait for the next one: does each get send its \
+                        own, or does one answer serve all that came before it was sent?
                         """))
         }
         let slowest = readings.compactMap { reading in reading.end.map { $0 - reading.start } }.max() ?? .zero
@@ -84,13 +84,13 @@ extension ReadCluster {
                 .tooSlow, nodes: [leader], section: "8",
                 message: """
                     \(coming), and one of them took \
-                    \((slowest / (latency * 2)).formatted(.number.precision(.fractionLength(1)))) of these; 3 are enough: \
-                    one until the question is answered that is under way, and two as always.
+                    \((slowest / (latency * 2)).formatted(.number.precision(.fractionLength(1)))) of these; 3 are \
+                    enough: one until the question is answered that is under way, and two as always.
                     """,
                 question: """
-                    Gets that come while the leader asks for others wait for the next question. What sends that one: the \
-                    answer to the first, another get, or the next regular heartbeat? And does its answer serve those that \
-                    came before it, whoever has come since?
+                    Gets that come while the leader asks for others wait for the next question. What sends that one: \
+                    the answer to the first, another get, or the next regular heartbeat? And does its answer serve \
+                    those that came before it, whoever has come since?
                     """))
     }
 

@@ -201,8 +201,8 @@ extension ReadCluster {
                     client's write was committed at the same time; a message takes \(latency.inMilliseconds) ms.
                     """,
                 question: """
-                    A get needs the log executed up to an index, or further: what wakes it, and what if the server is past \
-                    that index when the get begins to wait?
+                    A get needs the log executed up to an index, or further: what wakes it, and what if the server is \
+                    past that index when the get begins to wait?
                     """))
     }
 
@@ -230,8 +230,8 @@ extension ReadCluster {
             LabFailure(
                 .tooSlow, nodes: [reader.machine], section: "8",
                 message: """
-                    \(circumstances) took \(taken.formatted(.number.precision(.fractionLength(1)))) round trips or more; \
-                    \(least.formatted()) are enough.
+                    \(circumstances) took \(taken.formatted(.number.precision(.fractionLength(1)))) round trips or \
+                    more; \(least.formatted()) are enough.
                     """,
                 question: question))
     }

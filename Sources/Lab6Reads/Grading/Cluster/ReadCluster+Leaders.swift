@@ -181,8 +181,8 @@ extension ReadCluster {
             LabFailure(
                 .readInLog, nodes: servers.connectedServers, term: newest, section: "8",
                 message: """
-                    a leader was new, and three gets came to it within \((latency / 5 * 2).inMilliseconds) ms: they left \
-                    \(end - index) entries in the log, and one in a term is enough. \(situation)
+                    a leader was new, and three gets came to it within \((latency / 5 * 2).inMilliseconds) ms: they \
+                    left \(end - index) entries in the log, and one in a term is enough. \(situation)
                     """,
                 question: """
                     The first get at a new leader needs an entry of its term. What does the next one need, that comes \

@@ -186,8 +186,8 @@ extension MemberCluster {
             LabFailure(
                 .refusedWhileLeaving, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
                 message: """
-                    S\(leader) says that it leads, and for 2 s its start() has refused every command. It must take them, \
-                    though \(reason). \(situation)
+                    S\(leader) says that it leads, and for 2 s its start() has refused every command. It must take \
+                    them, though \(reason). \(situation)
                     """,
                 question: "Until when does a leader lead that has no vote any more, and who takes commands meanwhile?"))
     }

@@ -36,8 +36,8 @@ extension CurpCluster {
                     \(most == 0 ? "None is" : "\(most) are") needed.
                     """,
                 question: """
-                    A get leaves nothing in the log, and a command one entry. What does the leader do with a get when a \
-                    write to its key isn't executed yet: does it wait, or does it refuse, so that the clerk makes a \
+                    A get leaves nothing in the log, and a command one entry. What does the leader do with a get when \
+                    a write to its key isn't executed yet: does it wait, or does it refuse, so that the clerk makes a \
                     command of it?
                     """
             ).citing("8A.13"))
@@ -63,12 +63,12 @@ extension CurpCluster {
                 .memoryGrows, nodes: [server], section: "3.5",
                 message: """
                     nobody has asked for anything for a second, and S\(server) still has \(commands.count) on record, \
-                    first of all this: \(commands.first?.oneLine ?? ""). Nothing that conflicts with it takes one round \
-                    trip.
+                    first of all this: \(commands.first?.oneLine ?? ""). Nothing that conflicts with it takes one \
+                    round trip.
                     """,
                 question: """
-                    What takes a command off the record: its execution, on every server? What if it comes only after that, \
-                    or if its client asked the witnesses and never reached the leader?
+                    What takes a command off the record: its execution, on every server? What if it comes only after \
+                    that, or if its client asked the witnesses and never reached the leader?
                     """))
     }
 

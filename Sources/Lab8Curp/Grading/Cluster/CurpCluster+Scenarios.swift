@@ -26,8 +26,8 @@ extension CurpCluster {
                     LabFailure(
                         .tooManyRPCs, nodes: [client.machine], section: "3.2",
                         message: """
-                            for one append to \(size) servers the clerk sent \(requests.count) requests, and the log has \
-                            \(added) more entries. \(size + 1) requests and one entry are enough.
+                            for one append to \(size) servers the clerk sent \(requests.count) requests, and the log \
+                            has \(added) more entries. \(size + 1) requests and one entry are enough.
                             """,
                         question: "Who is asked twice, and what is put into the log that is there already?"
                     ).citing("8A.5"))

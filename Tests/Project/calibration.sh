@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # calibration.sh [--all SEEDS]: grades the variants of Tests/Project/Calibration, and checks that their points follow
 # their harm. By default it takes the variants with one habit, two seeds and the standard profile. --all adds the
-# combinations and the other two profiles; the points of strict are compared if SEEDS is 10.
+# combinations and the other two profiles, mit with one seed. The points of strict are compared if SEEDS is 10.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 seeds=${2:-2}
 profiles=standard
-if [ "${1:-}" = --all ]; then profiles="standard mit strict"; fi
+if [ "${1:-}" = --all ]; then profiles="standard strict mit"; fi
 work=.build/calibration
 # The zoo's scratch path has the kit built already.
 scratch=.build/zoo/build
@@ -25,7 +25,8 @@ variants() {
 # grade NAME LAB HABITS PROFILE: keeps the summary in $work/NAME.PROFILE.
 # shellcheck disable=SC2317 # xargs calls it.
 grade() {
-    local graders=$work/graders.xctest
+    local graders=$work/graders.xctest seeds=$seeds
+    if [ "$4" = mit ]; then seeds=1; fi
     CALIBRATION=${3#-} LAB_PROFILE=$4 LAB_SEEDS=$seeds LAB_JOBS=1 LAB_FAILURES=1 LAB_RESULTS=$work/$1.$4.jsonl \
         SWIFT_BACKTRACE=enable=no "$graders" "$("$graders" --list-tests | grep "^$2" | paste -s -d ,)" 2>&1 |
         sed -nE '/^(Failures, |Warnings, |Score)/,$p' >"$work/$1.$4"

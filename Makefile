@@ -138,7 +138,7 @@ determinism:
 	    --graders .build/soak/release/QuorumPackageTests.xctest
 
 # The labs' bugs, or a folder of one's own.
-ZOO ?= $(FOLDERS:%=Sources/%/BugZoo)
+ZOO ?= $(wildcard $(FOLDERS:%=Tests/%/Bugs) $(FOLDERS:%=Sources/%/BugZoo))
 
 .PHONY: zoo
 zoo:
@@ -147,7 +147,7 @@ zoo:
 	    $(JSON:%=--json '%')
 
 # The labs' right solutions of other shapes, which must pass with many seeds.
-RIGHT ?= $(FOLDERS:%=Sources/%/RightSolutions)
+RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives) $(FOLDERS:%=Sources/%/RightSolutions))
 
 .PHONY: right
 right:

@@ -8,8 +8,8 @@ cd "$(dirname "$0")/../.."
 wrong=0
 for lab in $(printf '%s\n' Sources/Lab*/lab.json | sed 's|Sources/Lab\([0-9]*\).*|\1|' | sort -nu); do
     read -r points tests < <(worth "Lab$lab")
-    bugs=$(find Sources/Lab"$lab"*/BugZoo -name '*.patch' | wc -l)
-    right=$(find Sources/Lab"$lab"*/RightSolutions -mindepth 1 -maxdepth 1 | wc -l)
+    bugs=$(find Tests/Lab"$lab"*/Bugs -name '*.edit' | wc -l)
+    right=$(find Tests/Lab"$lab"*/Alternatives -name '*.edit' | wc -l)
     row="| $tests | $points | $bugs | $right |"
     if ! grep -E "^\| $lab, " README.md | grep -qF -- "$row"; then
         echo "README: the row of Lab $lab must end with $row"

@@ -12,10 +12,9 @@ solution=.build/zoo/solution
 scratch=.build/zoo/build
 out=Sources/Kit/RunRecord/Pictures
 rm -rf "$solution"
-mkdir -p "$solution" "$work" "$out"
-for reference in Sources/Lab*/Reference; do cp -R "$reference" "$solution/$(basename "$(dirname "$reference")")"; done
-patch=$PWD/Sources/Lab2Raft/BugZoo/no-election-restriction.patch
-(cd "$solution" && GIT_CEILING_DIRECTORIES=$(dirname "$PWD") git apply "$patch")
+mkdir -p .build/zoo "$work" "$out"
+swift run labs zoo Tests/Lab2Raft/Bugs --only no-election-restriction --to .build/zoo
+mv .build/zoo/no-election-restriction "$solution"
 
 LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path "$scratch"
 run=(Lab2BTests.ReplicationTests/testFailAgree --seed 1 --graders "$scratch/debug/QuorumPackageTests.xctest")

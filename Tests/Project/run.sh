@@ -332,17 +332,17 @@ assemble() {
         cp -R "$reference" "$1/$(basename "$(dirname "$reference")")"
     done
 }
-# applies: each right solution, each bug and each submission that is made of the reference still is a patch to it.
+# applies: each submission that is made of the reference still is a patch to it.
 applies() {
     local patch stale=0
     assemble .build/assembled
-    for patch in "$PWD"/Sources/*/{RightSolutions,BugZoo}/*.patch \
-        $(grep -l '^Base: reference' "$PWD"/Tests/Project/Cheats/*.patch); do
+    for patch in $(grep -l '^Base: reference' "$PWD"/Tests/Project/Cheats/*.patch); do
         (cd .build/assembled && GIT_CEILING_DIRECTORIES=$(dirname "$PWD") git apply --check "$patch") || stale=1
     done
     return "$stale"
 }
-check "right solutions, bugs and cheats apply to the reference" patches-apply.log applies
+check "cheats apply to the reference" patches-apply.log applies
+check "bugs and correct alternatives apply, and survive a refactoring" variants.log Tests/Project/variants.sh
 refused "right solutions that do not exist" right-nowhere.log "nowhere holds no *.patch" \
     make --no-print-directory right RIGHT=nowhere
 refused "a zoo that does not exist" zoo-nowhere.log "nowhere holds no *.patch" \

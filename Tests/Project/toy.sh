@@ -29,7 +29,7 @@ tr '\n' ' ' <log | tr -s ' ' | grep -F 'begin in Lab9Counter/Counter.swift'
 grep -F 'Lab9A: 0 of 10 points' log
 grep -F 'safety, 9A.1 (miscounted): A count survives a crash.' log
 # Its bug is killed, and make knows it.
-"$labs" zoo Sources/Lab9Counter/BugZoo | tee log
+"$labs" zoo Tests/Lab9Counter/Bugs | tee log
 grep -F 'killed at seed 1 by testCrashes (miscounted)' log
-make -n zoo LAB=Lab9 | grep -F 'labs zoo Sources/Lab9Counter/BugZoo'
+make -n zoo LAB=Lab9 | grep -F 'labs zoo Tests/Lab9Counter/Bugs'
 make -n grade LAB=Lab9A | grep -F -- "--filter 'Lab9A'"

@@ -24,6 +24,7 @@ let usage = """
            labs instructions --graders BUNDLE [--lab LAB] [--write]
            labs requirements [LAB] --graders BUNDLE [--audit FILE] [--write] [--publish PROFILE]
            labs zoo FOLDER... [--only PATCH] [--quick] [--shrink] [--release] [--afresh] [--json FILE]
+           labs zoo FOLDER... [--only PATCH] [--check | --to DIR]
            labs mutants LAB [--list] [--only TEXT] [--unexplained] [--seeds N] [--graders LAB] [--json FILE]
            labs completion bash|zsh
            labs --version
@@ -128,13 +129,14 @@ let usage = """
                   that the hand-out shows them, and that no published profile has changed. --write brings the hand-out
                   up to date. --audit FILE takes the bounds from a run with LAB_AUDIT=FILE, instead of running the
                   tests. --publish PROFILE puts the tests and points of a new version on file.
-    zoo           applies each patch of a folder (such as Sources/Lab2Raft/BugZoo) to a copy of the reference, runs the
+    zoo           applies each variant of a folder (such as Tests/Lab2Raft/Bugs) to a copy of the reference, runs the
                   graders of its lab, and prints which tests caught it, or that a right solution passed them. What is
                   known of a patch is kept in .build/zoo until the patch, the reference or the graders change, so a hunt
                   that was interrupted goes on where it stopped; --afresh hunts all. --quick asks only the test that a
                   bug names, and all others where that one finds nothing. --shrink makes the run that killed a bug as
                   small as labs shrink can. --release builds for many seeds (LAB_SEEDS).
-                  --json FILE also writes the table as JSON.
+                  --json FILE also writes the table as JSON. --check only sees that each variant applies, and --to DIR
+                  writes each as a solution into DIR/NAME. Sources/Docs/variants.md describes the files.
 
     mutants       makes every mutant of the reference's rules of a lab (such as Lab2) that the usual operators know, in
                   one build, and lets the graders hunt each. It goes on where it was interrupted. It fails if one

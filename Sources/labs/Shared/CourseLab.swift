@@ -24,6 +24,8 @@ struct CourseLab {
     var mutantsAreHuntedBy: [String] { hunters ?? [number] }
     /// Its part of the repository.
     var folder: String { Kit.path("Sources/\(name)") }
+    /// Its tests and their data.
+    var tests: String { Kit.path("Tests/\(name)") }
 
     /// `Lab4` of `Lab4ShardKV` and of `Lab4BTests`.
     static func number(in name: some StringProtocol) -> String {
@@ -59,7 +61,7 @@ struct CourseLab {
 
     // MARK: - The reference
 
-    private var reference: String { "\(folder)/Reference" }
+    var reference: String { "\(folder)/Reference" }
 
     /// Whether the reference is here: a release for students has none.
     static func hasReference() throws -> Bool {
@@ -93,7 +95,12 @@ struct CourseLab {
         for lab in closure(of: labs, in: try all()).sorted(by: { $0.name < $1.name }) {
             try lab.addSources(to: &fingerprint)
         }
-        for lab in labs { try fingerprint.add(folder: Kit.path("Tests/\(lab.name)")) }
+        for lab in labs {
+            let parts = try FileManager.default.contentsOfDirectory(atPath: lab.tests).filter {
+                $0.first?.isNumber == true
+            }
+            for part in parts.sorted() { try fingerprint.add(folder: "\(lab.tests)/\(part)") }
+        }
         return fingerprint
     }
 }

@@ -6,7 +6,7 @@ enum PatchHeader {
     static func fields(_ names: [String], in text: String) -> [String: String] {
         var fields: [String: String] = [:]
         var last: String?
-        for line in text.split(separator: "\n", omittingEmptySubsequences: false).prefix(while: { !isDiff($0) }) {
+        for line in text.split(whereSeparator: \.isNewline).prefix(while: { !isDiff($0) }) {
             let name = names.first { line.hasPrefix($0 + ": ") }
             if let name {
                 fields[name] = String(line.dropFirst(name.count + 2))
@@ -18,5 +18,5 @@ enum PatchHeader {
         return fields
     }
 
-    private static func isDiff(_ line: Substring) -> Bool { line.hasPrefix("diff ") || line.hasPrefix("--- ") }
+    private static func isDiff(_ line: Substring) -> Bool { ["diff ", "--- ", "@@"].contains(where: line.hasPrefix) }
 }

@@ -41,12 +41,11 @@ struct ReleaseProof {
     static func showsNoSolution(_ release: ReleaseFolder) throws -> ReleaseProof {
         func passages(_ path: String) -> [Passage] {
             let data = FileManager.default.contents(atPath: path) ?? Data()
-            return Passage.all(in: String(decoding: data, as: UTF8.self), isPatch: path.hasSuffix(".patch"))
+            return Passage.all(
+                in: String(decoding: data, as: UTF8.self), isPatch: path.hasSuffix(".patch") || path.hasSuffix(".edit"))
         }
         let solutions = release.leftOut.filter { file in
-            ["Reference", "BugZoo", "RightSolutions"].contains {
-                file.hasPrefix("Sources/") && file.contains("/\($0)/")
-            }
+            file.contains(/^(Sources\/\w+\/(Reference|BugZoo|RightSolutions)|Tests\/\w+\/(Bugs|Alternatives))\//)
         }
         var sources: [String: String] = [:]
         for file in solutions { for passage in passages(Kit.path(file)) { sources[passage.text] = file } }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The mutants of which it is known why no test can kill them, or why none should: `Sources/<Lab>/MUTANTS.md`.
+/// The mutants of which it is known why no test can kill them, or why none should: `Tests/<Lab>/MUTANTS.md`.
 ///
 /// A paragraph says why, and the lines after it that are set in by four spaces say of which mutants, as the hunt prints
 /// them.

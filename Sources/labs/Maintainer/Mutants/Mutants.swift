@@ -33,7 +33,8 @@ private func hunt(_ arguments: inout Arguments) throws {
         only.map { mutant.file.hasSuffix($0) || mutant.identity.contains($0) } ?? true
     }
     guard !wanted.isEmpty else { throw CommandError("there is no such mutant: \(only ?? "").", status: 2) }
-    let survivors = try ExplainedSurvivors(files: lab.labs.map { "\($0.folder)/MUTANTS.md" })
+    let survivors = try ExplainedSurvivors(
+        files: lab.labs.flatMap { ["\($0.tests)/MUTANTS.md", "\($0.folder)/MUTANTS.md"] })
     let unexplained = wanted.filter { !survivors.explain($0) }
     if isUnexplainedOnly { wanted = unexplained }
     let hunt = try MutantHunt(lab: lab, bundle: bundle, mutants: maker.alive, fingerprint: maker.fingerprint())

@@ -32,7 +32,13 @@ struct HuntRecords {
 
     private mutating func file(of variant: Variant) throws -> URL {
         var fingerprint = try sources(of: variant.lab)
-        fingerprint.add(try Data(contentsOf: variant.patch))
+        // A variant is known by its own file and by the alternatives that it builds on. There are no circles by now.
+        var next: Variant? = variant
+        while let variant = next {
+            fingerprint.add(Data(variant.text.utf8))
+            if let directory = variant.directory { try fingerprint.add(folder: directory) }
+            next = try variant.base()
+        }
         return URL(fileURLWithPath: "\(Self.folder)/\(variant.name)-\(fingerprint).json")
     }
 

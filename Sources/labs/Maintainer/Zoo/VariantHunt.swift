@@ -33,15 +33,17 @@ struct VariantHunt {
     /// - Throws: `Interruption.Notice` if the hunt was given up.
     mutating func hunt(_ variants: [Variant], report: (HuntResult, Bool) -> Void) throws {
         defer { hunt?.runs.forEach { $0.giveUp() } }
+        let sources = try VariantSources()
         for (number, variant) in variants.enumerated() {
-            if !isAfresh, let known = try records.record(of: variant) {
-                try finish(report)
-                report(known, true)
-                continue
-            }
-            progress("\(number + 1) of \(variants.count): \(variant.name)")
             do {
-                let bundle = try builder.build(variant)
+                let tree = try sources.tree(of: variant)
+                if !isAfresh, let known = try records.record(of: variant) {
+                    try finish(report)
+                    report(known, true)
+                    continue
+                }
+                progress("\(number + 1) of \(variants.count): \(variant.name)")
+                let bundle = try builder.build(variant, from: tree)
                 try finish(report)
                 let grader = Grader(bundle: bundle, lab: variant.lab)
                 let runs =

@@ -10,6 +10,8 @@ func zoo(_ arguments: inout Arguments) throws {
     let isQuick = arguments.flag("--quick")
     let isShrinking = arguments.flag("--shrink")
     let isRelease = arguments.flag("--release")
+    let isChecking = arguments.flag("--check")
+    let destination = try arguments.option("--to")
     let folders = try (arguments.option("--bugs").map { [$0] } ?? []) + arguments.rest()
     guard !folders.isEmpty else {
         throw CommandError("a FOLDER of patches is missing; labs --help says how.", status: 2)
@@ -19,6 +21,7 @@ func zoo(_ arguments: inout Arguments) throws {
         variants = variants.filter { $0.name == only }
         guard !variants.isEmpty else { throw CommandError("there is no bug '\(only)' there.", status: 2) }
     }
+    if isChecking || destination != nil { return try apply(variants, writingTo: destination) }
     try Programs.require(["git", "swift"])
     Interruption.watch()
     var keeper = VariantHunt(
@@ -50,4 +53,25 @@ func zoo(_ arguments: inout Arguments) throws {
                 + "that fails, "
                 + "means the graders must get better.")
     }
+}
+
+/// Checks that variants apply, and builds nothing.
+/// - Parameter destination: where to write each as a solution, in a new folder of its name; nil for nowhere.
+private func apply(_ variants: [Variant], writingTo destination: String?) throws {
+    let sources = try VariantSources()
+    var problems: [String] = []
+    for variant in variants {
+        do {
+            let tree = try sources.tree(of: variant)
+            guard let folder = destination.map({ "\($0)/\(variant.name)" }) else { continue }
+            guard !FileManager.default.fileExists(atPath: folder) else {
+                throw CommandError("\(folder) exists already: remove it, or name another folder with --to.")
+            }
+            try tree.write(to: folder)
+        } catch let error as CommandError {
+            problems.append("\(variant.file.relativePath): \(error.message)")
+        }
+    }
+    guard problems.isEmpty else { throw CommandError(problems.joined(separator: "\nerror: ")) }
+    print("\(variants.count) of \(variants.count) apply\(destination.map { ", and are in \($0)" } ?? "")")
 }

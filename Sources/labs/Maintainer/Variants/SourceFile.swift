@@ -1,0 +1,85 @@
+/// A Swift file, seen as lines of code and the declarations that they belong to.
+///
+/// It relies on the layout of `swift format`: a declaration ends where the indentation returns to its own.
+struct SourceFile {
+    /// A line that is neither empty nor a comment.
+    struct CodeLine {
+        /// Its index among all lines.
+        let index: Int
+        let indentation: Int
+        /// Without spaces, and without a comment at its end.
+        let code: [UInt8]
+    }
+
+    let lines: [String]
+    let code: [CodeLine]
+    /// The ranges of `code` by name, such as `Raft.run`. Overloads and the extensions of a type share a name.
+    private(set) var declarations: [String: [Range<Int>]] = [:]
+
+    private static let types: Set<Substring> = ["struct", "enum", "actor", "class", "extension", "protocol"]
+    private static let members: Set<Substring> = ["func", "var", "let", "typealias"]
+    private static let unnamed: Set<Substring> = ["init", "deinit", "subscript"]
+    private static let modifiers: Set<Substring> = [
+        "public", "package", "internal", "fileprivate", "private", "static", "final", "mutating", "nonisolated",
+        "indirect", "lazy", "weak", "unowned", "override", "convenience",
+    ]
+
+    init(lines: [String]) {
+        self.lines = lines
+        code = lines.enumerated().compactMap { index, line in
+            let code = Self.code(of: line)
+            let indentation = line.utf8.prefix { $0 == 0x20 }.count
+            return code.isEmpty ? nil : CodeLine(index: index, indentation: indentation, code: code)
+        }
+        findDeclarations(in: code.indices, of: "")
+    }
+
+    /// What counts when lines are compared: neither spaces nor comments.
+    static func code(of line: String) -> [UInt8] {
+        let bytes = Array(line.utf8.drop { $0 == 0x20 })
+        guard !bytes.starts(with: "//".utf8) else { return [] }
+        let end = bytes.indices.first { bytes[$0] == 0x20 && bytes[$0...].starts(with: "  //".utf8) }
+        return bytes[..<(end ?? bytes.count)].filter { $0 > 0x20 }
+    }
+
+    /// Each run of whole lines that has this code, however it is wrapped.
+    /// - Returns: ranges of `lines`.
+    func matches(of wanted: [UInt8], in range: Range<Int>) -> [Range<Int>] {
+        range.compactMap { first in
+            var rest = wanted[...]
+            for line in code[first..<range.upperBound] {
+                guard rest.starts(with: line.code) else { return nil }
+                rest = rest.dropFirst(line.code.count)
+                if rest.isEmpty { return code[first].index..<line.index + 1 }
+            }
+            return nil
+        }
+    }
+
+    private mutating func findDeclarations(in range: Range<Int>, of owner: String) {
+        var first = range.lowerBound
+        while first < range.upperBound {
+            let depth = code[first].indentation
+            let end =
+                code[first + 1..<range.upperBound].firstIndex { line in
+                    line.indentation < depth || line.indentation == depth && !"}){]".utf8.contains(line.code[0])
+                } ?? range.upperBound
+            if let (name, isType) = Self.declared(by: lines[code[first].index]) {
+                declarations[owner + name, default: []].append(first..<end)
+                if isType, end - first > 2 { findDeclarations(in: first + 1..<end - 1, of: "\(owner)\(name).") }
+            }
+            first = end
+        }
+    }
+
+    private static func declared(by line: String) -> (name: Substring, isType: Bool)? {
+        func name(_ word: Substring) -> Substring { word.prefix { $0.isLetter || $0.isNumber || "_.".contains($0) } }
+        let words = line.split(separator: " ").drop { $0.first == "@" || modifiers.contains(name($0)) }
+        guard let keyword = words.first else { return nil }
+        if unnamed.contains(name(keyword)) { return (name(keyword), false) }
+        guard types.contains(keyword) || members.contains(keyword), let word = words.dropFirst().first.map(name),
+            !word.isEmpty
+        else { return nil }
+        return (word, types.contains(keyword))
+    }
+}

@@ -1,0 +1,108 @@
+import Foundation
+
+/// The Swift files of a solution, in memory.
+struct SourceTree {
+    /// By path, such as `Lab2Raft/Raft.swift`.
+    private var files: [String: SourceFile] = [:]
+
+    /// The references of all labs.
+    /// - Throws: `CommandError` if there are none, as in a release for students.
+    static func reference() throws -> SourceTree {
+        var tree = SourceTree()
+        for lab in try CourseLab.all() where FileManager.default.fileExists(atPath: lab.reference) {
+            try tree.replace(lab.name, with: lab.reference)
+        }
+        guard !tree.files.isEmpty else { throw CommandError("there is no reference here: no Sources/<Lab>/Reference.") }
+        return tree
+    }
+
+    func hasSameText(as other: SourceTree) -> Bool { files.mapValues(\.lines) == other.files.mapValues(\.lines) }
+
+    /// Replaces each lab that has a folder in a directory.
+    mutating func replaceLabs(with directory: String) throws {
+        for lab in try FileManager.default.contentsOfDirectory(atPath: directory) where !lab.hasPrefix(".") {
+            try replace(lab, with: "\(directory)/\(lab)")
+        }
+    }
+
+    private mutating func replace(_ lab: String, with folder: String) throws {
+        files = files.filter { !$0.key.hasPrefix("\(lab)/") }
+        for name in try FileManager.default.subpathsOfDirectory(atPath: folder) where name.hasSuffix(".swift") {
+            let text = try String(contentsOfFile: "\(folder)/\(name)", encoding: .utf8)
+            files["\(lab)/\(name)"] = SourceFile(lines: text.components(separatedBy: "\n"))
+        }
+    }
+
+    /// Makes a directory hold these files. Files that are the same keep their dates, so that they are not compiled
+    /// again.
+    func write(to directory: String) throws {
+        let manager = FileManager.default
+        for name in manager.subpaths(atPath: directory) ?? [] where name.hasSuffix(".swift") && files[name] == nil {
+            try manager.removeItem(atPath: "\(directory)/\(name)")
+        }
+        for (name, file) in files {
+            let (url, data) = (
+                URL(fileURLWithPath: "\(directory)/\(name)"), Data(file.lines.joined(separator: "\n").utf8)
+            )
+            guard manager.contents(atPath: url.path) != data else { continue }
+            try manager.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try data.write(to: url)
+        }
+    }
+
+    // MARK: - Edits
+
+    /// Finds all edits in the unchanged files first, so that their order does not matter.
+    /// - Throws: `CommandError` if one does not fit exactly one place.
+    mutating func apply(_ edits: [Edit]) throws {
+        var changes: [String: [(lines: Range<Int>, edit: Edit)]] = [:]
+        var result = files
+        for edit in edits {
+            switch edit.target {
+            case .write(let path): result[path] = SourceFile(lines: edit.new + [""])
+            case .delete(let path):
+                guard result.removeValue(forKey: path) != nil else { throw stale(edit, "there is no file \(path)") }
+            case .file(let path):
+                let place = try locate(edit, in: files[path].map { [(path, $0.code.indices)] } ?? [], named: path)
+                changes[path, default: []].append((place.lines, edit))
+            case .declaration(let lab, let name):
+                let scopes = files.filter { $0.key.hasPrefix("\(lab)/") }
+                    .flatMap { path, file in (file.declarations[name] ?? []).map { (path, $0) } }
+                let place = try locate(edit, in: scopes, named: name)
+                changes[place.path, default: []].append((place.lines, edit))
+            }
+        }
+        for (path, changes) in changes.sorted(by: { $0.key < $1.key }) {
+            var lines = files[path]?.lines ?? []
+            var limit = lines.count
+            for change in changes.sorted(by: { $0.lines.lowerBound > $1.lines.lowerBound }) {
+                guard change.lines.upperBound <= limit else { throw stale(change.edit, "it overlaps another edit") }
+                lines.replaceSubrange(change.lines, with: change.edit.new)
+                limit = change.lines.lowerBound
+            }
+            result[path] = SourceFile(lines: lines)
+        }
+        files = result
+    }
+
+    private func locate(_ edit: Edit, in scopes: [(String, Range<Int>)], named name: String) throws -> (
+        path: String, lines: Range<Int>
+    ) {
+        guard !scopes.isEmpty else { throw stale(edit, "there is no \(name)") }
+        guard !edit.old.isEmpty else { throw stale(edit, "it needs a line of old code or of context") }
+        let places = scopes.flatMap { path, range in
+            (files[path]?.matches(of: edit.old, in: range) ?? []).map { (path, $0) }
+        }
+        guard places.count == 1 else {
+            throw stale(
+                edit,
+                places.isEmpty
+                    ? "\(name) does not have its old code" : "\(name) has its old code more than once, so add context")
+        }
+        return places[0]
+    }
+
+    private func stale(_ edit: Edit, _ reason: String) -> CommandError {
+        CommandError("the edit in line \(edit.line) does not apply: \(reason).")
+    }
+}

@@ -1,0 +1,94 @@
+import Foundation
+
+/// A change to the reference, with what its first lines promise of it: a bug that the graders catch, or a correct
+/// alternative that they let pass. Its file holds edits (`.edit`) or a unified diff (`.patch`).
+struct Variant {
+    enum Promise {
+        /// A bug. The test, `Target.Class/method`, is expected to be among those that catch it.
+        case caught(by: String)
+        /// A right solution: nothing in the lab fails.
+        case passes(lab: String)
+    }
+
+    /// The file's name without its extension.
+    let name: String
+    let file: URL
+    let text: String
+    /// The alternative that it changes, such as `Lab2Raft/pre-vote`; nil for the reference.
+    private let baseName: String?
+    /// What is wrong, or what is different, in plain words.
+    let description: String
+    let promise: Promise
+
+    /// The lab whose graders hunt it; for a bug that of the test.
+    var lab: String {
+        switch promise {
+        case .caught(let test): CourseLab.number(in: test)
+        case .passes(let lab): lab
+        }
+    }
+
+    var isPatch: Bool { file.pathExtension == "patch" }
+
+    /// The directory of the same name, which holds the labs that it replaces as a whole; nil if there is none.
+    var directory: String? {
+        let path = file.deletingPathExtension().path
+        return FileManager.default.fileExists(atPath: path) ? path : nil
+    }
+
+    /// The alternative that it changes; nil for the reference.
+    func base() throws -> Variant? {
+        guard let baseName else { return nil }
+        let path = Kit.path("Tests/\(baseName.replacing("/", with: "/Alternatives/")).edit")
+        guard FileManager.default.fileExists(atPath: path) else {
+            throw CommandError(
+                "there is no alternative \(baseName): write 'On:' with a lab and a name, such as Lab2Raft/pre-vote.")
+        }
+        return try Variant(file: URL(fileURLWithPath: path))
+    }
+
+    /// Reads the first lines of a file: `Bug:`, `Rule:` and `Expect:`, or for a correct alternative `Shape:`, `Pass:`
+    /// and `Lab:`.
+    /// - Throws: `CommandError` if one of them is missing.
+    init(file: URL) throws {
+        name = file.deletingPathExtension().lastPathComponent
+        self.file = file
+        guard let text = try? String(contentsOf: file, encoding: .utf8) else {
+            throw CommandError("\(file.path) can't be read as text: save it as UTF-8.", status: 2)
+        }
+        self.text = text
+        let fields = PatchHeader.fields(["Bug", "Rule", "Expect", "Shape", "Pass", "Lab", "On"], in: text)
+        baseName = fields["On"]
+        if let bug = fields["Bug"], fields["Rule"] != nil, let test = fields["Expect"], fields["Pass"] == nil {
+            (description, promise) = (bug, .caught(by: test))
+        } else if let shape = fields["Shape"], fields["Pass"] != nil, let lab = fields["Lab"], fields["Expect"] == nil {
+            (description, promise) = (shape, .passes(lab: lab))
+        } else {
+            throw CommandError(
+                "\(file.path) must begin with the lines 'Bug: …', 'Rule: …' and 'Expect: Target.Class/method', or, if "
+                    + "it must pass, with 'Shape: …', 'Pass: why it is right' and 'Lab: Lab2'.", status: 2)
+        }
+    }
+
+    /// The variants of some folders, by name in each.
+    /// - Throws: `CommandError` if there are none.
+    static func all(in folders: [String]) throws -> [Variant] { try folders.flatMap { try all(in: $0) } }
+
+    private static func all(in folder: String) throws -> [Variant] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let files = names.filter { $0.hasSuffix(".edit") || $0.hasSuffix(".patch") }.sorted()
+        if files.isEmpty, let moved = newPlace(of: folder), FileManager.default.fileExists(atPath: moved) {
+            note("note: \(folder) is deprecated: write \(moved).")
+            return try all(in: moved)
+        }
+        guard !files.isEmpty else { throw CommandError("\(folder) holds no *.patch and no *.edit.", status: 2) }
+        return try files.map { try Variant(file: URL(fileURLWithPath: folder).appendingPathComponent($0)) }
+    }
+
+    /// Where the variants of a deprecated folder are.
+    private static func newPlace(of folder: String) -> String? {
+        folder.wholeMatch(of: /(.*)Sources\/(\w+)\/(BugZoo|RightSolutions)\/?/).map { match in
+            "\(match.1)Tests/\(match.2)/\(match.3 == "BugZoo" ? "Bugs" : "Alternatives")"
+        }
+    }
+}

@@ -1,0 +1,30 @@
+import LabKit
+
+/// "Vote for me in this term."
+struct Canvass: RPC {
+    var term: Term
+    var candidate: Int
+    var last: LogID
+
+    struct Reply: Codable, Sendable {
+        var term: Term
+        /// Whom the voter has voted for in that term.
+        var choice: Int?
+    }
+}
+
+/// "These entries follow that one."
+struct Replicate: RPC {
+    var term: Term
+    var previous: LogID
+    var piece: Columns
+    var committed: Int
+
+    var end: Int { previous.index + piece.count }
+
+    struct Reply: Codable, Sendable {
+        var term: Term
+        /// In a refusal: the follower's last entry that may be the leader's too.
+        var rejection: LogID?
+    }
+}

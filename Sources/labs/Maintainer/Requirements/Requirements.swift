@@ -17,7 +17,7 @@ func requirements(_ arguments: inout Arguments) throws {
     }
     let grader = Grader(bundle: bundle, lab: lab.map(CourseLab.number))
     let survey = try grader.survey()
-    let rubrics = survey.compactMap(\.rubric)
+    let rubrics = survey.compactMap(\.rubric).sorted { $0.lab < $1.lab }
     if let test = survey.first(where: { line in rubrics.contains { $0.lab == line.lab && $0.buildsOn.isEmpty } })?.test
     {
         throw CommandError("\(test) has only the kit's requirements: give its cluster a rubric (Sources/README.md).")

@@ -16,7 +16,7 @@ func requirements(_ arguments: inout Arguments) throws {
         guard published == nil else { throw CommandError("--publish needs all labs: leave \(lab) out.", status: 2) }
     }
     let grader = Grader(bundle: bundle, lab: lab.map(CourseLab.number))
-    let survey = try grader.survey()
+    let survey = try grader.survey().sorted { $0.test < $1.test }
     let rubrics = survey.compactMap(\.rubric).sorted { $0.lab < $1.lab }
     if let test = survey.first(where: { line in rubrics.contains { $0.lab == line.lab && $0.buildsOn.isEmpty } })?.test
     {

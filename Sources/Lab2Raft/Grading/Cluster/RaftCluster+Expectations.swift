@@ -188,6 +188,17 @@ extension RaftCluster {
     /// - Parameter reason: ends the sentence "only S1 could be elected, because …".
     public func expect(_ leader: Int, isOneOf candidates: [Int], because reason: String) throws {
         guard !candidates.contains(leader) else { return }
+        // The invariants have seen no vote for an outdated log, so the leader changed while the test did not expect it.
+        if rules.areChecked {
+            return try world.report(
+                LabFailure(
+                    .unstableTerm, nodes: [leader], term: status(of: leader)?.term, section: "5.2",
+                    message: """
+                        S\(leader) leads, but only \(names(candidates)) should, because \(reason). It must have won an \
+                        election while the earlier leader could still reach its followers. \(situation)
+                        """,
+                    question: "Are heartbeats sent often enough, and does each one reset the election timer?"))
+        }
         throw LabFailure(
             .unexpectedLeader, nodes: [leader], term: status(of: leader)?.term, section: "5.4.1",
             message:

@@ -19,7 +19,7 @@ package final class Block: @unchecked Sendable {
     /// A block that holds an encoded value; it is encoded when somebody first asks for its bytes.
     /// - Parameter life: of the server that saves it.
     package init(encoding value: some Encodable & Sendable, of life: Int) {
-        encode = { try WireEncoder().encode(constant: value, of: life) }
+        encode = { try WireEncoder().encode(saved: value, of: life) }
     }
 
     /// The bytes; empty if the value can't be encoded.

@@ -36,8 +36,13 @@ public struct WireEncoder: Sendable {
         try encode(value, owner: owner)
     }
 
-    private func encode<T: Encodable>(_ value: T, owner: Int?) throws -> [UInt8] {
-        let output = WireOutput.take(owner: owner)
+    /// The same for the state that a server saves, whose arrays mostly grow at the end from one call to the next.
+    package func encode<T: Encodable & Sendable>(saved value: T, of owner: Int) throws -> [UInt8] {
+        try encode(value, owner: owner, isSaved: true)
+    }
+
+    private func encode<T: Encodable>(_ value: T, owner: Int?, isSaved: Bool = false) throws -> [UInt8] {
+        let output = WireOutput.take(owner: owner, isSaved: isSaved)
         defer { output.giveBack() }
         try output.encode(value)
         return Array(output.bytes)

@@ -34,6 +34,9 @@ final class WireOutput: @unchecked Sendable {
     /// Whose it is what it is given; nil if that may change. Else elements may be known from before.
     @exclusivity(unchecked) private var owner: Int?
     @exclusivity(unchecked) private var elements = KnownElements()
+    /// Whether it is given a state that its owner saves again and again.
+    @exclusivity(unchecked) private var isSaved = false
+    @exclusivity(unchecked) private var savedArrays = SavedArrays()
 
     private init() {
         capacity = 256
@@ -41,12 +44,14 @@ final class WireOutput: @unchecked Sendable {
     }
 
     /// An empty output, for the caller alone until it gives it back.
-    /// - Parameter owner: whose it is what it will be given; nil if that may change.
-    static func take(owner: Int? = nil) -> WireOutput {
+    /// - Parameters:
+    ///   - owner: whose it is what it will be given; nil if that may change.
+    ///   - isSaved: whether that is the state that the owner saves.
+    static func take(owner: Int? = nil, isSaved: Bool = false) -> WireOutput {
         var output = idle.withLock { $0.popLast() } ?? WireOutput()
         // Whoever has kept its encoder may have written there since. That is no part of what others encode.
         while !output.isEmpty { output = idle.withLock { $0.popLast() } ?? WireOutput() }
-        output.owner = owner
+        (output.owner, output.isSaved) = (owner, isSaved)
         return output
     }
 
@@ -111,8 +116,36 @@ extension WireOutput {
                 try append(elements: names) { append($0) }
             }
         } else if !appendIfData(value) {
+            // The size rules out most other types, and is much cheaper to test than the conformance.
+            if isSaved, MemoryLayout<T>.size == MemoryLayout<[Int]>.size,
+                let array = T.self as? any EncodableArray.Type,
+                try array.appendIfLong(value, to: self)
+            {
+                return
+            }
             try encodeNested(value)
         }
+    }
+
+    /// Appends an array as its own `encode(to:)` would, but encodes only the elements that the last save lacked.
+    /// - Returns: false, with nothing appended, if there is no owner.
+    func append<Element: Encodable>(saved array: [Element]) throws -> Bool {
+        guard let owner, depth < WireLimit.depth else { return false }
+        let (start, saved): (Int, SavedArray<Element>) = (count, savedArrays.take(for: owner))
+        let known = saved.keepPrefix(sharedWith: array)
+        append(Tag.elements)
+        saved.bytes.withUnsafeBytes(append(raw:))
+        depth += 1
+        defer { depth -= 1 }
+        for element in array[known...] {
+            let elementStart = count
+            try encode(element: element)
+            saved.append(element, bytes: bytes[elementStart...])
+        }
+        append(Tag.end)
+        closed = start
+        savedArrays.keep(saved, for: owner)
+        return true
     }
 
     /// Appends an element of an unkeyed container.
@@ -242,19 +275,31 @@ extension WireOutput {
     /// Sorts the complete container at `start` by the bytes of its elements, of `stride` values each.
     private func sortElements(at start: Int, by stride: Int) {
         let (bytes, scanner) = (bytes, scanner)
-        var elements: [Range<Int>] = []
+        var elements: [(prefix: UInt128, range: Range<Int>)] = []
         elements.reserveCapacity(16)
         var offset = start + 1
         while let end = end(ofElementAt: offset, stride: stride, scanner), end < count {
-            elements.append(offset..<end)
+            elements.append((prefix(of: offset..<end), offset..<end))
             offset = end
         }
         guard elements.count > 1 else { return }
-        elements.sort { bytes[$0].lexicographicallyPrecedes(bytes[$1]) }
+        elements.sort {
+            $0.prefix != $1.prefix ? $0.prefix < $1.prefix : bytes[$0.range].lexicographicallyPrecedes(bytes[$1.range])
+        }
         let unsorted = Array(bytes[start...])
         count = start + 1
-        for element in elements { append(unsorted[element.lowerBound - start..<element.upperBound - start]) }
+        for (_, range) in elements { append(unsorted[range.lowerBound - start..<range.upperBound - start]) }
         append(Tag.end)
+    }
+
+    /// The first 16 bytes as a number, padded with zeros. It decides most comparisons without a look at the bytes,
+    /// which in a large store are far apart.
+    private func prefix(of range: Range<Int>) -> UInt128 {
+        var prefix: UInt128 = 0
+        withUnsafeMutableBytes(of: &prefix) {
+            $0.copyMemory(from: UnsafeRawBufferPointer(start: storage + range.lowerBound, count: min(16, range.count)))
+        }
+        return UInt128(bigEndian: prefix)
     }
 
     private func end(ofElementAt start: Int, stride: Int, _ scanner: WireScanner) -> Int? {

@@ -46,6 +46,50 @@ final class ReuseTests: XCTestCase {
         }
     }
 
+    func testSavedArraysThatGrowShrinkAndChange() throws {
+        struct State: Codable, Sendable {
+            var log: [Entry] = []
+            var children: [State] = []
+        }
+        var generator = SplitMix64(state: 2)
+        var state = State()
+        for step in 0..<1_000 {
+            let index = Int.random(in: 0..<max(1, state.log.count), using: &generator)
+            switch Int.random(in: 0..<40, using: &generator) {
+            case 0 where !state.log.isEmpty: state.log[index].command.append(UInt8(step & 0xFF))
+            case 1 where !state.log.isEmpty: state.log[index].command[0] &+= 1
+            case 2 where !state.log.isEmpty: state.log[index].term += 1
+            case 3 where state.log.count > 40: state.log.removeFirst(index)
+            case 4 where state.log.count > 40: state.log.removeLast(index)
+            // An array inside an element of an array of the same type.
+            case 5: state.children = Array(repeating: State(), count: 16) + [State(children: state.children.suffix(17))]
+            case 6: state.children = []
+            default: state.log.append(Entry(term: step / 100, command: Array("command \(step)".utf8)))
+            }
+            XCTAssertEqual(try WireEncoder().encode(saved: state, of: 1), try encode(state))
+        }
+    }
+
+    func testASavedArrayEncodesOnlyItsNewElements() throws {
+        struct Counted: Encodable, Sendable {
+            static let calls = Atomic(0)
+            /// Too large for `KnownElements`.
+            var numbers: (Int, Int, Int, Int, Int)
+
+            func encode(to encoder: any Encoder) throws {
+                Self.calls.add(1, ordering: .relaxed)
+                try numbers.0.encode(to: encoder)
+            }
+        }
+        var log = (0..<100).map { Counted(numbers: ($0, 0, 0, 0, 0)) }
+        _ = try WireEncoder().encode(saved: log, of: 1)
+        log.append(log[0])
+        _ = try WireEncoder().encode(saved: log, of: 1)
+        XCTAssertEqual(Counted.calls.load(ordering: .relaxed), 101)
+        _ = try WireEncoder().encode(saved: log, of: 2)
+        XCTAssertEqual(Counted.calls.load(ordering: .relaxed), 202)
+    }
+
     func testElementsOfAllKinds() throws {
         let bytes: [UInt8] = [1, 2, 3]
         // The same bits in two types with other names.

@@ -1,6 +1,6 @@
 import Wire
 
-/// What a `Node` stands on: a simulated machine, or one day a real one. Lab code never sees it.
+/// What a `Node` stands on: a simulated machine, or a real one. Lab code never sees it.
 ///
 /// What suspends takes the caller's actor as `isolation` and stays on it, so that waiting costs no hops between
 /// executors.
@@ -39,4 +39,12 @@ package protocol Platform: AnyObject, Sendable {
     func log(_ line: String)
     /// Ends the run because lab code used the kit in a way that can't work.
     func refuse(_ message: String)
+    /// Reports a request or a reply that could not be encoded or decoded.
+    /// - Parameter callee: the address that was called; nil if a handler was answering.
+    func rejectMessage(from callee: Int?, because reason: String)
+}
+
+extension Platform {
+    /// Where all messages come from the same code, that code is at fault.
+    package func rejectMessage(from callee: Int?, because reason: String) { refuse(reason) }
 }

@@ -60,7 +60,9 @@ public struct Peer: Sendable {
             guard let reply else { return nil }
             return try WireDecoder().decode(R.Reply.self, from: reply, for: platform.life)
         } catch {
-            platform.refuse("\(platform.name) can't call \(R.self): \(error). Encoding and decoding must agree.")
+            platform.rejectMessage(
+                from: address,
+                because: "\(platform.name) can't call \(R.self): \(error). Encoding and decoding must agree.")
             return nil
         }
     }
@@ -85,8 +87,9 @@ extension Node {
                 guard let reply = await handler(request) else { return nil }
                 return try WireEncoder().encode(constant: reply, of: platform.life)
             } catch {
-                platform.refuse(
-                    "\(platform.name) can't answer \(R.self): \(error). Encoding and decoding must agree.")
+                platform.rejectMessage(
+                    from: nil,
+                    because: "\(platform.name) can't answer \(R.self): \(error). Encoding and decoding must agree.")
                 return nil
             }
         }

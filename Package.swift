@@ -9,6 +9,7 @@
 //   * LAB_ONLY leaves out the graders of other labs, and the labs that only they need.
 //   * LAB_TOOL replaces the graders with one program of the command line. The launcher, `labs`, sets it.
 //   * LAB_GUEST adds the program that holds a lab's servers, for `labs grade --isolate`.
+//   * LAB_SERVE replaces the graders with the program that runs one real server of a lab, for `labs serve`.
 
 import Foundation
 import PackageDescription
@@ -118,6 +119,8 @@ func directory(of lab: String) -> String {
 let toolName: String = variable("LAB_TOOL")
 /// Labs and parts, such as `Lab2` and `Lab5A`; empty for all.
 let only: [String] = variable("LAB_ONLY").split(separator: ",").map(String.init)
+/// The lab whose real server is built, such as `Lab3KVRaft`; empty for none.
+let servedLab: String = variable("LAB_SERVE")
 /// Whether the kit and the reference's internals are tested too.
 let isProject: Bool = isReference && only.isEmpty
 
@@ -197,7 +200,7 @@ let strictly: [SwiftSetting] = everywhere + [.enableUpcomingFeature("MemberImpor
 let hotModules: [String] =
     ["", "bench"].contains(toolName)
     ? ["KeyValueClients", "LabKit", "LabRPC", "LinearizabilityCore", "SimulatedWorld", "Simulation", "Wire"]
-    : ["Experiments", "Grading", "Linearizability", "LinearizabilityCore", "RunRecord"]
+    : ["Experiments", "Grading", "Linearizability", "LinearizabilityCore", "LiveClients", "RunRecord"]
 
 // MARK: - The kit
 
@@ -233,6 +236,7 @@ let gradings: [String] = labs.filter { isDirectory("Sources/\($0)/Grading") }
 
 let kitTargets: [Target] = [
     cTarget("CDeterministicHashing"),
+    cTarget("CLive"),
     cTarget("CPages"),
     cTarget("CRunOrder"),
     cTarget("CSpawn"),
@@ -254,6 +258,9 @@ let kitTargets: [Target] = [
     kitTarget("Grading", imports: ["CSpawn", "GradePolicy"], settings: everywhere),
     kitTarget("IsolationGuest", imports: ["LabKit", "Simulation"], and: "Isolation"),
     kitTarget("IsolationHost", imports: ["CSpawn", "Harness", "IsolationGuest"]),
+    kitTarget("LiveSupport", imports: ["Wire"]),
+    kitTarget("LiveServer", imports: ["CLive", "LabKit", "LiveSupport", "Wire"]),
+    kitTarget("LiveClients", imports: ["LiveSupport"]),
 ]
 
 // MARK: - The labs
@@ -299,6 +306,13 @@ let guestTargets: [Target] = [variable("LAB_GUEST")].filter { !$0.isEmpty }.flat
             path: "Sources/\(lab)/Guest", swiftSettings: everywhere),
     ]
 }
+
+/// `LAB_SERVE=Lab3KVRaft` builds Lab3KVRaftServer. It names the solution's modules too, because it inlines their code
+/// and SwiftPM recompiles a module only when a direct dependency changes.
+let serverTarget: Target = .executableTarget(
+    name: "\(servedLab)Server",
+    dependencies: dependencies(["LabKit", "LiveServer", "\(servedLab)Solution"] + closure(of: servedLab)),
+    path: "Sources/\(servedLab)/Serve", exclude: ["options.json"], swiftSettings: strictly)
 
 // MARK: - Tests
 
@@ -348,13 +362,17 @@ func program(_ name: String, of folders: [String], imports: [String]) -> Target 
 }
 
 let runImports: [String] = ["Experiments", "RunRecord"]
+let serveImports: [String] = ["CSpawn", "Linearizability", "LiveClients", "LiveSupport"]
 /// What `labs` builds on first use, so that nobody compiles commands that they never type. `all` is for installation.
 let tools: [String: (folders: [String], imports: [String])] = [
     "student": (["Graders", "Student"], runImports),
     "check": (["Check"], ["Linearizability"]),
+    "serve": (["Check", "Serve"], serveImports),
     "instructor": (["Instructor"], ["Grading"]),
     "maintainer": (["Graders", "Student", "Maintainer"], runImports),
-    "all": (["Graders", "Student", "Check", "Instructor", "Maintainer"], runImports + ["Grading", "Linearizability"]),
+    "all": (
+        ["Graders", "Student", "Check", "Serve", "Instructor", "Maintainer"], runImports + serveImports + ["Grading"]
+    ),
     "bench": (["Graders", "Bench"], ["LabHarness", "Linearizability"] + labs),
 ]
 
@@ -386,6 +404,8 @@ let libraries: [String: [String]] = [
 let wanted: [Target] =
     if let tool = tools[toolName] {
         [program("labs-\(toolName)", of: ["Common", "Shared"] + tool.folders, imports: ["GradePolicy"] + tool.imports)]
+    } else if !servedLab.isEmpty {
+        [serverTarget]
     } else if allLabs.isEmpty {
         kitTargets.filter { libraries[$0.name] != nil }
     } else {

@@ -1,0 +1,90 @@
+import Glibc
+import LiveSupport
+
+/// A real directory, locked for as long as this object or its process lives.
+final class DataDirectory: FileLayer {
+    private static let remedy: String = "Check the disk and its free space, and start the server again."
+
+    let path: String
+    private let directory: Int32
+    private var file: (descriptor: Int32, name: String) = (-1, "")
+
+    /// - Parameter path: an absolute path; missing directories are created.
+    init(_ path: String) throws {
+        self.path = path
+        try Self.create(path)
+        directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard directory >= 0 else { throw LiveError.system("open \(path)", remedy: "Choose another with --data.") }
+        guard flock(directory, LOCK_EX | LOCK_NB) == 0 else {
+            guard errno == EWOULDBLOCK else { throw LiveError.system("lock \(path)") }
+            throw LiveError("\(path) is in use by another server. Stop that one, or choose another with --data.")
+        }
+    }
+
+    deinit {
+        close(file.descriptor)
+        close(directory)
+    }
+
+    /// Syncs each ancestor too, whoever created it: a power failure could otherwise take the whole directory away.
+    private static func create(_ path: String) throws {
+        var parent = "/"
+        for name in path.split(separator: "/") {
+            guard mkdir(parent + name, 0o700) == 0 || access(parent + name, F_OK) == 0 else {
+                throw LiveError.system("create \(path)", remedy: "Choose another directory with --data.")
+            }
+            // An ancestor that cannot be read or synced is not one that this user has just created.
+            let descriptor = open(parent, O_RDONLY | O_DIRECTORY)
+            fsync(descriptor)
+            close(descriptor)
+            parent += name + "/"
+        }
+    }
+
+    func read(_ name: String) throws -> [UInt8]? {
+        let descriptor = openat(directory, name, O_RDONLY | O_CLOEXEC)
+        if descriptor < 0, errno == ENOENT { return nil }
+        try require(descriptor >= 0, "open", name)
+        defer { close(descriptor) }
+        var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 1 << 20))
+        while true {
+            let count = Glibc.read(descriptor, &buffer, buffer.count)
+            try require(count >= 0, "read", name)
+            if count == 0 { return bytes }
+            bytes += buffer[..<count]
+        }
+    }
+
+    func create(_ name: String) throws {
+        close(file.descriptor)
+        file = (openat(directory, name, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600), name)
+        try require(file.descriptor >= 0, "create", name)
+    }
+
+    func append(_ bytes: [UInt8]) throws {
+        var rest = bytes[...]
+        while !rest.isEmpty {
+            let count = rest.withUnsafeBytes { write(file.descriptor, $0.baseAddress, $0.count) }
+            try require(count > 0, "write", file.name)
+            rest = rest.dropFirst(count)
+        }
+    }
+
+    func pad(with count: Int) throws {
+        try append([UInt8](repeating: 0, count: count))
+        try require(lseek(file.descriptor, -count, SEEK_CUR) >= 0, "seek in", file.name)
+    }
+
+    func sync() throws { try require(fdatasync(file.descriptor) == 0, "sync", file.name) }
+
+    func rename(_ name: String, to newName: String) throws {
+        try require(renameat(directory, name, directory, newName) == 0, "rename", name)
+        if file.name == name { file.name = newName }
+    }
+
+    func syncDirectory() throws { try require(fsync(directory) == 0, "sync", "") }
+
+    private func require(_ succeeded: Bool, _ action: String, _ name: String) throws {
+        if !succeeded { throw LiveError.system("\(action) \(path)/\(name)", remedy: Self.remedy) }
+    }
+}

@@ -1,0 +1,62 @@
+import LabKit
+import LiveSupport
+
+/// The real `Platform`. A process has one for its server and one for its clerks, which share the event loop's thread.
+final class LivePlatform: Platform, @unchecked Sendable {
+    // @unchecked: used on the event loop's thread only.
+
+    let name: String
+    let life: Int
+    private let loop: EventLoop
+    private let transport: Transport
+    /// Nil for clerks, whose saves last only as long as they do.
+    private let disk: GroupCommit?
+    private var memory: Storage = Storage()
+    private let isVerbose: Bool
+
+    init(settings: ServerSettings, loop: EventLoop, transport: Transport, disk: GroupCommit?) {
+        (self.loop, self.transport, self.disk, isVerbose) = (loop, transport, disk, settings.isVerbose)
+        (name, life) = disk == nil ? ("C\(settings.id)", 2) : ("S\(settings.id)", 1)
+    }
+
+    var unownedExecutor: UnownedSerialExecutor { loop.executor.asUnownedSerialExecutor() }
+    var nanoseconds: UInt64 { uptime() }
+
+    func sleep(untilNanoseconds deadline: UInt64, isolation: isolated (any Actor)?) async throws {
+        _ = await Waiter(on: loop).wait(until: deadline, isolation: isolation) {}
+        try Task.checkCancellation()
+    }
+
+    func nextRandom() -> UInt64 { .random(in: 0 ... .max) }
+
+    var storage: Storage { disk?.storage ?? memory }
+
+    func store(_ storage: Storage) {
+        if let disk { disk.storage = storage } else { memory = storage }
+    }
+
+    func serve<R: RPC>(_ type: R.Type, on actor: (any Actor)?, handler: @escaping Handlers.Handler) {
+        // No request is ever addressed to a clerk.
+        if disk != nil { transport.handlers.register(type, handler) }
+    }
+
+    func call<R: RPC>(
+        _ type: R.Type, at address: Int, arguments: [UInt8], timeout: Duration?, isolation: isolated (any Actor)?
+    ) async -> [UInt8]? {
+        await transport.call(
+            type, at: address, arguments: arguments, timeout: timeout, isFromClerk: disk == nil, isolation: isolation)
+    }
+
+    func log(_ line: String) {
+        if isVerbose { Console.print("\(name): \(line)") }
+    }
+
+    /// This must not return: `Disk.load` would then report an undecodable disk as a new one.
+    func refuse(_ message: String) {
+        Console.stop("\(message). If the types that you save have changed, start afresh with another --data.")
+    }
+
+    func rejectMessage(from callee: Int?, because reason: String) {
+        transport.rejectMessage(from: callee, because: reason)
+    }
+}

@@ -1,0 +1,71 @@
+import Glibc
+import LiveSupport
+
+/// A TCP connection on the event loop, with a buffer in each direction.
+final class Connection: EventSource {
+    /// Nil once it is closed.
+    private(set) var socket: Socket?
+    private unowned let loop: EventLoop
+    var input: ByteQueue = ByteQueue()
+    private var output: ByteQueue = ByteQueue()
+    /// Reading pauses while the input buffer holds more than this.
+    var inputLimit: Int = Limits.unauthenticatedSize
+    /// Whether the other side will send no more.
+    private(set) var hasEnded: Bool = false
+    private var isClosing: Bool = false
+    private var isDraining: Bool = false
+    /// Called when there is new input, or its end.
+    var onInput: (() -> Void)?
+    var onClose: (() -> Void)?
+
+    init(_ socket: Socket, on loop: EventLoop) {
+        (self.socket, self.loop) = (socket, loop)
+        loop.add(self)
+    }
+
+    var isOpen: Bool { socket != nil && !isClosing }
+    var isCongested: Bool { output.count > Limits.queuedOutput }
+
+    func send(_ bytes: [UInt8]) {
+        if isOpen { output.append(bytes) }
+    }
+
+    /// Closes the connection once its output is written.
+    func finish() { isClosing = true }
+
+    /// The same while the other side may still be sending. Closing with unread input would reset the connection, and
+    /// the other side might never see the error that explains why.
+    func finishAfterDraining() {
+        (isClosing, isDraining) = (true, !hasEnded)
+        loop.after(.seconds(1), close)
+    }
+
+    func close() {
+        let onClose = onClose
+        (socket, input, output, onInput, self.onClose) = (nil, ByteQueue(), ByteQueue(), nil, nil)
+        onClose?()
+    }
+
+    // MARK: - EventSource
+
+    var interest: pollfd? {
+        guard let socket else { return nil }
+        let isReading = isDraining || (!hasEnded && !isClosing && input.count <= inputLimit)
+        let events = (isReading ? POLLIN : 0) | (output.isEmpty ? 0 : POLLOUT)
+        return pollfd(fd: socket.descriptor, events: Int16(events), revents: 0)
+    }
+
+    func handle(events: Int32) {
+        guard events & POLLIN != 0 else { return events & (POLLERR | POLLHUP) != 0 ? close() : () }
+        guard let reading = socket?.read(into: &input), reading != .failed else { return close() }
+        hasEnded = reading == .ended
+        guard isClosing else { return onInput?() ?? () }
+        (input, isDraining) = (ByteQueue(), isDraining && !hasEnded)
+    }
+
+    func flush() {
+        guard let socket else { return }
+        let isBroken = !output.isEmpty && !socket.write(from: &output)
+        if isBroken || (isClosing && !isDraining && output.isEmpty) { close() }
+    }
+}

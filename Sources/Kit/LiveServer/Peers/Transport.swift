@@ -1,0 +1,109 @@
+import LiveSupport
+
+/// Carries the calls of one process: to other servers over TCP, and to its own server directly.
+///
+/// The server's requests and all replies wait for the disk. Clerks therefore learn only what is durable, and their
+/// requests and their answers to clients need not wait.
+final class Transport: @unchecked Sendable {
+    // @unchecked: used on the event loop's thread only.
+
+    /// Why the request that a task is answering was rejected.
+    private final class Rejection: @unchecked Sendable {
+        var reason: String?
+    }
+
+    @TaskLocal private static var rejection: Rejection?
+
+    let handlers: Handlers = Handlers()
+    private let settings: ServerSettings
+    private let loop: EventLoop
+    private let disk: GroupCommit
+    /// Nil for this server.
+    private let links: [PeerLink?]
+    private var incoming: [Int: Connection] = [:]
+    private var lastID: Int = 0
+    private var lastWarning: UInt64?
+
+    init(settings: ServerSettings, loop: EventLoop, disk: GroupCommit) {
+        (self.settings, self.loop, self.disk) = (settings, loop, disk)
+        links = settings.addresses.indices.map {
+            $0 == settings.id ? nil : PeerLink(to: $0, settings: settings, loop: loop)
+        }
+    }
+
+    func call(
+        _ type: Any.Type, at address: Int, arguments: [UInt8], timeout: Duration?, isFromClerk: Bool,
+        isolation: isolated (any Actor)?
+    ) async -> [UInt8]? {
+        lastID += 1
+        let (id, link, method, waiter) = (lastID, links[address], handlers.name(of: type), Waiter(on: loop))
+        // A clerk stands for a remote client, so it is as far from the server in its process as from the others.
+        let delay = link != nil || isFromClerk ? settings.delay : .zero
+        let deliver = { [self] in
+            if let link { return link.send(method, arguments, id: id, for: waiter) }
+            answer(method, arguments, from: nil, delay: delay) { [self] result in
+                // As over TCP, a failure takes a moment, so that an immediate retry does not spin.
+                after(result == nil ? PeerLink.failureTime : .zero) { waiter.finish(result) }
+            }
+        }
+        let result = await waiter.wait(until: uptime(after: timeout ?? Limits.callTime), isolation: isolation) {
+            if isFromClerk { after(delay, deliver) } else { disk.whenDurable { self.after(delay, deliver) } }
+        }
+        link?.forget(id)
+        return result
+    }
+
+    /// Takes over a connection that another server has opened.
+    /// - Parameter onReady: called once the other side has proved to be a peer.
+    func accept(_ connection: Connection, onReady: @escaping () -> Void) {
+        let channel = PeerChannel(connection, handshake: Handshake(settings))
+        channel.onReady = { [self, unowned connection] peer in
+            // A peer that reconnects has given up its old connection, though we may never have been told.
+            incoming.updateValue(connection, forKey: peer)?.close()
+            onReady()
+        }
+        channel.onFrame = { [self, weak channel] frame throws(ProtocolError) in
+            guard case .request(let id, let method, let arguments) = frame else {
+                throw ProtocolError("a reply came the wrong way")
+            }
+            answer(method, arguments, from: channel?.connection, delay: settings.delay) { [weak channel] in
+                channel?.send(.reply(id: id, result: $0))
+            }
+        }
+        channel.receive()
+    }
+
+    /// Closes the connection that carried a message that `LabKit` could not decode.
+    /// - Parameter callee: the server that sent it, if it was a reply.
+    func rejectMessage(from callee: Int?, because reason: String) {
+        if let callee {
+            close(links[callee]?.channel?.connection, because: reason)
+        } else {
+            Self.rejection?.reason = reason
+        }
+    }
+
+    private func close(_ connection: Connection?, because reason: String) {
+        connection?.close()
+        if let lastWarning, uptime() < lastWarning + 1_000_000_000 { return }
+        lastWarning = uptime()
+        Console.warn(reason)
+    }
+
+    private func answer(
+        _ method: String, _ arguments: [UInt8], from connection: Connection?, delay: Duration,
+        reply: @escaping ([UInt8]?) -> Void
+    ) {
+        nonisolated(unsafe) let (connection, reply) = (connection, reply)
+        loop.executor.start { [self] _ in
+            let (handler, rejection) = (handlers[method], Rejection())
+            let result = await Self.$rejection.withValue(rejection) { await handler?(arguments) }
+            if let reason = rejection.reason { close(connection, because: reason) }
+            disk.whenDurable { self.after(delay) { reply(result) } }
+        }
+    }
+
+    private func after(_ delay: Duration, _ action: @escaping () -> Void) {
+        if delay == .zero { action() } else { loop.after(delay, action) }
+    }
+}

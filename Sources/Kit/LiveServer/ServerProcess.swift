@@ -1,0 +1,76 @@
+import CLive
+import Glibc
+import LabKit
+import LiveSupport
+
+/// One real server: a lab's server and clerks, wired to a disk, to peers and to Redis clients.
+final class ServerProcess {
+    let loop: EventLoop
+    private let disk: GroupCommit
+    private let name: String
+    private let server: Service.Server
+    private var announcedTerm: Int?
+
+    init(_ service: Service, settings: ServerSettings, files: any FileLayer, loop: EventLoop) throws {
+        (self.loop, name) = (loop, "S\(settings.id)")
+        let journal = try Journal(in: files, owner: "\(name) of \(settings.clusterIdentity)")
+        if journal.droppedBytes > 0 {
+            Console.warn("\(name) dropped \(journal.droppedBytes) bytes of an unfinished write from its journal.")
+        }
+        disk = GroupCommit(journal)
+        let transport = Transport(settings: settings, loop: loop, disk: disk)
+        func setup(disk: GroupCommit?) -> Service.Setup {
+            let node = Node(platform: LivePlatform(settings: settings, loop: loop, transport: transport, disk: disk))
+            let peers = settings.addresses.indices.map { Peer(from: node, to: $0, name: "S\($0)") }
+            return Service.Setup(node: node, peers: peers, me: settings.id, options: settings.options)
+        }
+        server = service.makeServer(setup(disk: disk))
+        let clerks = ClerkPool(loop: loop, timeout: settings.timeout) { service.makeClient(setup(disk: nil)) }
+        let store = RedisStore(settings: settings, clerks: clerks, disk: disk, status: server.status)
+        loop.add(try Listener(on: settings.addresses[settings.id], loop: loop, transport: transport, store: store))
+        loop.executor.start { [name, actor = server.actor] _ in
+            do { try await actor.run() } catch { Console.stop("\(name) stops: run() threw \(error).") }
+        }
+    }
+
+    /// One round of work, and one sync for all that it saved.
+    /// - Throws: if the disk fails. The process must end then.
+    func turn(waitingAtMost longest: Duration = .seconds(60)) throws {
+        loop.turn(waitingAtMost: disk.needsCommit ? .zero : longest)
+        guard disk.needsCommit else { return }
+        try disk.commit()
+        loop.finishWork()
+    }
+
+    fileprivate func announceLeadership() {
+        let status = server.status()
+        guard status.role == "leader", status.term != announcedTerm else { return }
+        announcedTerm = status.term
+        disk.whenDurable { [name] in Console.print("\(name) is the leader of term \(status.term)") }
+    }
+}
+
+extension Service {
+    /// Runs one server until it is killed. There is no orderly shutdown: every start recovers as if from a crash.
+    package func run() -> Never {
+        guard let text = getenv(ServerSettings.variable),
+            let settings = try? ServerSettings(encoded: String(cString: text))
+        else { Console.stop("this program is a part of labs: run labs serve --help.") }
+        if let supervisor = settings.supervisor, quorum_end_with_parent(supervisor) != 0 { exit(0) }
+        // Both then show up as failed writes.
+        signal(SIGPIPE, SIG_IGN)
+        signal(SIGXFSZ, SIG_IGN)
+        do {
+            let loop = EventLoop()
+            loop.executor.replaceGlobalExecutor()
+            let process = try ServerProcess(
+                self, settings: settings, files: DataDirectory(settings.dataDirectory), loop: loop)
+            while true {
+                try process.turn()
+                process.announceLeadership()
+            }
+        } catch {
+            Console.stop("S\(settings.id) stops: \(error)")
+        }
+    }
+}

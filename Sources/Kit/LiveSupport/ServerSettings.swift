@@ -1,0 +1,46 @@
+import Wire
+
+/// Everything that `labs serve` tells one server process.
+package struct ServerSettings: Codable, Sendable {
+    /// The environment variable that carries the settings. Other users can read arguments, but not the environment.
+    package static let variable: String = "QUORUM_SERVER"
+
+    package var lab: String
+    /// The name that all members of the cluster share.
+    package var cluster: String = ""
+    package var id: Int = 0
+    package var addresses: [Address] = []
+    package var dataDirectory: String = ""
+    /// The lab's own options, by name.
+    package var options: [String: String]
+    /// What peers must prove that they know.
+    package var secret: [UInt8] = []
+    /// What clients must send with `AUTH`.
+    package var password: [UInt8]?
+    /// Added to every message between two nodes.
+    package var delay: Duration = .zero
+    /// How long a client's command may take.
+    package var timeout: Duration = .seconds(5)
+    /// Whether `node.log` prints.
+    package var isVerbose: Bool = false
+    /// The process that the server must not outlive.
+    package var supervisor: Int32?
+
+    package init(lab: String, options: [String: String]) {
+        self.lab = lab
+        self.options = options
+    }
+
+    /// The same for all members of a cluster, and for no other server.
+    package var clusterIdentity: String { "a \(addresses.count)-server \(lab) cluster named \(cluster)" }
+
+    /// The value of `variable`.
+    package func encoded() throws -> String {
+        try WireEncoder().encode(self).map { String($0, radix: 16) }.joined(separator: " ")
+    }
+
+    package init(encoded: String) throws {
+        self = try WireDecoder().decode(
+            Self.self, from: encoded.split(separator: " ").compactMap { UInt8($0, radix: 16) })
+    }
+}

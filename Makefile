@@ -38,6 +38,7 @@ help:
 	@echo "make install [PREFIX=/usr/local]       install labs, with a copy of the kit without the solutions"
 	@echo "make dist                              pack the same into a tarball, in .build/dist"
 	@echo "make bench [JSON=FILE] [HTML=FILE]     measure speed and memory; HTML gets a plot of how speed grows"
+	@echo "make bench-live [SVG=FILE]             measure real clusters of the reference beside etcd; SVG gets a plot"
 	@echo "make instructions [LAB=Lab2] [WRITE=1] count the instructions of fixed runs: none may take 5 % more than on file"
 	@echo "make soak [LAB=Lab2] [SEEDS=2000]      the reference over many seeds (default: all labs)"
 	@echo "make determinism [LAB=Lab2] [PAIRS=200]   rerun (test, seed) pairs, debug and release"
@@ -112,6 +113,13 @@ bench:
 	.build/reference/release/labs bench --graders .build/reference/debug/QuorumPackageTests.xctest $(JSON:%=--json '%') $(HTML:%=--html '%')
 	@if command -v valgrind >/dev/null; then $(MAKE) --no-print-directory instructions; \
 	    else echo "note: there is no valgrind, so no instructions are counted."; fi
+
+# The simulator's figures for Lab 8 are printed beside those of real processes.
+.PHONY: bench-live
+bench-live:
+	$(BUILD_LABS)
+	$(REFERENCE) .build/reference/debug/labs bench --lab Lab8 --json .build/prediction.json >/dev/null
+	$(REFERENCE) .build/reference/debug/labs bench-live --prediction .build/prediction.json $(SVG:%=--svg '%')
 
 # What seconds can't tell on a busy machine: whether somebody has made a lab slower.
 .PHONY: instructions

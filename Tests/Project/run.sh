@@ -5,7 +5,7 @@ set -u
 cd "$(dirname "$0")/../.."
 export SWIFT_DETERMINISTIC_HASHING=1
 unset LAB_SOLUTION LAB_ONLY LAB_SEED LAB_SEEDS LAB_RESULTS LAB_FAILURES LAB_WATCHDOG LAB_EVENTS LAB_TRACE LAB_PICTURES
-unset LAB_RERUNS LAB_REPLAY LAB_JOBS LAB_GUEST LAB_SERVERS LAB_TOOL LAB_PROFILE LAB_SAFETY_CAP LAB_SURVEY LAB_AUDIT
+unset LAB_RERUNS LAB_REPLAY LAB_JOBS LAB_GUEST LAB_SERVERS LAB_TOOL LAB_PROFILE LAB_SAFETY_CAP LAB_SURVEY LAB_AUDIT LAB_SERVE
 
 logs=.build/project-logs
 mkdir -p "$logs"
@@ -522,6 +522,8 @@ cat "$logs/calibration.log"
 check "Lab 2A under the swiftbuild build system" swiftbuild.log Tests/Project/swiftbuild.sh
 check "another package depends on Quorum" package.log Tests/Project/package.sh
 check "labs works where it is installed" installed.log Tests/Project/installed.sh
+check "labs serve runs a real cluster" serve.log Tests/Project/serve.sh
+if grep '^skipped' "$logs/serve.log"; then skipped=$((skipped + 1)); fi
 if git cat-file -e d48053f 2>/dev/null; then
     check "what was written against a release still works" compatibility.log Tests/Project/compatibility.sh "$release"
 else

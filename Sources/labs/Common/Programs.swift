@@ -5,7 +5,7 @@ enum Programs {
     /// The Debian or Ubuntu package of each program, where it has another name.
     private static let packages: [String: String] = [
         "prlimit": "util-linux", "setpriv": "util-linux", "unshare": "util-linux", "ldd": "libc-bin",
-        "du": "coreutils",
+        "du": "coreutils", "etcd": "etcd-server",
     ]
 
     /// Whether a program is in PATH.

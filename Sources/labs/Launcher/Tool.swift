@@ -4,12 +4,13 @@ import Foundation
 
 /// A program that holds some of the commands. `Package.swift` builds it when `LAB_TOOL` names it.
 enum Tool: String, CaseIterable {
-    case student, check, instructor, maintainer, bench
+    case student, check, serve, instructor, maintainer, bench
 
     var commands: [String] {
         switch self {
         case .student: ["replay", "why", "shrink", "soak", "compare", "watch"]
         case .check: ["check"]
+        case .serve: ["serve", "bench-live"]
         case .instructor: ["grade", "merge", "release", "cheats"]
         case .maintainer: ["zoo", "mutants", "determinism", "instructions", "requirements"]
         case .bench: ["bench"]

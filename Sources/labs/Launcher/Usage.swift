@@ -19,6 +19,11 @@ let usage = """
            labs watch LAB [--seeds N] [--graders BUNDLE]
            labs check FILE... [--model cas-register|key-value] [--format FORMAT] [--html OUT] [--budget N]
                       [--keys independent|single] [--initial VALUE] [--nil-reads value|unknown]
+           labs serve LAB [--servers N] [--port P] [--data DIR] [--restart TIME | --no-restart]
+           labs serve LAB --id N --peers HOST:PORT,... [--data DIR] [--cluster NAME]
+                      [--secret-file FILE] [--password-file FILE]
+           labs serve LAB --check [--minutes N] [--servers N]
+           labs bench-live [etcd | steady | ycsb] [--rounds N] [--writes N] [--prediction FILE] [--svg FILE]
            labs bench [--graders BUNDLE] [--lab Lab5|Lab6|Lab7|Lab8 | --floor] [--html FILE] [--json FILE]
            labs determinism --graders BUNDLE [--lab LAB] [--pairs N]
            labs instructions --graders BUNDLE [--lab LAB] [--write]
@@ -116,6 +121,21 @@ let usage = """
                   into the folder OUT, called FILE.html, for several. --budget N gives up after N steps (10000000).
                   Status: 0 all are linearizable, 1 one is not, 2 wrong usage or a malformed file, 4 undecided; of
                   several 2 comes before 1, and 1 before 4.
+    serve         builds the solution in release mode and runs it as a real database that speaks the Redis protocol:
+                  N processes (3) on loopback, from port P (7400; 0 for any free ports), with their data in DIR (under
+                  .labs/serve). LAB is Lab3, Lab6 or Lab8, and LAB_SOLUTION picks the code. A killed server restarts
+                  after TIME (10s). Ctrl-C stops all. See Sources/Docs/serving.md.
+                  --id and --peers run one member of a cluster. Off loopback it needs both secrets. Traffic is not
+                  encrypted.
+                  --check runs clients for N minutes (1) while it kills, pauses and restarts the servers of a throwaway
+                  cluster, and checks that their history is linearizable.
+                  Every form takes --delay TIME for each message, --timeout TIME for each command (5s), and --verbose
+                  to print node.log. Lab3 and Lab8 take --max-raft-state BYTES (65536), Lab6 --reads MODE (readIndex).
+                  Status: 0 stopped or linearizable, 1 a failure or a violation, 2 wrong usage, 3 it does not build,
+                  4 undecided, 5 the solution is unfinished.
+    bench-live    measures real clusters of the solution: beside etcd, in N alternating rounds (3); memory and disk
+                  over N writes (1000000); and YCSB with a delay. Name one part to run only that. --prediction takes
+                  the figures of Lab8 from the simulator's bench, and --svg writes a plot of the comparison with etcd.
     bench         measures the kit with the solution it was built with, and prints a table. --html FILE writes a page
                   with plots, of Labs 6 and 7 none. --floor measures only what a remote call takes at least.
                   --json FILE also writes the figures as one JSON object. QUORUM_HISTORIES=FOLDER holds real

@@ -18,6 +18,10 @@ exit {
     #if Check
         case "check": return try check(&arguments)
     #endif
+    #if Serve
+        case "serve": return try serve(&arguments)
+        case "bench-live": return try benchLive(&arguments)
+    #endif
     #if Instructor
         case "grade": return try grade(&arguments)
         case "merge": try merge(&arguments)

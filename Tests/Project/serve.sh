@@ -1,0 +1,252 @@
+#!/usr/bin/env bash
+# `labs serve` with real processes, sockets and disks. Needs the launcher in .build/reference, or LABS naming another.
+# Nothing here asserts how long something takes. What needs redis-cli, Python's redis or network namespaces is skipped
+# without them.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+labs=${LABS:-$PWD/.build/reference/debug/labs}
+work=.build/serve-check
+rm -rf "$work"
+mkdir -p "$work"
+export LAB_SOLUTION=reference
+started=()
+namespaces=()
+
+clean_up() {
+    local pid namespace
+    for pid in $(jobs -p); do kill "$pid" 2>/dev/null || true; done
+    wait || true
+    for namespace in "${namespaces[@]}"; do ip netns delete "$namespace"; done
+}
+trap clean_up EXIT
+
+# eventually WHAT COMMAND...: the command succeeds within `patience` seconds, by default a minute.
+eventually() {
+    local what=$1 end=$((SECONDS + ${patience:-60}))
+    shift
+    until "$@" >"$work/output" 2>&1; do
+        if [ "$SECONDS" -ge "$end" ]; then
+            tail -n 20 "$work/output" "$work"/*.log
+            echo "error: never true: $what"
+            exit 1
+        fi
+        sleep 0.1
+    done
+    echo "ok: $what"
+}
+
+is_gone() { ! kill -0 "$1" 2>/dev/null; }
+has_started() { grep -q '^Try' "$work/cluster.log" || is_gone "$supervisor"; }
+
+# start LAB OPTION...: starts a local cluster on free ports, and sets `ports` and `started`.
+start() {
+    "$labs" serve "$@" --port 0 >"$work/cluster.log" 2>&1 &
+    supervisor=$!
+    patience=900 eventually "labs serve $* starts" has_started
+    expect 0 "Try: redis-cli -p " cat "$work/cluster.log"
+    mapfile -t ports < <(sed -n 's/^  S[0-9]*  127.0.0.1:\([0-9]*\) .*/\1/p' "$work/cluster.log")
+    mapfile -t started < <(sed -n 's/^  S.* pid //p' "$work/cluster.log")
+}
+
+# stop: types Ctrl-C.
+stop() {
+    local pid
+    kill -INT "$supervisor"
+    holds "Ctrl-C ends it with status 0" wait "$supervisor"
+    while read -r pid; do holds "it leaves no server running" is_gone "$pid"; done \
+        < <(sed -n 's/.* pid //p' "$work/cluster.log")
+}
+
+# send HOST PORT COMMAND...: sends inline commands without any Redis client, and prints the answers.
+send() {
+    exec 3<>"/dev/tcp/$1/$2" || return
+    printf '%s\n' "${@:3}" QUIT >&3
+    tr -d '\r' <&3 | sed '$d'
+}
+ask() { (send 127.0.0.1 "${ports[$1]}" "${@:2}"); }
+# says TEXT COMMAND...: the command prints this line.
+says() { "${@:2}" | grep -xF -- "$1" >/dev/null; }
+find_leader() {
+    for leader in "${!ports[@]}"; do
+        if says role:leader ask "$leader" INFO; then return; fi
+    done
+    return 1
+}
+
+# --- What is refused before a server starts
+
+peers=192.0.2.1:7400,192.0.2.2:7400,192.0.2.3:7400
+echo short >"$work/short"
+head -c 24 /dev/urandom | base64 >"$work/secret"
+head -c 24 /dev/urandom | base64 >"$work/password"
+expect 2 "'Lab2' cannot be served; write one of Lab3, Lab6, Lab8" "$labs" serve Lab2
+expect 2 "--servers 0 is not understood" "$labs" serve Lab3 --servers 0
+expect 2 "write a time with its unit" "$labs" serve Lab3 --delay 25
+expect 2 "write one of log, readIndex" "$labs" serve Lab6 --reads fast
+expect 2 "'--reads' is not understood" "$labs" serve Lab3 --reads log
+expect 2 "--id and --peers go together" "$labs" serve Lab3 --id 0
+expect 2 "--id 3 is not understood" "$labs" serve Lab3 --id 3 --peers "$peers"
+expect 2 "is not an address" "$labs" serve Lab3 --id 0 --peers 127.0.0.1
+expect 2 "needs --secret-file for peers and --password-file" "$labs" serve Lab3 --id 0 --peers "$peers"
+expect 2 "--password-file for clients" "$labs" serve Lab3 --id 0 --peers "$peers" --secret-file "$work/secret"
+expect 2 "must hold 16 to 1024 bytes" "$labs" serve Lab3 --id 0 --peers "$peers" --secret-file "$work/short"
+LAB_SOLUTION=nowhere expect 2 "there is no solution in nowhere/Lab3KVRaft" "$labs" serve Lab3
+
+# --- A killed leader, and a value that survives
+
+data=$work/data
+start Lab3 --data "$data" --restart 1s --timeout 60s
+holds "a write" says +OK ask 0 "SET greeting hello"
+holds "an append at another server" says +OK ask 1 "APPEND greeting -world"
+eventually "there is a leader" find_leader
+kill -9 "${started[leader]}"
+holds "the value survives kill -9 of the leader" says hello-world ask $(((leader + 1) % 3)) "GET greeting"
+eventually "the server is restarted" grep "^S$leader restarted, pid" "$work/cluster.log"
+eventually "it answers again" says hello-world ask "$leader" "GET greeting"
+holds "both leaders were announced" test "$(grep -c '^S. is the leader of term' "$work/cluster.log")" -ge 2
+expect 1 "is in use by another server" "$labs" serve Lab3 --data "$data" --port 0
+expect 1 "cannot listen on 127.0.0.1:${ports[0]}" "$labs" serve Lab3 --data "$work/other" --port "${ports[0]}" --servers 1
+
+if command -v redis-cli >/dev/null && command -v redis-benchmark >/dev/null; then
+    expect 0 hello-world redis-cli -p "${ports[2]}" GET greeting
+    expect 0 hello-world redis-cli -p "${ports[2]}" -3 GET greeting
+    expect 0 commit_index: redis-cli -p "${ports[2]}" INFO
+    expect 0 "unknown command 'DEL'" redis-cli -p "${ports[2]}" DEL greeting
+    head -c 3000000 /dev/zero >"$work/large"
+    expect 0 "3000000 bytes exceed the limit of 262144" redis-cli -p "${ports[2]}" -x SET large <"$work/large"
+    # Enough for several snapshots.
+    expect 0 '"GET"' redis-benchmark -p "${ports[2]}" -t ping,set,get -n 2000 -r 500 -d 100 -P 4 --csv
+else
+    echo "skipped: redis-cli is not installed"
+fi
+if python3 -c 'import redis' 2>/dev/null; then
+    expect 0 "[True, b'OK', b'\\xff\\x00\\xc3', None] True" python3 -c "
+import redis
+client = redis.Redis(host='127.0.0.1', port=${ports[1]}, socket_timeout=60)
+pipeline = client.pipeline(transaction=False).set('b', b'\xff\x00').append('b', b'\xc3').get('b').get('none')
+print(pipeline.execute(), client.info()['term'] > 1)"
+else
+    echo "skipped: Python's redis is not installed"
+fi
+stop
+
+# --- The next start has the data, unless something is wrong with it
+
+# The start of a record, in place of the zeros at the end of the file.
+LC_ALL=C sed -i '$s/\x00*$/\xa5\x00\x01/' "$data/S0/journal"
+start Lab3 --data "$data" --timeout 1s --no-restart
+holds "a torn tail is dropped" grep -q "S0 dropped 3 bytes" "$work/cluster.log"
+eventually "the next start has the data" says hello-world ask 0 "GET greeting"
+kill -9 "${started[1]}" "${started[2]}"
+expect 0 "-TIMEOUT no answer from a majority within 1s; the outcome is unknown" ask 0 "SET greeting lost"
+kill -9 "$supervisor"
+wait "$supervisor" 2>/dev/null || true
+is_closed() { ! ask 0 PING; }
+eventually "a server does not outlive labs serve" is_closed
+
+serve=("$labs" serve Lab3 --port 0 --data "$data")
+expect 2 "holds a cluster of 3: use --servers 3" "${serve[@]}" --servers 5
+mv "$data/S0" "$work/S0"
+expect 1 "S0 is missing or empty" "${serve[@]}"
+cp -R "$data/S1" "$data/S0"
+expect 1 "belongs to S1 of a 3-server Lab3 cluster" "${serve[@]}"
+cp "$work/S0/journal" "$data/S0"
+printf 'damage' | dd of="$data/S0/journal" bs=1 seek=130 conv=notrunc status=none
+expect 1 "S0/journal is corrupt at byte" "${serve[@]}"
+rm "$data/S0/journal"
+expect 1 "S0/journal is missing" "${serve[@]}"
+
+# A limit on the size of files stands in for a full disk.
+printf '#!/usr/bin/env bash\nulimit -f 400\nexec "%s" "$@"\n' "$labs" >"$work/limited"
+chmod +x "$work/limited"
+labs=$work/limited start Lab3 --data "$work/full" --servers 1
+holds "writes succeed while there is room" says +OK ask 0 "SET a 1"
+value=$(printf '%03000d' 0)
+for key in $(seq 200); do
+    if says +OK ask 0 "SET $key $value" >/dev/null 2>&1; then acknowledged=$key; else break; fi
+done
+eventually "a full disk stops the server" is_gone "$supervisor"
+expect 0 "S0/journal: File too large" cat "$work/cluster.log"
+start Lab3 --data "$work/full" --servers 1 --timeout 60s
+holds "with room again, the last acknowledged write is there" says "$value" ask 0 "GET $acknowledged"
+stop
+
+# --- Members on several machines, with a partition
+
+inside() { ip netns exec "${namespaces[$1]}" "${@:2}"; }
+member() { inside "$1" bash -c "$(declare -f send); send \"\$@\"" - "192.0.2.$(($1 + 1))" 7400 "${@:2}"; }
+trusted() { member "$1" "AUTH $(cat "$work/password")" "${@:2}" | sed 1d; }
+find_member() {
+    for leader in 0 1 2; do
+        if says role:leader trusted "$leader" INFO; then return; fi
+    done
+    return 1
+}
+# start_member ID SECRET
+start_member() {
+    ip netns exec "${namespaces[$1]}" "$labs" serve Lab3 --id "$1" --peers "$peers" --data "$work/member$1" \
+        --timeout 2s --secret-file "$2" --password-file "$work/password" >"$work/member$1.log" 2>&1 &
+    started[$1]=$!
+}
+if ip netns add "quorum-$$-switch" 2>/dev/null; then
+    switch=quorum-$$-switch
+    namespaces[3]=$switch
+    ip -n "$switch" link add bridge up type bridge
+    for id in 0 1 2; do
+        ip netns add "quorum-$$-$id"
+        namespaces[id]=quorum-$$-$id
+        ip -n "$switch" link add "port$id" up master bridge type veth peer name eth0 netns "${namespaces[id]}"
+        inside "$id" sh -c "ip address add 192.0.2.$((id + 1))/24 dev eth0; ip link set eth0 up; ip link set lo up"
+    done
+    head -c 24 /dev/urandom | base64 >"$work/wrong"
+    start_member 0 "$work/secret"
+    start_member 1 "$work/secret"
+    start_member 2 "$work/wrong"
+    eventually "a member with another secret is refused" grep "the secrets differ" "$work/member2.log"
+    holds "it warns that traffic is not encrypted" grep -q "traffic is not encrypted" "$work/member2.log"
+    kill "${started[2]}"
+    wait "${started[2]}" 2>/dev/null || true
+    start_member 2 "$work/secret"
+    eventually "three members take a write" says +OK trusted 2 "SET side before"
+    expect 0 "-NOAUTH" member 2 "GET side"
+    eventually "there is a leader" find_member
+    ip -n "$switch" link set "port$leader" nomaster
+    expect 0 "-TIMEOUT" trusted "$leader" "SET other minority"
+    eventually "the majority goes on" says +OK trusted $(((leader + 1) % 3)) "SET side majority"
+    expect 0 "-TIMEOUT" trusted "$leader" "GET side"
+    ip -n "$switch" link set "port$leader" master bridge
+    eventually "the old leader sees the write once the partition heals" says majority trusted "$leader" "GET side"
+    kill "${started[@]}"
+else
+    echo "skipped: network namespaces cannot be created"
+fi
+
+# --- --check, and the other labs
+
+for lab in Lab3 Lab6 Lab8; do
+    expect 0 "history.jsonl: linearizable" env -C "$work" "$labs" serve "$lab" --check --minutes 0.1
+done
+
+# --- A planted bug, and an unfinished solution
+
+export LAB_SOLUTION=$work/solution
+copy_reference "$LAB_SOLUTION"
+# Any server answers a get from its own state.
+server=$LAB_SOLUTION/Lab3KVRaft/KVServer.swift
+sed -i 's/self.replica.execute(/self.answerStale(/' "$server"
+holds "the bug is planted" grep -q answerStale "$server"
+cat >>"$server" <<'SWIFT'
+extension KVServer {
+    func answerStale(_ request: ClientRequest<KeyValueStore.Command>) async -> ServerReply<String> {
+        guard case .get = request.command else { return await replica.execute(request) }
+        var copy = await replica.machine
+        return .done(copy.apply(request) ?? "")
+    }
+}
+SWIFT
+# Without snapshots, this bug is certain to show in the reads after the last restart.
+expect 1 "history.jsonl: not linearizable" env -C "$work" "$labs" serve Lab3 --check --minutes 0.1 \
+    --max-raft-state 1000000000
+holds "the violation has a page" grep -q '</html>' "$work/$(sed -n 's/^The violation as a page: //p' "$work/output")"
+LAB_SOLUTION='' expect 5 "its servers elect no leader. Pass Lab2 first" "$labs" serve Lab3 --port 0 --data "$work/none"

@@ -140,8 +140,7 @@ holds "a torn tail is dropped" grep -q "S0 dropped 3 bytes" "$work/cluster.log"
 eventually "the next start has the data" says hello-world ask 0 "GET greeting"
 kill -9 "${started[1]}" "${started[2]}"
 expect 0 "-TIMEOUT no answer from a majority within 1s; the outcome is unknown" ask 0 "SET greeting lost"
-kill -9 "$supervisor"
-wait "$supervisor" 2>/dev/null || true
+{ kill -9 "$supervisor" && wait "$supervisor"; } 2>/dev/null || true
 is_closed() { ! ask 0 PING; }
 eventually "a server does not outlive labs serve" is_closed
 

@@ -56,7 +56,7 @@ private func measureSteadiness(writes: Int) throws {
             var (memory, disk) = (0.0, 0)
             for _ in 0..<samples {
                 try Interruption.check()
-                try cluster.run(Load(clients: 64, keys: 1000), requests: writes / rows / samples)
+                try cluster.run(ClientLoop(clients: 64, keys: 1000), requests: writes / rows / samples)
                 memory = max(memory, cluster.megabytes)
                 for id in cluster.servers.indices {
                     let journal = "\(cluster.settings.dataDirectory)/S\(id)/journal"

@@ -28,13 +28,15 @@ extension BenchedCluster {
 
     /// Runs a load at the leader.
     @discardableResult
-    func run(_ load: Load, requests: Int = .max, for duration: Duration = .seconds(3600)) throws -> Load.Result {
+    func run(_ load: ClientLoop, requests: Int = .max, for duration: Duration = .seconds(3600)) throws
+        -> ClientLoop.Result
+    {
         try load.run(driver, at: addresses[waitForLeader()], requests: requests, for: duration)
     }
 
     /// Writes each key once.
     func fill(keys: Int) throws {
-        var load = Load(clients: 64, keys: keys)
+        var load = ClientLoop(clients: 64, keys: keys)
         load.isSequential = true
         try run(load, requests: keys)
     }

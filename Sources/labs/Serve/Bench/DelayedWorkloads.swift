@@ -39,10 +39,11 @@ struct DelayedWorkloads {
             let cells = try BenchedLab(name: store.lab, options: options, delay: .milliseconds(25)).withCluster {
                 cluster in
                 // The clerk finds the leader before the clock starts.
-                try cluster.run(Load(clients: 1, keys: 1000), requests: 5)
+                try cluster.run(ClientLoop(clients: 1, keys: 1000), requests: 5)
                 return try Self.workloads.map { name, readPercent in
                     try Interruption.check()
-                    let result = try cluster.run(Load(clients: 1, keys: 1000, readPercent: readPercent), requests: 60)
+                    let result = try cluster.run(
+                        ClientLoop(clients: 1, keys: 1000, readPercent: readPercent), requests: 60)
                     let predicted = store.simulated.flatMap { prediction["\(name), uniform, WAN, \($0)"] }
                     return fixed(1000 / result.rate, 1) + (predicted.map { " (\(fixed($0, 1)))" } ?? "")
                 }

@@ -13,7 +13,7 @@ struct EtcdComparison {
     }
 
     private struct Sample {
-        let result: Load.Result
+        let result: ClientLoop.Result
         let cpuSeconds: Double
         let megabytes: Double
         let elections: Int
@@ -55,7 +55,7 @@ struct EtcdComparison {
     private func compare(_ clusters: [any BenchedCluster], in scenario: Scenario) throws -> [BarChart.Group] {
         for cluster in clusters { try cluster.fill(keys: scenario.keys) }
         return try scenario.clients.map { clients in
-            let load = Load(clients: clients, keys: scenario.keys, readPercent: scenario.isReading ? 100 : 0)
+            let load = ClientLoop(clients: clients, keys: scenario.keys, readPercent: scenario.isReading ? 100 : 0)
             let runs = try (0..<rounds).map { _ in try clusters.map { try sample($0, load, scenario.seconds) } }
             func medians(_ figure: (Sample) -> Double) -> [Double] {
                 clusters.indices.map { system in runs.map { figure($0[system]) }.sorted()[rounds / 2] }
@@ -78,7 +78,7 @@ struct EtcdComparison {
         }
     }
 
-    private func sample(_ cluster: any BenchedCluster, _ load: Load, _ seconds: Int) throws -> Sample {
+    private func sample(_ cluster: any BenchedCluster, _ load: ClientLoop, _ seconds: Int) throws -> Sample {
         try Interruption.check()
         let address = cluster.addresses[try cluster.waitForLeader()]
         let (elections, cpu) = (cluster.elections, cluster.cpuSeconds)
@@ -92,7 +92,7 @@ struct EtcdComparison {
     private func failover(_ cluster: some BenchedCluster) throws -> Double {
         try cluster.fill(keys: 1000)
         let leader = try cluster.waitForLeader()
-        var load = Load(clients: 1, keys: 1000)
+        var load = ClientLoop(clients: 1, keys: 1000)
         load.patience = .milliseconds(100)
         let start = uptime()
         cluster.servers[leader].kill()

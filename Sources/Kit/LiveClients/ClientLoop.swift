@@ -12,7 +12,7 @@ package protocol LoadDriver: AnyObject {
 }
 
 /// A closed-loop load: each client sends its next request as soon as the last one is answered.
-package struct Load {
+package struct ClientLoop {
     package struct Result {
         package let seconds: Double
         /// In nanoseconds, sorted.

@@ -12,6 +12,7 @@ public enum Severity: String, CaseIterable, Codable, Comparable, Sendable {
     /// Whether such a finding lets the run go on.
     public var isSlip: Bool { self > .liveness }
 
+    /// The more serious severity is the smaller one.
     public static func < (left: Severity, right: Severity) -> Bool {
         allCases.firstIndex(of: left) ?? 0 < allCases.firstIndex(of: right) ?? 0
     }

@@ -93,7 +93,7 @@ extension Rubric {
         Requirement(
             "6B.14",
             "Only the leader can release voters from their promise, and only for the transfer in its own term.",
-            kinds: [.staleRead], tests: ["testPromisesAfterATransfer", "testOnlyLeadersHandOver"]),
+            kinds: [.staleRead, .leasePromiseBroken], tests: ["testPromisesAfterATransfer", "testOnlyLeadersHandOver"]),
         Requirement(
             "6B.15",
             "Gets by ReadIndex stay correct however wrong the clocks are.",

@@ -113,9 +113,21 @@ extension ReadCluster {
         try await sleep(for: latency * 4)
         late.end()
         guard isHandedOver else { return }
+        let term = servers.status(of: successor)?.term ?? 0
         try await expectToLeadOn(
             successor, for: .milliseconds(500), despite: hasty,
             "heard late what S\(leader) had sent it as the leader of the term before")
+        // A lost leadership is only a slip, but a vote of a server that has confirmed a lease is unsafe.
+        guard let state = servers.inspect(hasty), state.term > term, state.votedFor == hasty,
+            servers.status(of: successor)?.term != term
+        else { return }
+        throw LabFailure(
+            .leasePromiseBroken, nodes: [hasty, successor], term: state.term, section: "5.2",
+            message: """
+                S\(hasty) voted for itself while S\(successor), which it had just confirmed, could hold a lease. It \
+                had received a late message of a transfer by S\(leader), the leader of an earlier term.
+                """,
+            question: "Does a server compare the term of a transfer's message with its current term?")
     }
 
     /// A leader hands over while a write is under way. All others have its entry, and only the successor doesn't, which

@@ -42,7 +42,7 @@ struct Edit {
         case ("write", 2, true): return .write(words[1])
         case ("delete", 2, true): return .delete(words[1])
         case (_, 1, true): return .file(words[0])
-        case (_, 2, false): return .declaration(lab: words[0], name: words[1])
+        case (_, 2, false) where !words[1].contains("/"): return .declaration(lab: words[0], name: words[1])
         default:
             throw CommandError(
                 "line \(number) is not understood: write '@@ Lab2Raft Raft.run' or '@@ Lab2Raft/Raft.swift', the "

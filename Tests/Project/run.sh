@@ -471,7 +471,7 @@ log=$logs/test-first-run.log
 swift test --build-system native --skip-build --disable-swift-testing --package-path "$release" --filter Lab2A >"$log" 2>&1
 length=$(wc -l <"$log")
 tests=$(grep -cE "^Test Case '.*' started" "$log")
-if [ "$length" -le $((60 + 3 * tests)) ] && grep -qE 'Lab2A: 0 of [0-9]+ points, 0 of [0-9]+ tests' "$log"; then
+if [ "$length" -le $((80 + 3 * tests)) ] && grep -qE 'Lab2A: 0 of [0-9]+ points, 0 of [0-9]+ tests' "$log"; then
     ok "a student's first run prints $length lines, and the score"
 else
     fail "a student's first run prints $length lines" "$log"

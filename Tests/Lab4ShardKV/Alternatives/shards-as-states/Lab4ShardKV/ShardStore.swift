@@ -72,7 +72,7 @@ struct ShardStore: Codable, Sendable {
             }
         case .delete:
             guard op.number <= config.number else { return OpReply(status: .notReady) }
-            // Who has come to a later configuration has deleted them before.
+            // A group in a later configuration has already deleted them.
             for shard in op.shards where op.number == config.number && states[shard] == .leaving {
                 states[shard] = .absent
                 contents[shard] = ShardContents()

@@ -155,7 +155,7 @@ public actor PaxosServer: PaxosPeer {
         guard promisers.count == majority else { return .failed }
         guard let value = best?.value ?? own else { return .empty }
 
-        // Who is silent is asked once more.
+        // A server that does not reply is asked once more.
         var accepters: Set<Int> = []
         let request = Accept(instance: instance, ballot: ballot, value: value)
         for _ in 0..<2 where !Task.isCancelled {

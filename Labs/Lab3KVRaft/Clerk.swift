@@ -1,6 +1,6 @@
 import LabKit
 
-/// A client's way to the key/value store: it asks the servers, and again, until one has done what the client wants.
+/// The client side of the key/value store. It sends each command to the servers until one of them executes it.
 public actor Clerk: KeyValueClerk {
     /// The client's machine.
     public nonisolated let node: Node
@@ -12,7 +12,7 @@ public actor Clerk: KeyValueClerk {
         self.servers = ServerGroup(servers)
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or an empty string if the key was never written.
     public func get(_ key: String) async throws -> String {
         try await execute(.get(key: key))
     }
@@ -22,15 +22,16 @@ public actor Clerk: KeyValueClerk {
         _ = try await execute(.put(key: key, value: value))
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         _ = try await execute(.append(key: key, value: value))
     }
 
     private func execute(_ command: KeyValueStore.Command) async throws -> String {
         node.log("begin here (Lab 3A): no server is asked yet")
-        // 3A: ask again, with a pause, until there is an answer. By what do the servers know that it is the same
-        // command?
+        // 3A: Retry, with a pause, until a server answers.
+        // Sources/Lab3KVRaft/HANDOUT.md#step-1-execute-commands-through-the-log
+        // 3A: Give each command an identity that stays the same in every retry (3A.8, 3A.9).
         let request = KeyValueRequest(request: ClientRequest(command: command))
         if let response = await servers.ask(request) { return response }
         try await node.clock.sleep(for: .milliseconds(100))

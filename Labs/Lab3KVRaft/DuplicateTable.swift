@@ -1,7 +1,8 @@
-/// Which commands were executed already.
+/// Records which commands have already been executed.
 ///
-/// 3A: what must it remember of each client, and for how long?
+/// 3A: Decide what the table must store for each client (3A.10, 3A.18).
+/// Sources/Lab3KVRaft/HANDOUT.md#step-3-execute-each-write-once
 struct DuplicateTable<Response: Codable & Sendable>: Codable, Sendable {
-    /// How many clients are in it.
+    /// The number of clients in the table.
     var count: Int { 0 }
 }

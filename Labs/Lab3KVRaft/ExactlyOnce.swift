@@ -1,42 +1,43 @@
-/// What a client sends, and what goes through the log.
+/// A client's command, as the clerk sends it and as the log stores it.
 public struct ClientRequest<Command: Codable & Sendable>: Codable, Sendable {
-    /// What it asks.
+    /// The command to execute.
     public var command: Command
 
-    // 3A: by what does a server know a request again when it comes a second time?
+    // 3A: Add the fields that let a server recognise a duplicate of this request (3A.8).
 
-    /// - Parameter command: what it asks.
+    /// - Parameter command: the command to execute.
     public init(command: Command) {
         self.command = command
     }
 }
 
-/// A state machine that executes each client's command once, however often it is in the log.
+/// A state machine that executes each client command once, even if the log contains it several times.
 ///
-/// 3B: what of it must be in a snapshot? All its stored properties are.
+/// 3B: A snapshot must include all stored properties of this type (3B.15).
 public struct ExactlyOnce<Machine: StateMachine>: StateMachine {
-    /// The service itself.
+    /// The wrapped service.
     public private(set) var machine: Machine
     private var duplicates = DuplicateTable<Machine.Response>()
 
-    /// - Parameter machine: the service before the first command.
+    /// - Parameter machine: the service in its initial state.
     public init(_ machine: Machine) {
         self.machine = machine
     }
 
-    /// How many clients have written.
+    /// The number of clients that have written.
     public var duplicateTableEntries: Int { duplicates.count }
 
-    /// Executes a command, unless it was executed before.
-    /// - Returns: its answer, then or now; nil if its client has gone on to later commands and doesn't wait for it.
+    /// Executes a command unless it is a duplicate.
+    /// - Returns: the result of the command's first execution, or nil if the client has since sent a later command.
     public mutating func apply(_ request: ClientRequest<Machine.Command>) -> Machine.Response? {
-        // 3A: ask the table, execute what is new, and remember the answer.
+        // 3A: At first, pass every command to the service. Then filter out duplicates with the table.
+        // Sources/Lab3KVRaft/HANDOUT.md#step-3-execute-each-write-once
         nil
     }
 
-    /// The answer to a command that was executed before.
+    /// Returns the stored result of a command that has already been executed, or nil if there is none.
     public func earlierResponse(to request: ClientRequest<Machine.Command>) -> Machine.Response? {
-        // 3A: a shortcut that keeps repeated commands out of the log. It works without, too.
+        // 3A, optional: Return the stored result, which keeps a duplicate out of the log.
         nil
     }
 }

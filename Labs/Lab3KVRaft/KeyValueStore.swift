@@ -1,21 +1,23 @@
-/// The state machine of Lab 3: keys and their values.
+/// The state machine of Lab 3: a map from keys to values.
 public struct KeyValueStore: StateMachine {
-    /// What a client asks.
+    /// An operation on the store.
     public enum Command: Codable, Sendable {
-        /// What a key's value is.
+        /// Reads a key's value.
         case get(key: String)
-        /// To replace it.
+        /// Replaces a key's value.
         case put(key: String, value: String)
-        /// To add to its end.
+        /// Appends to a key's value.
         case append(key: String, value: String)
     }
 
-    /// A store without keys.
+    /// Creates an empty store.
     public init() {}
 
-    /// - Returns: the value that a get finds; nothing for the others.
+    /// Executes a command.
+    /// - Returns: the key's value for a get, and an empty string for a put or an append.
     public mutating func apply(_ command: Command) -> String? {
-        // 3A
+        // 3A: Store the keys and values, and execute the command on them.
+        // Sources/Lab3KVRaft/HANDOUT.md#step-1-execute-commands-through-the-log
         nil
     }
 }

@@ -1,42 +1,43 @@
 import Lab2Raft
 import LabKit
 
-/// One server of a replicated service: a Raft server, and the state machine that executes what Raft commits.
+/// One server of a replicated service: a Raft instance, and the state machine that executes the committed commands.
 public actor Replica<Machine: StateMachine>: LabActor {
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
-    /// The Raft server.
+    /// The replica's Raft instance.
     public nonisolated let raft: Raft
     private let committed: AsyncStream<ApplyMessage>
     private let maxRaftState: Int?
 
-    /// The service, as far as this server has executed the log: another server may be further.
+    /// The state of the service after the commands that this server has executed. Other servers may be ahead.
     public private(set) var machine: Machine
     private var waiting = WaitingRequests<Machine.Response>()
 
-    /// Creates a replica, new or restarted: what it had saved comes back from Raft, as a snapshot and as commands.
+    /// Creates a replica. After a restart, Raft delivers the saved state as a snapshot followed by commands.
     /// - Parameters:
-    ///   - machine: the service before the first command.
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers of the group; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - maxRaftState: take a snapshot when Raft's state takes so many bytes; nil to take none.
+    ///   - machine: the service in its initial state.
+    ///   - node: the machine that this server runs on.
+    ///   - peers: all servers of the group; `peers[me]` is this server.
+    ///   - me: this server's index in `peers`.
+    ///   - maxRaftState: the size of Raft's state, in bytes, at which to take a snapshot; nil disables snapshots.
     public init(_ machine: Machine, node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
         self.node = node
         self.maxRaftState = maxRaftState
         self.machine = machine
-        // Raft hands over what it commits without waiting for us, and so can't wait for us while we wait for it.
+        // The stream buffers committed entries, so Raft never waits for the service and the two cannot deadlock.
         let (committed, inbox) = AsyncStream.makeStream(of: ApplyMessage.self)
         self.committed = committed
         raft = Raft(node: node, peers: peers, me: me, apply: { inbox.yield($0) })
     }
 
-    /// How many commands wait for an answer.
+    /// The number of commands that are waiting for a result.
     public var waitingRequests: Int { waiting.count }
 
-    /// The server's life: runs Raft, and executes what it commits.
+    /// Runs Raft and executes the committed commands until the machine crashes.
     public func run() async throws {
-        // 3A: who tells those that wait when leadership is lost?
+        // 3A: Add a task that fails the waiting requests when this server stops being the leader.
+        // Sources/Lab3KVRaft/HANDOUT.md#step-4-handle-leader-changes
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.raft.run() }
             group.addTask { await self.runMachine() }
@@ -44,18 +45,21 @@ public actor Replica<Machine: StateMachine>: LabActor {
         }
     }
 
-    /// Has a command executed by all replicas.
-    /// - Returns: its answer once this server has executed it. `notLeader` if it doesn't lead or has lost its
-    ///   leadership meanwhile: then the command may be executed later, or never.
+    /// Submits a command to Raft and waits until this server has executed it.
+    /// - Returns: the command's result, or `notLeader` if this server is not the leader or loses its leadership while
+    ///   the command waits. After `notLeader`, the command may or may not be executed later.
     public func execute(_ command: Machine.Command) async -> ServerReply<Machine.Response> {
         node.log("begin here (Lab 3A): execute() hands nothing to Raft yet")
-        // 3A: hand it to raft.start, and wait until it was executed.
+        // 3A: Submit the command to Raft, and wait until it has been executed.
+        // Sources/Lab3KVRaft/HANDOUT.md#step-1-execute-commands-through-the-log
         return .notLeader
     }
 
     private func runMachine() async {
         for await message in committed {
-            // 3A: execute commands, and answer whoever waits. 3B: snapshots, to take and to install.
+            // 3A: Execute each command, and answer the request that waits for it (3A.5, 3A.11).
+            // 3B: Take and install snapshots.
+            // Sources/Lab3KVRaft/HANDOUT.md#step-7-add-snapshots-to-the-service
             _ = message
         }
     }

@@ -1,8 +1,9 @@
-/// Commands that are in the log and wait to be executed.
+/// The requests whose commands are in the log but have not been executed yet.
 ///
-/// 3A: an `AsyncStream` of one element is a way to wait for an answer that ends by itself when the machine crashes. Who
-/// waits at an index must be told if something else is executed there, or the server stops leading.
+/// 3A: Each request can wait on an `AsyncStream` of one element, which ends by itself when the machine crashes. A
+/// request must fail if another command is executed at its index (3A.11), or if the server stops being the leader
+/// (3A.19).
 struct WaitingRequests<Response: Sendable> {
-    /// How many wait.
+    /// The number of waiting requests.
     var count: Int { 0 }
 }

@@ -1,20 +1,19 @@
-/// What a client can do with a key/value store. A clerk does one thing after the other.
+/// The operations of a key/value store. A clerk performs one operation at a time.
 public protocol KeyValueOperations: NodeActor {
-    /// The value of a key; empty if it was never written.
-    /// - Throws: `CancellationError` when the client's machine crashes.
+    /// Returns the value of a key, or an empty string if the key was never written.
+    /// - Throws: `CancellationError` if the client's machine crashes.
     func get(_ key: String) async throws -> String
 
     /// Replaces a key's value.
-    /// - Throws: `CancellationError` when the client's machine crashes; the write may have happened or not.
+    /// - Throws: `CancellationError` if the client's machine crashes. The write may or may not have taken effect.
     func put(_ key: String, _ value: String) async throws
 
-    /// Adds to the end of a key's value; a key that was never written is as if it were empty.
-    /// - Throws: `CancellationError` when the client's machine crashes; the write may have happened or not.
+    /// Appends to a key's value. A key that was never written counts as empty.
+    /// - Throws: `CancellationError` if the client's machine crashes. The write may or may not have taken effect.
     func append(_ key: String, _ value: String) async throws
 }
 
-/// Lab 3's other half: a client's way to the key/value store. It finds the leader, remembers it, and tries again until
-/// it has an answer.
+/// The client side of Lab 3. A clerk finds the leader, remembers it, and retries each command until it has a result.
 ///
 /// ```swift
 /// public actor Clerk: KeyValueClerk {
@@ -29,6 +28,6 @@ public protocol KeyValueClerk: KeyValueOperations {
     /// Creates a clerk.
     /// - Parameters:
     ///   - node: the client's machine.
-    ///   - servers: the servers, in an order of this client's own.
+    ///   - servers: all servers, in an order that differs from client to client.
     init(node: Node, servers: [Peer])
 }

@@ -1,5 +1,6 @@
-/// Lab 3's contract: one server of a replicated key/value store, with a Raft server inside. The harness creates and
-/// crashes these, and clerks call them; the messages between clerk and server are the solution's own affair.
+/// The server side of Lab 3: one server of a replicated key/value store, built on Raft.
+///
+/// The graders create and crash servers, and clerks call them. The solution defines the messages between the two.
 ///
 /// ```swift
 /// public actor KVServer: KeyValueServer {
@@ -11,29 +12,29 @@
 /// }
 /// ```
 public protocol KeyValueServer: RaftService {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a server. After a restart, its saved state is on `node.disk`.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers of the cluster, in the same order everywhere; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - maxRaftState: Lab 3B: take a snapshot when Raft's state on the disk comes near so many bytes; nil to take
-    ///     none.
+    ///   - node: the machine that this server runs on.
+    ///   - peers: all servers of the cluster, in the same order on every server; `peers[me]` is this server.
+    ///   - me: this server's index in `peers`.
+    ///   - maxRaftState: in Lab 3B, take a snapshot when Raft's saved state approaches this many bytes; nil disables
+    ///     snapshots.
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?)
 
-    /// How much the server remembers, for checks that it doesn't remember too much.
+    /// Reports the size of the server's bookkeeping, so that the graders can check that it stays bounded.
     func inspect() -> KeyValueServerState
 }
 
-/// How much a key/value server remembers beyond the keys and values.
+/// The size of a key/value server's bookkeeping, apart from the keys and values.
 public struct KeyValueServerState: Sendable, Equatable {
-    /// How many entries its duplicate table has: one for each client that ever wrote, not one for each request.
+    /// The number of entries in the duplicate table: one for each client that has written, not one for each request.
     public var duplicateTableEntries: Int
-    /// How many requests wait in it for an answer.
+    /// The number of requests that are waiting for a result.
     public var waitingRequests: Int
 
     /// - Parameters:
-    ///   - duplicateTableEntries: how many entries its duplicate table has.
-    ///   - waitingRequests: how many requests wait in it for an answer.
+    ///   - duplicateTableEntries: the number of entries in the duplicate table.
+    ///   - waitingRequests: the number of requests that are waiting for a result.
     public init(duplicateTableEntries: Int, waitingRequests: Int) {
         self.duplicateTableEntries = duplicateTableEntries
         self.waitingRequests = waitingRequests

@@ -1,9 +1,9 @@
-/// A server of a replicated service: it has a Raft server inside.
+/// A server of a replicated service that is built on Raft.
 public protocol RaftService: LabActor {
-    /// The Raft server inside.
+    /// The solution's Raft type.
     associatedtype Raft: RaftPeer
 
-    /// The Raft server inside, created by `init` on the same node. The graders look who leads, and hold it to the
-    /// paper's rules; its life is part of this server's `run()`.
+    /// The server's Raft instance, which `init` creates on the same node and this server's `run()` runs. The graders
+    /// use it to find the leader and to check Raft's invariants.
     nonisolated var raft: Raft { get }
 }

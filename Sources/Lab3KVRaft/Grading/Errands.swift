@@ -1,6 +1,6 @@
 import Harness
 
-/// Clients that do what a scenario wants at the moment when it wants it, while the scenario goes on.
+/// A pool of clients that run operations in the background while the scenario continues.
 package final class Errands<Client: Sendable>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -10,14 +10,14 @@ package final class Errands<Client: Sendable>: @unchecked Sendable {
     private var failure: (any Error)?
 
     /// - Parameters:
-    ///   - clients: who; none of them is busy.
-    ///   - world: the run they belong to.
+    ///   - clients: the clients, all of them idle.
+    ///   - world: the run that they belong to.
     package init(for clients: [Client], in world: World) {
         (self.world, count, idle) = (world, clients.count, clients)
     }
 
-    /// Lets the one begin something that has been idle longest, and so may remember an old leader; nobody if all are
-    /// busy.
+    /// Starts an operation on the client that has been idle longest, which may still remember an old leader. Does
+    /// nothing if all clients are busy.
     package func give(_ errand: @escaping @Sendable (Client) async throws -> Void) {
         guard !idle.isEmpty else { return }
         let client = idle.removeFirst()
@@ -27,9 +27,9 @@ package final class Errands<Client: Sendable>: @unchecked Sendable {
         }
     }
 
-    /// Waits for those that are busy.
-    /// - Returns: whether all were done in time.
-    /// - Throws: the first error of an errand.
+    /// Waits for the busy clients.
+    /// - Returns: whether all of them finished in time.
+    /// - Throws: the first error that an operation threw.
     package func finish(within limit: Duration) async throws -> Bool {
         let areDone = try await world.wait(within: limit) { idle.count == count }
         if let failure { throw failure }

@@ -3,19 +3,20 @@ import Lab2RaftGrading
 import LabKit
 
 extension LabTestCase {
-    /// Runs a scenario against a new key/value store and its clients for every seed.
+    /// Runs a scenario against a new key/value store and its clients, once for each seed.
     ///
     /// A pass prints one line. The first failure is reported in full, with the command that replays it.
     /// - Parameters:
     ///   - server: the server under test.
     ///   - clerk: the clerk under test.
-    ///   - servers: how many servers the cluster has.
+    ///   - servers: the number of servers.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - maxRaftState: near how many bytes of Raft's state a server takes a snapshot; nil for never.
-    ///   - isTimed: whether the scenario measures speed; then it isn't run in weather that makes clients wait.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over (MIT: 120 s).
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - maxRaftState: the size of Raft's state, in bytes, near which a server takes a snapshot; nil disables
+    ///     snapshots.
+    ///   - isTimed: whether the scenario measures speed. If so, it skips the fault profiles that delay clients.
+    ///   - points: the points that the test earns if all its seeds pass.
+    ///   - timeLimit: the virtual time within which the scenario must finish (MIT allows 120 s).
+    ///   - body: the scenario, which throws a `LabFailure` when a check fails.
     public func keyValue<Server: KeyValueServer, Clerk: KeyValueClerk>(
         _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 5, isUnreliable: Bool = false,
         maxRaftState: Int? = nil, isTimed: Bool = false, points: Int, timeLimit: Duration = .seconds(120),
@@ -30,16 +31,17 @@ extension LabTestCase {
 }
 
 extension KVCluster: Cluster {
-    /// What a scenario chooses about a cluster.
+    /// The parameters of a cluster that a scenario chooses.
     package struct Setup: Sendable {
         var servers: Int
         let maxRaftState: Int?
         let isTimed: Bool
 
         /// - Parameters:
-        ///   - servers: how many servers the cluster has.
-        ///   - maxRaftState: near how many bytes of Raft's state a server takes a snapshot; nil for never.
-        ///   - isTimed: whether the scenario measures speed, and so can't have weather that makes clients wait.
+        ///   - servers: the number of servers.
+        ///   - maxRaftState: the size of Raft's state, in bytes, near which a server takes a snapshot; nil disables
+        ///     snapshots.
+        ///   - isTimed: whether the scenario measures speed, which excludes the fault profiles that delay clients.
         package init(servers: Int, maxRaftState: Int?, isTimed: Bool) {
             self.servers = servers
             self.maxRaftState = maxRaftState
@@ -59,9 +61,9 @@ extension KVCluster: Cluster {
 
     package func start() { servers.startAll() }
 
-    /// Somebody waited for ever, or many waited long, and that is why the test took so long.
+    /// Explains a run that reached its time limit: either one client hung, or many operations were slow.
     package var whatWasWaitedFor: LabFailure? {
-        unanswered(when: "the time of the test is up") ?? slowProgress ?? servers.whatWasWaitedFor
+        unanswered(when: "the test reached its time limit") ?? slowProgress ?? servers.whatWasWaitedFor
     }
 
     package var verdict: LabFailure? { clients.failure ?? servers.missingCompaction }

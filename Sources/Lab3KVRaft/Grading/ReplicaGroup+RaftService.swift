@@ -3,15 +3,15 @@ import Lab2RaftGrading
 import LabKit
 
 extension ReplicaGroup where Replica: RaftService {
-    /// Holds the servers to Raft's rules from now on.
-    /// - Parameter inspect: what a server reports of itself.
+    /// Starts checking Raft's invariants on these servers.
+    /// - Parameter inspect: reads the state that a server reports.
     package func followRaftRules(_ inspect: @escaping (isolated Replica) -> any Equatable & Sendable) -> RaftRules {
         RaftRules(of: self, stage: .persistence, trials: 0.25) { [unowned world] server, platform in
             RaftProbe(server.raft, on: platform, in: world) { world.visit(server, on: platform, inspect) }
         }
     }
 
-    /// Who leads the newest term that a running server knows; nil if nobody does.
+    /// The leader of the newest term that any running server knows, or nil if that term has no running leader.
     public var leader: Int? {
         let states = runningServers.map { server in
             let running = self.running[server]!

@@ -1,18 +1,17 @@
 import LabKit
 
-/// A client's way to the key/value store.
+/// The client side of the key/value store.
 ///
-/// The clerk asks the servers, and again, until one has done what the client wants. It may ask for the same thing many
-/// times, but always with the same number: the servers execute each number once. A command has a new number only when
-/// the one before is done.
+/// The clerk retries a command until a server answers. Every retry carries the same sequence number, and the servers
+/// execute each number once. The clerk takes the next number only after the previous command has completed.
 public actor Clerk: KeyValueClerk {
-    /// How long to wait when no server was the leader: an election takes longer than asking all again.
+    /// The pause after a round that found no leader. An election takes longer than another round would.
     private static let pause = Duration.milliseconds(30)
 
     /// The client's machine.
     public nonisolated let node: Node
     private let servers: ServerGroup
-    /// Drawn from so many numbers that no two clerks have the same.
+    /// A random 64-bit number, so a collision between two clerks is negligible.
     private let id: UInt64
     private var sequence = 0
 
@@ -23,7 +22,7 @@ public actor Clerk: KeyValueClerk {
         id = node.random.next()
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or an empty string if the key was never written.
     public func get(_ key: String) async throws -> String {
         try await execute(.get(key: key))
     }
@@ -33,7 +32,7 @@ public actor Clerk: KeyValueClerk {
         _ = try await execute(.put(key: key, value: value))
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         _ = try await execute(.append(key: key, value: value))
     }

@@ -1,6 +1,6 @@
-/// Which commands were executed already: for each client the last one that changed something, and its answer.
+/// Records the last write of each client, and its result.
 ///
-/// One for each client is enough, since a client begins a command only when it has the answer to the one before.
+/// One entry for each client is enough, because a client sends a new command only after the previous one has returned.
 struct DuplicateTable<Response: Codable & Sendable>: Codable, Sendable {
     private struct Entry: Codable {
         var sequence: Int
@@ -9,16 +9,16 @@ struct DuplicateTable<Response: Codable & Sendable>: Codable, Sendable {
 
     private var entries: [UInt64: Entry] = [:]
 
-    /// How many clients are in it.
+    /// The number of clients in the table.
     var count: Int { entries.count }
 
-    /// What became of a client's command.
+    /// The status of a client's command.
     enum Status {
-        /// It was not executed yet.
+        /// The command has not been executed yet.
         case new
-        /// It was, and this was the answer.
+        /// The command has been executed, with this result.
         case done(Response)
-        /// It was, and so was a later one: the client has its answer and doesn't wait any more.
+        /// A later command of the same client has been executed, so the client is no longer waiting for this one.
         case outdated
     }
 

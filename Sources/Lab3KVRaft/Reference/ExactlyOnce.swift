@@ -1,17 +1,17 @@
-/// What a client sends, and what goes through the log: a command with the client's name and a number, by which a server
-/// knows it again when it comes a second time.
+/// A client's command, as the clerk sends it and as the log stores it. The client ID and the sequence number let a
+/// server recognise a duplicate.
 public struct ClientRequest<Command: Codable & Sendable>: Codable, Sendable {
-    /// Who asks; unique among all clients there ever were.
+    /// The client's ID, which no other client has ever had.
     public var client: UInt64
-    /// The number of the command among this client's, from 1: with each command one more.
+    /// The command's sequence number. A client numbers its commands 1, 2, 3 and so on.
     public var sequence: Int
-    /// What it asks.
+    /// The command to execute.
     public var command: Command
 
     /// - Parameters:
-    ///   - client: who asks.
-    ///   - sequence: the number of the command.
-    ///   - command: what it asks.
+    ///   - client: the client's ID.
+    ///   - sequence: the command's sequence number.
+    ///   - command: the command to execute.
     public init(client: UInt64, sequence: Int, command: Command) {
         self.client = client
         self.sequence = sequence
@@ -19,26 +19,25 @@ public struct ClientRequest<Command: Codable & Sendable>: Codable, Sendable {
     }
 }
 
-/// A state machine that executes each client's command once, however often it is in the log.
+/// A state machine that executes each client command once, even if the log contains it several times.
 ///
-/// The table of what was executed is part of the state, as the service is: both change together, command by command,
-/// and both are in every snapshot. Every server comes to the same decision about a command that is in the log twice
-/// (section 8 of the Raft paper).
+/// The duplicate table is part of the replicated state. It changes together with the service, and every snapshot
+/// contains both. All servers therefore make the same decision about a duplicate (section 8 of the Raft paper).
 public struct ExactlyOnce<Machine: StateMachine>: StateMachine {
-    /// The service itself.
+    /// The wrapped service.
     public private(set) var machine: Machine
     private var duplicates = DuplicateTable<Machine.Response>()
 
-    /// - Parameter machine: the service before the first command.
+    /// - Parameter machine: the service in its initial state.
     public init(_ machine: Machine) {
         self.machine = machine
     }
 
-    /// How many clients have written.
+    /// The number of clients that have written.
     public var duplicateTableEntries: Int { duplicates.count }
 
-    /// Executes a command, unless it was executed before.
-    /// - Returns: its answer, then or now; nil if its client has gone on to later commands and doesn't wait for it.
+    /// Executes a command unless it is a duplicate.
+    /// - Returns: the result of the command's first execution, or nil if the client has since sent a later command.
     public mutating func apply(_ request: ClientRequest<Machine.Command>) -> Machine.Response? {
         switch duplicates.status(client: request.client, sequence: request.sequence) {
         case .done(let earlier): return earlier
@@ -52,7 +51,7 @@ public struct ExactlyOnce<Machine: StateMachine>: StateMachine {
         return response
     }
 
-    /// The answer to a command that was executed before.
+    /// Returns the stored result of a command that has already been executed, or nil if there is none.
     public func earlierResponse(to request: ClientRequest<Machine.Command>) -> Machine.Response? {
         switch duplicates.status(client: request.client, sequence: request.sequence) {
         case .done(let earlier): earlier

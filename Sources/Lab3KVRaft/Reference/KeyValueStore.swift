@@ -1,15 +1,15 @@
-/// The state machine of Lab 3: keys and their values.
+/// The state machine of Lab 3: a map from keys to values.
 public struct KeyValueStore: StateMachine {
-    /// What a client asks.
+    /// An operation on the store.
     public enum Command: Codable, Sendable {
-        /// What a key's value is.
+        /// Reads a key's value.
         case get(key: String)
-        /// To replace it.
+        /// Replaces a key's value.
         case put(key: String, value: String)
-        /// To add to its end.
+        /// Appends to a key's value.
         case append(key: String, value: String)
 
-        /// The key that it is about.
+        /// The key that the command reads or writes.
         public var key: String {
             switch self {
             case .get(let key), .put(let key, _), .append(let key, _): key
@@ -19,10 +19,11 @@ public struct KeyValueStore: StateMachine {
 
     private var values: [String: String] = [:]
 
-    /// A store without keys.
+    /// Creates an empty store.
     public init() {}
 
-    /// - Returns: the value that a get finds; nothing for the others.
+    /// Executes a command.
+    /// - Returns: the key's value for a get, and an empty string for a put or an append.
     public mutating func apply(_ command: Command) -> String? {
         switch command {
         case .get(let key): return values[key] ?? ""
@@ -32,7 +33,7 @@ public struct KeyValueStore: StateMachine {
         return ""
     }
 
-    /// Gets change nothing.
+    /// Only a get is read-only.
     public static func isReadOnly(_ command: Command) -> Bool {
         if case .get = command { true } else { false }
     }

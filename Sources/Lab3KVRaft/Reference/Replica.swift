@@ -1,50 +1,50 @@
 import Lab2Raft
 import LabKit
 
-/// One server of a replicated service: a Raft server, and the state machine that executes what Raft commits.
+/// One server of a replicated service: a Raft instance, and the state machine that executes the committed commands.
 ///
-/// What is asked of it becomes an entry of the log. When it is committed, every replica executes it, and the one that
-/// was asked answers. The state machine changes nowhere but in `apply`, in the log's order; and only what changed there
-/// is ever told anybody.
+/// Each request becomes a log entry. Once the entry is committed, every replica executes it, and the replica that
+/// received the request replies. Commands change the state machine only in `apply`, in log order, and every reply is a
+/// result computed there.
 public actor Replica<Machine: StateMachine>: LabActor {
-    /// How often a server in which commands wait looks whether it still leads.
+    /// How often a server with waiting requests checks that it is still the leader.
     private static var leadershipCheck: Duration { .milliseconds(100) }
 
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
-    /// The Raft server.
+    /// The replica's Raft instance.
     public nonisolated let raft: Raft
     private let committed: AsyncStream<ApplyMessage>
     private let maxRaftState: Int?
 
-    /// The service, as far as this server has executed the log: another server may be further.
+    /// The state of the service after the commands that this server has executed. Other servers may be ahead.
     public private(set) var machine: Machine
     private var lastApplied = 0
     private var waiting = WaitingRequests<Machine.Response>()
-    /// Tells the watch that somebody waits. Several signals before it wakes are one.
+    /// Wakes `watchLeadership` when a request starts to wait. Signals that arrive before it wakes are merged.
     private let watch = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
-    /// Creates a replica, new or restarted: what it had saved comes back from Raft, as a snapshot and as commands.
+    /// Creates a replica. After a restart, Raft delivers the saved state as a snapshot followed by commands.
     /// - Parameters:
-    ///   - machine: the service before the first command.
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers of the group; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - maxRaftState: take a snapshot when Raft's state takes so many bytes; nil to take none.
+    ///   - machine: the service in its initial state.
+    ///   - node: the machine that this server runs on.
+    ///   - peers: all servers of the group; `peers[me]` is this server.
+    ///   - me: this server's index in `peers`.
+    ///   - maxRaftState: the size of Raft's state, in bytes, at which to take a snapshot; nil disables snapshots.
     public init(_ machine: Machine, node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
         self.node = node
         self.maxRaftState = maxRaftState
         self.machine = machine
-        // Raft hands over what it commits without waiting for us, and so can't wait for us while we wait for it.
+        // The stream buffers committed entries, so Raft never waits for the service and the two cannot deadlock.
         let (committed, inbox) = AsyncStream.makeStream(of: ApplyMessage.self)
         self.committed = committed
         raft = Raft(node: node, peers: peers, me: me, apply: { inbox.yield($0) })
     }
 
-    /// How many commands wait for an answer.
+    /// The number of commands that are waiting for a result.
     public var waitingRequests: Int { waiting.count }
 
-    /// The server's life: runs Raft, executes what it commits, and tells who waits when leadership is lost.
+    /// Runs Raft, executes the committed commands, and fails the waiting requests when leadership is lost.
     public func run() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.raft.run() }
@@ -56,17 +56,17 @@ public actor Replica<Machine: StateMachine>: LabActor {
 
     // MARK: - Commands
 
-    /// Has a command executed by all replicas.
-    /// - Returns: its answer once this server has executed it. `notLeader` if it doesn't lead or has lost its
-    ///   leadership meanwhile: then the command may be executed later, or never.
+    /// Submits a command to Raft and waits until this server has executed it.
+    /// - Returns: the command's result, or `notLeader` if this server is not the leader or loses its leadership while
+    ///   the command waits. After `notLeader`, the command may or may not be executed later.
     public func execute(_ command: Machine.Command) async -> ServerReply<Machine.Response> {
-        // A shortcut that keeps repeated commands out of the log. What decides is `apply`: the first copy may be in the
-        // log and not executed yet.
+        // This shortcut only keeps duplicates out of the log. The check in `apply` is the one that matters, because the
+        // first copy may be in the log without having been executed.
         if let response = machine.earlierResponse(to: command) { return .done(response) }
         guard let bytes = try? WireEncoder().encode(command) else { return .notLeader }
         let submission = await raft.start(bytes)
         guard submission.isLeader else { return .notLeader }
-        // In a cluster of one it may have been executed while we waited for `start`.
+        // In a cluster of one server, the command may have been executed before `start` returned.
         if submission.index <= lastApplied {
             return machine.earlierResponse(to: command).map { .done($0) } ?? .notLeader
         }
@@ -106,14 +106,14 @@ public actor Replica<Machine: StateMachine>: LabActor {
         guard index > lastApplied, let restored = try? WireDecoder().decode(Machine.self, from: bytes) else { return }
         machine = restored
         lastApplied = index
-        // What was executed in between, we shall never know one by one.
+        // The snapshot does not show which commands were executed at these indexes, so their clerks must retry.
         waiting.giveUp { waitingIndex, _ in waitingIndex <= index }
     }
 
     // MARK: - Leadership
 
-    /// A leader that was deposed may never see anything executed at the index that it gave a command: whoever waits
-    /// there must ask another server. While nobody waits there is nothing to watch.
+    /// Fails the waiting requests of a deposed leader, so that their clerks try another server. Without this, a request
+    /// would wait forever if nothing were executed at its index. The task sleeps while no request is waiting.
     private func watchLeadership() async throws {
         for await _ in watch.stream {
             while waiting.count > 0 {

@@ -1,23 +1,26 @@
 import LabKit
 
-/// The servers of one group, as somebody sees them who asks them for something.
+/// A caller's view of the servers of one Raft group.
 ///
-/// A request may be lost, or its reply; its server may be dead, cut off, or no leader. Who asks can't tell which, and
-/// goes on to the next server. Whoever answered last probably leads, and is asked first the next time.
+/// A request or its reply may be lost, and a server may be down, cut off, or not the leader. The caller handles all of
+/// these cases by trying the next server. The server that answered last is probably the leader, so the next request
+/// goes there first.
 public final class ServerGroup {
-    /// How long to wait for one server. A leader that is cut off from the others would let us wait for ever.
+    /// The timeout for one server. Without it, a leader that is cut off from its followers would block the caller
+    /// forever.
     private static let patience = Duration.milliseconds(400)
 
     private let servers: [Peer]
     private var leader = 0
 
-    /// - Parameter servers: all of them, in any order.
+    /// - Parameter servers: all servers of the group, in any order.
     public init(_ servers: [Peer]) {
         self.servers = servers
     }
 
-    /// Asks each server once, until one has done it.
-    /// - Returns: the answer; nil if nobody had one, and then it may have been done or not.
+    /// Sends a request to each server in turn, until one of them executes it.
+    /// - Returns: the result, or nil if no server returned one. After nil, the request may or may not have been
+    ///   executed.
     public func ask<Request: RPC, Response>(_ request: Request) async -> Response?
     where Request.Reply == ServerReply<Response> {
         for _ in servers {

@@ -1,8 +1,9 @@
-/// Commands that are in the log and wait to be executed, by the index and the term that Raft gave them.
+/// The requests whose commands are in the log but have not been executed yet, with the index and term that Raft
+/// assigned.
 ///
-/// Raft's promise is only that the command will stand there *if* it is committed. When another's is executed at that
-/// index, which its term tells (Log Matching, section 5.3), or the server has lost its leadership, whoever waits must
-/// hear so, and not the answer to another's command.
+/// Raft promises only that a command will have that index *if* it is committed. If the entry that is executed there has
+/// another term, it holds another command (Log Matching, section 5.3). In that case, or if the server loses its
+/// leadership, the request fails instead of receiving the wrong result.
 struct WaitingRequests<Response: Sendable> {
     private struct Waiting {
         let term: Int
@@ -11,28 +12,29 @@ struct WaitingRequests<Response: Sendable> {
 
     private var waiting: [Int: Waiting] = [:]
 
-    /// How many wait.
+    /// The number of waiting requests.
     var count: Int { waiting.count }
 
-    /// Adds a command.
-    /// - Returns: its answer as the only element; it ends without one if the command is not executed there.
+    /// Registers a request.
+    /// - Returns: a stream whose only element is the result. It ends without an element if the request fails.
     mutating func add(index: Int, term: Int) -> AsyncStream<Response> {
         let (answers, answer) = AsyncStream.makeStream(of: Response.self, bufferingPolicy: .bufferingNewest(1))
-        // What waited there was given the place by a leader that has been deposed since.
+        // A request that already waits at this index is from an earlier term, and its entry has been overwritten.
         waiting[index]?.answer.finish()
         waiting[index] = Waiting(term: term, answer: answer)
         return answers
     }
 
-    /// The command of this index and term was executed: answers whoever waits there.
+    /// Completes the request that waits at `index`, if any, now that the entry with this index and term has been
+    /// executed.
     mutating func resolve(index: Int, term: Int, with response: Response?) {
-        // On all servers but the leader nobody waits, and they execute as many commands.
+        // Followers execute every command too, but have no waiting requests, so that case is checked first.
         guard !waiting.isEmpty, let command = waiting.removeValue(forKey: index) else { return }
         if let response, command.term == term { command.answer.yield(response) }
         command.answer.finish()
     }
 
-    /// Gives up the commands that a condition is true of.
+    /// Fails the requests that satisfy a condition.
     mutating func giveUp(where isLost: (_ index: Int, _ term: Int) -> Bool) {
         for (index, command) in waiting where isLost(index, command.term) {
             waiting[index] = nil

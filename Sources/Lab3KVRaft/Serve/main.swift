@@ -1,4 +1,4 @@
-// One real server of Lab 3, for `labs serve Lab3`.
+// One live server of Lab 3, for `labs serve Lab3`.
 
 import Lab3KVRaftSolution
 import LabKit

@@ -1,10 +1,10 @@
 import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
-/// Lab 3A: whom a clerk asks, in which order, and for how long.
+/// Lab 3A: which servers a clerk tries, in which order, and for how long.
 final class AdverseClerkTests: LabTestCase {
-    /// With two of five servers down, a clerk that knows the leader doesn't ask the dead again and again; nor when
-    /// another one leads.
+    /// With two of five servers down, a clerk must go straight to the leader that answered it last, also after a leader
+    /// change.
     func testClerksRememberTheLeader() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let leader = try await cluster.servers.checkOneLeader()
@@ -19,7 +19,8 @@ final class AdverseClerkTests: LabTestCase {
         }
     }
 
-    /// Clients that know nobody are sent on at once by servers that do not lead. Here they are four, and each is asked.
+    /// Ten new clients each append once in a cluster of four. Followers must refuse at once, so that each clerk finds
+    /// the leader quickly.
     func testWhoDoesNotLeadSaysSo() {
         keyValue(KVServer.self, Clerk.self, servers: 4, isTimed: true, points: 3) { cluster in
             try await cluster.makeClient().put("k", "begin")
@@ -32,21 +33,21 @@ final class AdverseClerkTests: LabTestCase {
                 LabFailure(
                     .tooSlow, section: "8",
                     message: """
-                        \(count) new clients, one after the other, took \(duration.inSeconds) s to append once each, \
-                        though all servers run and can talk; \(limit.inSeconds) s are allowed.
+                        \(count) new clients, one after another, took \(duration.inSeconds) s to append once each, \
+                        although all servers are running and connected; the limit is \(limit.inSeconds) s.
                         """,
                     question: """
-                        What does a server say to a request when it doesn't lead, and when? And what does the clerk do \
-                        with that?
+                        Does a server that is not the leader refuse a request at once? Does the clerk then try the \
+                        next server without a pause?
                         """))
         }
     }
 
-    /// A leader and one follower are cut off from the other three, who elect another. Clients reach all five, and must
-    /// come to the new leader, whatever the old one and its follower believe.
+    /// The leader and one follower are cut off from the other three servers. Clerks, which can reach all five, must
+    /// find the new leader.
     func testClerksLeaveALeaderThatIsCutOff() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
-            // Each clerk knows the servers in an order of its own, so that among so many some ask the follower next.
+            // Each clerk has the servers in a different order, so some of these clerks will try the follower next.
             let clients = (0..<30).map { _ in cluster.makeClient() }
             try await cluster.each(clients) { try await $0.append("k", " \($0.number)") }
             let leader = try await cluster.servers.checkOneLeader()
@@ -66,20 +67,19 @@ final class AdverseClerkTests: LabTestCase {
                 LabFailure(
                     .tooSlow, nodes: minority, section: "8",
                     message: """
-                        \(clients.count - answered.count) of \(clients.count) clients had no answer in \
-                        \(limit.inSeconds) s, though they reach all servers. S\(leader), which led, and \
-                        S\(minority[1]) are cut off from the other three, who can elect a leader.
+                        \(clients.count - answered.count) of \(clients.count) clients had no answer within \
+                        \(limit.inSeconds) s, although they can reach all servers. The old leader S\(leader) and \
+                        S\(minority[1]) are cut off from the other three servers, which can elect a leader.
                         """,
                     question: """
-                        A server that is cut off believes what was so before. Does a clerk go on through all servers, \
-                        or can it be sent back to one that has just left it without an answer?
+                        Does the clerk try every server in turn? Can an outdated hint about the leader send it back to \
+                        a server that has just timed out?
                         """)
             }
         }
     }
 
-    /// No server answers for a long time. A clerk goes on asking, as often as in the beginning, so that it soon notices
-    /// when servers are there again.
+    /// All servers are down for 45 s. The clerk must keep retrying, and complete its append soon after they restart.
     func testAllServersAreDown() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let client = cluster.makeClient()
@@ -98,11 +98,11 @@ final class AdverseClerkTests: LabTestCase {
                 let slip = LabFailure(
                     .tooSlow, nodes: [client.machineNumber], section: "8",
                     message: """
-                        all servers were down for \(outage.inSeconds) s while C\(client.number) waited for an append; \
-                        \(limit.inSeconds) s after they started again it still has no answer.
+                        all servers were down for \(outage.inSeconds) s while C\(client.number) waited for an append. \
+                        It still has no answer \(limit.inSeconds) s after they restarted.
                         """,
                     question:
-                        "How long does a clerk wait between two rounds through the servers, after many without a reply?"
+                        "Does the clerk's pause between two rounds stay short, even after many rounds without a reply?"
                 )
                 try await cluster.report(delay: slip) { answered.isSet }
             }
@@ -110,7 +110,7 @@ final class AdverseClerkTests: LabTestCase {
         }
     }
 
-    /// All servers say at once that they don't lead, for none can reach another. A clerk's pauses stay short.
+    /// No server can reach another, so all of them refuse requests. The clerk must keep retrying with short pauses.
     func testPausesStayShort() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
             let client = cluster.makeClient()
@@ -127,19 +127,19 @@ final class AdverseClerkTests: LabTestCase {
                     LabFailure(
                         .tooSlow, nodes: [client.machineNumber], section: "8",
                         message: """
-                            C\(client.number) has asked nobody for \(limit.inSeconds) s, though its put has no answer \
-                            and it reaches all servers. None of them leads.
+                            C\(client.number) sent no request for \(limit.inSeconds) s, although its put has no answer \
+                            and it can reach all servers. None of them is the leader.
                             """,
                         question: """
-                            A pause after an unsuccessful round may grow, but not beyond a second or two: where does \
-                            yours stop? And does a server that doesn't lead say so at once?
+                            Is the clerk's pause after an unsuccessful round limited to a second or two? Does a server \
+                            that is not the leader refuse a request at once?
                             """))
             }
         }
     }
 
-    /// For a while no server answers. Later a leader is cut off from the others, and who has asked it leaves it as soon
-    /// as if there had been no outage.
+    /// After an outage of all servers, the leader is cut off. Clerks must leave it as quickly as they would have before
+    /// the outage.
     func testAnOutageMakesNoClerkPatient() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let clients = (0..<5).map { _ in cluster.makeClient() }
@@ -150,7 +150,7 @@ final class AdverseClerkTests: LabTestCase {
             try await cluster.sleep(for: outage)
             for server in 0..<cluster.size { cluster.servers.start(server) }
             try await waiting
-            // From now on each asks the leader first.
+            // After this, every clerk tries the leader first.
             try await cluster.each(clients) { try await $0.append("k", " again \($0.number)") }
             let leader = try await cluster.servers.checkOneLeader()
             cluster.servers.partition([[leader], (0..<cluster.size).filter { $0 != leader }])
@@ -160,13 +160,13 @@ final class AdverseClerkTests: LabTestCase {
                 LabFailure(
                     .tooSlow, nodes: [leader], section: "8",
                     message: """
-                        S\(leader) led and was cut off from the other servers, but not from the clients, and \
-                        \(limit.inSeconds) s later not all of \(clients.count) clients had an answer from the next \
-                        leader. Long before, all servers had been down for \(outage.inSeconds) s.
+                        the leader S\(leader) was cut off from the other servers, but not from the clients. \
+                        \(limit.inSeconds) s later, some of the \(clients.count) clients still had no answer from the \
+                        new leader. Earlier, all servers had been down for \(outage.inSeconds) s.
                         """,
                     question: """
-                        How long does a clerk wait for one server before it asks the next, and does it wait longer \
-                        since some had no answer?
+                        How long does the clerk wait for one server before it tries the next? Does that timeout grow \
+                        after calls that got no reply?
                         """)
             }
         }
@@ -174,7 +174,7 @@ final class AdverseClerkTests: LabTestCase {
 }
 
 extension KVCluster {
-    /// Once a client has had an answer of the leader, its next appends must be quick.
+    /// Checks that a client's appends are fast once the leader has answered it.
     fileprivate func expectToRemember(_ leader: Int, _ client: KVClient<Clerk>) async throws {
         try await client.put("k", "first of \(client.number)")
         let (start, operations, limit, before) = (world.now, 20, Duration.seconds(1), requests(by: [client]))
@@ -182,19 +182,20 @@ extension KVCluster {
         for number in 0..<operations { try await client.append("k", " \(number)") }
         let (duration, count) = (world.now - start, requests(by: [client]) - before)
         guard duration > limit, servers.status(of: leader)?.isLeader == true else { return }
-        // If the clerk went straight to the leader, it is the commits that are slow.
+        // If the clerk went straight to the leader, then the commits are slow.
         let isClerksFault = count > operations
         try world.report(
             LabFailure(
                 .tooSlow, nodes: [client.machineNumber], section: "8",
                 message: """
                     \(operations) appends by C\(client.number) took \(duration.inSeconds) s and \(count) requests, \
-                    though S\(leader) leads and had answered it before; 1 s is allowed. Two other servers are down.
+                    although S\(leader) is the leader and had answered it before; the limit is 1 s. Two other servers \
+                    are down.
                     """,
                 question: isClerksFault
                     ? """
-                    Whom does the clerk ask first: the server that answered last, or always the same one? And does the \
-                    leader send it away if a second copy of its request comes?
+                    Does the clerk start with the server that answered last? Does the leader refuse a request \
+                    when a duplicate of it arrives?
                     """ : "Does a command wait for the next heartbeat, or for a follower that is down?"
             ).citing(isClerksFault ? nil : Rubric.speed))
     }

@@ -3,8 +3,8 @@ import Lab3KVRaftSolution
 
 /// Lab 3A under conditions that MIT's tests don't create.
 final class AdverseKeyValueTests: LabTestCase {
-    /// A leader that is cut off from its followers, but not from a client, still believes that it leads. It must not
-    /// answer from what it has: others go on without it.
+    /// A leader is cut off from its followers but not from a client. It must not answer a get from its own state, which
+    /// is stale.
     func testADeposedLeaderAnswersNobody() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 5) { cluster in
             for round in 0..<4 {
@@ -17,10 +17,10 @@ final class AdverseKeyValueTests: LabTestCase {
                 cluster.setReach(of: reader, to: [leader])
                 cluster.setReach(of: writer, to: others)
                 try await writer.put("k", "new \(round)")
-                // Whoever asks from now on must hear the new value, or nothing until the network is whole.
+                // From now on, a get must return the new value or wait until the network heals.
                 async let read: String = reader.get("k")
                 async let again: Void = writer.append("k", " and more")
-                // A clerk may have to find out first that the other four don't answer.
+                // The clerk may first have to time out on the other four servers.
                 try await cluster.sleep(for: .milliseconds(800 + cluster.servers.random(below: 300)))
                 cluster.servers.heal()
                 cluster.setReach(of: reader, to: Array(0..<cluster.size))
@@ -31,9 +31,12 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// The entry of a get reaches the others, but their answers don't reach the leader, who is cut off then. They
-    /// commit it, and a put after it. Who asks the old leader for the same key now must not get the answer to that
-    /// earlier get, which it has as soon as it hears of that commit.
+    /// A get waits on a deposed leader when a second get for the same key arrives. The second must not receive the
+    /// first one's result.
+    ///
+    /// The followers store the first get, but their replies are lost. They elect a new leader, which commits that get
+    /// and then a put, before the second get begins. Finally, five concurrent gets must complete while each commit
+    /// takes an extra 40 ms.
     func testAGetIsNotAnsweredWithAnEarlierOne() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let (writer, early, late) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
@@ -43,7 +46,7 @@ final class AdverseKeyValueTests: LabTestCase {
             cluster.setReach(of: writer, to: others)
             for client in [early, late] {
                 cluster.setReach(of: client, to: [leader])
-                // From now on it asks the leader first.
+                // After this, the clerk tries the leader first.
                 try await client.get("k")
             }
             for other in others { cluster.servers.setLink(from: other, to: leader, isUp: false) }
@@ -53,7 +56,7 @@ final class AdverseKeyValueTests: LabTestCase {
             try await writer.put("k", "new")
             async let second: String = late.get("k")
             try await cluster.sleep(for: .milliseconds(50))
-            // The first that the old leader hears is what the new one has committed.
+            // The first message that the old leader receives contains the new leader's commits.
             for other in others { cluster.servers.setLink(from: other, to: leader, isUp: true) }
             try await cluster.sleep(for: .milliseconds(250))
             cluster.servers.heal()
@@ -63,7 +66,8 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// Replies get lost for a while, so that clerks ask again for what was done long ago; meanwhile others write.
+    /// Replies are lost for a while, so clerks resend appends that have already been executed. Each append must take
+    /// effect once.
     func testLostRepliesAreAskedForAgain() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 5) { cluster in
             let clients = (0..<4).map { _ in cluster.makeClient() }
@@ -77,8 +81,8 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// The same with puts, each of which overwrites what was there: one that comes again, long after it was done, must
-    /// not take back what others have put since.
+    /// Replies are lost, so clerks resend puts that have already been executed. A resent put must not overwrite a newer
+    /// value.
     func testLostRepliesOverwriteNothing() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let (writers, readers) = (
@@ -97,8 +101,8 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// A thousand clients come, write a little and go. None is taken for another, and no server remembers more of them
-    /// than it needs.
+    /// A thousand clients write and leave. Their IDs must differ, and the duplicate table must hold at most one entry
+    /// for each writer.
     func testManyClientsComeAndGo() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let (count, together) = (1000, 20)
@@ -110,7 +114,7 @@ final class AdverseKeyValueTests: LabTestCase {
                     }
                     client.leave()
                 }
-                // A client that only reads changes nothing, and leaves nothing behind.
+                // A client that only reads must not add an entry to the duplicate table.
                 let reader = cluster.makeClient()
                 try await reader.get("k\(round % 10)")
                 reader.leave()
@@ -119,8 +123,8 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// Leaders are cut off with requests waiting, and come back: whoever waits hears that the leader has changed, and
-    /// never the answer to another's request.
+    /// Leaders are repeatedly cut off while requests wait on them. No request may receive another command's result or
+    /// be left waiting.
     func testRequestsWaitOnLeadersThatChange() {
         keyValue(KVServer.self, Clerk.self, points: 5) { cluster in
             let clients = (0..<6).map { _ in cluster.makeClient() }
@@ -136,7 +140,8 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// Clients crash in the middle of what they do, and start again with a new clerk: what that one writes is new.
+    /// Clients crash in the middle of an operation and restart with a new clerk, whose writes must not be treated as
+    /// duplicates.
     func testClientsRestart() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             var clients = (0..<3).map { _ in cluster.makeClient() }
@@ -153,7 +158,7 @@ final class AdverseKeyValueTests: LabTestCase {
                     try await cluster.sleep(for: .milliseconds(cluster.servers.random(below: 40)))
                     clients[place] = cluster.restart(client)
                     work.cancel()
-                    // The one that crashed throws; what it had read before counts.
+                    // The crashed clerk throws, but a wrong value that it read earlier still fails the test.
                     if case .failure(let failure as LabFailure) = await work.result { throw failure }
                 }
             }
@@ -168,19 +173,19 @@ final class AdverseKeyValueTests: LabTestCase {
                 throw LabFailure(
                     .unanswered, nodes: [client.machineNumber], section: "8",
                     message: """
-                        C\(client.number) has restarted, and its new clerk's append had no answer in 5 s, though all \
-                        servers run and can talk.
+                        C\(client.number) restarted, and its new clerk's append had no answer within 5 s, although all \
+                        servers are running and connected.
                         """,
                     question: """
-                        A new clerk on the same machine is a new client: by what do the servers tell its first command \
-                        from one that the old clerk sent?
+                        Does a new clerk on the same machine get a new ID, so that the servers can distinguish its \
+                        commands from the old clerk's?
                         """)
             }
         }
     }
 
-    /// A leader that was cut off alone with a request comes back among others, who have a new leader and nothing to do.
-    /// Whoever waits on it hears so, and asks the new one; and what others asked who have left is given up.
+    /// A leader is cut off with waiting requests and then rejoins an idle cluster. It must fail those requests, so that
+    /// their clerks find the new leader.
     func testAWaitingRequestHearsOfTheNewLeader() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let rounds = 3
@@ -208,19 +213,19 @@ final class AdverseKeyValueTests: LabTestCase {
                     let slip = LabFailure(
                         .tooSlow, nodes: [leader], section: "8",
                         message: """
-                            an append was waiting on S\(leader) when it was cut off; 3 s after the network was healed, \
-                            it still has no answer, though another server leads.
+                            an append was waiting on S\(leader) when that server was cut off. It still has no answer 3 \
+                            s after the network healed, although another server is the leader.
                             """,
                         question: """
-                            A leader that learns of a newer term stops leading: what ends the requests that wait in \
-                            it, if nothing else is ever executed at their index?
+                            Does a leader that steps down fail its waiting requests, even if nothing is ever executed \
+                            at their indexes?
                             """)
                     try await cluster.report(delay: slip) { answered.isSet }
                 }
                 try await other.expect("begin \(round) and more", at: "k")
             }
             try await cluster.expectBoundedMemory(clients: 8 * rounds, after: .seconds(3))
-            // The same if only one waits.
+            // Repeat with a single waiting request.
             let leader = try await cluster.servers.checkOneLeader()
             let others = (0..<cluster.size).filter { $0 != leader }
             cluster.servers.partition([[leader], others])
@@ -231,9 +236,11 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// A leader is deposed while a request waits in it, and what it had put into the log for it is lost. It leads
-    /// again, and the client, which has reached nobody else since, is answered. Then a leader that leads again commits
-    /// what it had put into the log before, where a client waits in its successor.
+    /// A leader loses a request's entry when it is deposed, and is then elected again. It must execute and answer the
+    /// retried request.
+    ///
+    /// In a second scenario, as in Figure 8 of the paper, a re-elected leader commits its old entries at an index where
+    /// a request waits on another server. That request must not receive the old entry's result.
     func testALeaderLeadsAgain() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             let other = cluster.makeClient()
@@ -259,19 +266,21 @@ final class AdverseKeyValueTests: LabTestCase {
                 throw LabFailure(
                     .unanswered, nodes: [leader, client.machineNumber], section: "8",
                     message: """
-                        an append was waiting on S\(leader) when another leader was elected. S\(leader) leads again \
-                        since 5 s, and C\(client.number), which can reach it alone, still has no answer.
+                        an append was waiting on S\(leader) when another leader was elected. S\(leader) has now been \
+                        the leader again for 5 s, but C\(client.number), which can reach only that server, still has \
+                        no answer.
                         """,
                     question: """
-                        The first copy of the command was lost with the leadership, so the next one must be executed: \
-                        what does a server still remember of a request that it has given up?
+                        The first copy of the command was overwritten, so the retry must be executed. Does the server \
+                        forget a request completely when it fails that request?
                         """)
             }
             try await cluster.waitWhereAnOlderEntryIsCommitted()
         }
     }
 
-    /// Clients of equal writes: two appends of the same value are two appends.
+    /// Three clients each append the same value twenty times over an unreliable network. All sixty appends must take
+    /// effect.
     func testEqualWritesAreDifferentWrites() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, points: 3) { cluster in
             let clients = (0..<3).map { _ in cluster.makeClient() }
@@ -280,8 +289,10 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// Copies of writes arrive when these were done long ago, and many others have written since. One client goes on to
-    /// other commands. The others don't, and what they wrote was there already, so that it changed nothing at the time.
+    /// Duplicates of old writes arrive after many other clients have written. The servers must still recognise them.
+    ///
+    /// One client has moved on to other commands. The others have not, and their puts did not change the value when
+    /// they were first executed. Finally, duplicates of two consecutive appends arrive late.
     func testACopyComesAfterManyOthers() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let (slow, quiet) = (cluster.makeClient(), (0..<6).map { _ in cluster.makeClient() })
@@ -294,7 +305,7 @@ final class AdverseKeyValueTests: LabTestCase {
             for client in quiet + [slow] { cluster.setTravelTime(nil, of: client) }
             try await first
             try await same
-            // So the copies are not of its last command.
+            // After this, the delayed duplicates are not of the client's last command.
             try await slow.put("other", "since")
             try await slow.get("k")
             try await cluster.each((0..<40).map { _ in cluster.makeClient() }) { client in
@@ -305,7 +316,7 @@ final class AdverseKeyValueTests: LabTestCase {
             for key in keys { try await last.put(key, "new") }
             try await cluster.sleep(for: .seconds(3))
             for key in keys { try await last.expect("new", at: key) }
-            // Copies of two writes in a row: the older one must not make the newer one look new.
+            // Duplicates of two consecutive writes: the older one must not make the newer one appear new.
             for more in [" one", " two"] {
                 cluster.setTravelTime(.seconds(3), of: slow)
                 async let write: Void = slow.append("k", more)
@@ -318,12 +329,12 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// A client doesn't hear that its append is done, and is cut off for more than a minute, while others write.
+    /// A client misses the reply to an append and is cut off for over a minute. Its retry must not be executed again.
     func testAClientIsAwayForLong() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
             let (away, other) = (cluster.makeClient(), cluster.makeClient())
             try await away.put("k", "begin")
-            cluster.setHearing(of: away, isDeaf: true)
+            cluster.setReplies(to: away, areDropped: true)
             async let write: Void = away.append("k", " and more")
             try await cluster.sleep(for: .milliseconds(100))
             cluster.setReach(of: away, to: [])
@@ -337,16 +348,20 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// One leader follows the other, each for a few round trips. Requests come to who has just been elected, to who is
-    /// cut off, and to who is deposed and still commits by answers that come late.
+    /// The leader changes every few round trips while clients read and write. The history must be linearizable, and
+    /// every request must complete.
+    ///
+    /// Requests reach leaders that have just been elected, that are cut off, or that are deposed but can still commit
+    /// because of late replies.
     func testOneLeaderAfterAnother() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 5, timeLimit: .seconds(400)) {
-            try await $0.runSuccession(elections: 60)
+            try await $0.runLeaderChurn(elections: 60)
         }
     }
 
-    /// All servers restart with a long log and no snapshot. What is in it is committed again all at once, by the first
-    /// command that comes then, and every entry is executed.
+    /// All servers restart with more than a thousand log entries and no snapshot. They must execute every entry again.
+    ///
+    /// The first command after the restart commits all of these entries at once.
     func testALongLogIsExecutedAgain() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             let (clients, count) = ((0..<50).map { _ in cluster.makeClient() }, 25)
@@ -360,7 +375,8 @@ final class AdverseKeyValueTests: LabTestCase {
         }
     }
 
-    /// One server alone commits a command at once: before whoever submitted it begins to wait.
+    /// A single server commits each command at once, possibly before the handler starts to wait. The handler must not
+    /// miss the result.
     func testAClusterOfOne() {
         keyValue(KVServer.self, Clerk.self, servers: 1, isTimed: true, points: 3) { cluster in
             try await cluster.makeClient().put("k", "begin")
@@ -375,18 +391,18 @@ final class AdverseKeyValueTests: LabTestCase {
             }
             let duration = cluster.world.now - start
             if duration > limit {
-                // If no clerk had to ask twice, no answer was missed, and it is the commits that are slow.
+                // If no clerk had to retry, then no result was missed and the commits are slow.
                 let isMissed = cluster.requests(by: clients) > 2 * rounds * clients.count
                 try cluster.world.report(
                     LabFailure(
                         .tooSlow, nodes: [0], section: "8",
                         message: """
-                            3 clients took \(duration.inSeconds) s to append and get \(rounds) times each, though the \
-                            cluster is one server, which commits at once; \(limit.inSeconds) s are allowed.
+                            3 clients took \(duration.inSeconds) s for \(rounds) appends and gets each, although the \
+                            cluster is a single server, which can commit at once; the limit is \(limit.inSeconds) s.
                             """,
                         question: """
-                            Does the leader commit at once? Does a handler register before its command can be \
-                            executed, or notice that it has been executed already?
+                            Does a leader without followers commit at once? Does the handler register before its \
+                            command can be executed, or else notice that it has already been executed?
                             """
                     ).citing(isMissed ? nil : Rubric.speed))
             }
@@ -398,8 +414,8 @@ final class AdverseKeyValueTests: LabTestCase {
 }
 
 extension KVCluster {
-    /// Restarts leaders until this server, which must run, leads.
-    /// - Returns: whether it does.
+    /// Restarts leaders until the given server, which must be running, is elected.
+    /// - Returns: whether it was elected.
     fileprivate func makeLeader(_ server: Int) async throws -> Bool {
         for _ in 0..<20 {
             let leader = try await servers.checkOneLeader()
@@ -409,8 +425,8 @@ extension KVCluster {
         return false
     }
 
-    /// Figure 8, with three servers: a leader that is cut off appends entries, and commits them when it leads again.
-    /// The one that led in between doesn't know that, and has given a client's append one of these indexes.
+    /// Figure 8 with three servers. A leader that is cut off appends entries, and commits them when it is elected
+    /// again. The leader in between has meanwhile given one of these indexes to a client's append.
     fileprivate func waitWhereAnOlderEntryIsCommitted() async throws {
         let (writer, client) = (makeClient(), makeClient())
         try await writer.put("x", "begin")
@@ -427,7 +443,8 @@ extension KVCluster {
         setReach(of: client, to: [second])
         async let append: Void = client.append("x", " and more")
         try await world.wait(within: .seconds(3)) { servers.inspect(second)?.lastIndex ?? 0 > last }
-        // So no refusal deposes it: the first that it hears is what the other has committed.
+        // This keeps a rejection from deposing it: the first message that it receives contains the other leader's
+        // commits.
         let unheard = world.messages.drop(.requests(from: [second], to: Set(rest)))
         servers.heal()
         try await sleep(for: .milliseconds(300))
@@ -437,7 +454,7 @@ extension KVCluster {
         try await client.expect("begin and more", at: "x")
     }
 
-    /// Five clients read at once, while a round trip between servers takes longer than one of them takes to ask again.
+    /// Five clients read concurrently while a round trip between servers takes longer than a clerk takes to retry.
     fileprivate func readTogetherOnASlowNetwork() async throws {
         let leader = try await servers.checkOneLeader()
         let readers = (0..<5).map { _ in makeClient() }
@@ -452,16 +469,16 @@ extension KVCluster {
         throw LabFailure(
             .unanswered, nodes: [leader], section: "8",
             message: """
-                five clients began a get at once, and after 5 s not all of them have an answer. Nothing failed, but \
-                the answers of servers to each other took 40 ms longer.
+                five clients began a get at the same time, and some still have no answer after 5 s. Nothing failed, \
+                but replies between servers took 40 ms longer than usual.
                 """,
             question: """
-                A get that is asked for again begins anew. Does a leader let each request wait until its entry is \
-                executed, also when others come meanwhile, and does a clerk wait as long?
+                Does the leader keep each request waiting until its entry is executed, even if other requests arrive? \
+                Does the clerk wait long enough? A retried get starts from the beginning.
                 """)
     }
 
-    /// New clients ask a server, which can't answer, and are gone once they wait there.
+    /// New clients send requests to a server that cannot commit, and leave once their requests are waiting there.
     fileprivate func askAndLeave(_ server: Int, clients count: Int) async throws {
         let before = servers.inspect(server)?.lastIndex ?? 0
         let clients = (0..<count).map { _ in makeClient() }
@@ -469,7 +486,7 @@ extension KVCluster {
             setReach(of: client, to: [server])
             Task { try await client.append("gone", "never heard of") }
         }
-        // A clerk may try all others first.
+        // A clerk may try all other servers first.
         try await world.wait(within: .seconds(3)) { servers.inspect(server)?.lastIndex ?? 0 >= before + count }
         for client in clients { client.leave() }
     }
@@ -486,9 +503,9 @@ extension KVCluster {
     fileprivate func deafen(_ clients: [KVClient<Clerk>], until end: VirtualTime) async throws {
         while world.now < end {
             let deaf = clients[servers.random(below: clients.count)]
-            setHearing(of: deaf, isDeaf: true)
+            setReplies(to: deaf, areDropped: true)
             try await sleep(for: .milliseconds(300))
-            setHearing(of: deaf, isDeaf: false)
+            setReplies(to: deaf, areDropped: false)
             try await sleep(for: .milliseconds(50))
         }
     }

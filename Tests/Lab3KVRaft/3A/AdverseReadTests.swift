@@ -1,10 +1,10 @@
 import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
-/// Lab 3A: what a server may answer to a get without asking others.
+/// Lab 3A: a server must not answer a get from its own state.
 final class AdverseReadTests: LabTestCase {
-    /// A get waits on a leader that is cut off, while others elect another and write. All that the old one hears then
-    /// is a newer term: it gives up the get, and has no answer to it.
+    /// A get waits on a cut-off leader, which then learns of a newer term. The server must fail the get instead of
+    /// returning a stale value.
     func testAGetThatIsGivenUpHasNoAnswer() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             for round in 0..<4 {
@@ -13,7 +13,7 @@ final class AdverseReadTests: LabTestCase {
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
                 cluster.setReach(of: reader, to: [leader])
-                // From now on it asks the leader first.
+                // After this, the clerk tries the leader first.
                 try await reader.get("k")
                 cluster.servers.partition([[leader], others])
                 cluster.setReach(of: writer, to: others)
@@ -21,7 +21,7 @@ final class AdverseReadTests: LabTestCase {
                 let next = try await cluster.servers.checkOneLeader(among: others)
                 async let read: String = reader.get("k")
                 try await cluster.sleep(for: .milliseconds(50))
-                // A follower knows the term, and has no entries for it.
+                // A follower reports the new term, but sends no entries.
                 cluster.servers.partition([[leader, others.first { $0 != next }!], others])
                 try await cluster.sleep(for: .milliseconds(250))
                 cluster.servers.heal()
@@ -31,8 +31,8 @@ final class AdverseReadTests: LabTestCase {
         }
     }
 
-    /// The followers store a write, and their answers are on the way while they elect another leader and others write.
-    /// A get comes to the old leader, and then the answers. It commits the write, which says nothing about now.
+    /// Late replies let a deposed leader commit an old write. It must not treat that commit as permission to answer a
+    /// newer get.
     func testAnEarlierWriteVouchesForNoGet() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             for round in 0..<2 {
@@ -43,14 +43,14 @@ final class AdverseReadTests: LabTestCase {
                 cluster.setReach(of: writer, to: others)
                 for client in [early, reader] {
                     cluster.setReach(of: client, to: [leader])
-                    // From now on it asks the leader first.
+                    // After this, the clerk tries the leader first.
                     try await client.get("k")
                 }
                 let messages = cluster.world.messages
                 let answers = messages.hold(.replies(from: Set(others), to: [leader]))
                 async let write: Void = early.put("other", "\(round)")
                 try await cluster.sleep(for: .milliseconds(50))
-                // A second copy of the write would stand in the log where nobody else has it.
+                // A retry of the write would add an entry that no other server has.
                 cluster.setReach(of: early, to: [])
                 messages.drop(.requests(from: [leader], to: Set(others)))
                 messages.drop(.requests(from: Set(others), to: [leader]))
@@ -66,8 +66,8 @@ final class AdverseReadTests: LabTestCase {
         }
     }
 
-    /// A follower that doesn't hear its leader any more is elected, though all others have heard that a moment ago, and
-    /// clients write at once. That the old leader has just been followed says nothing about now.
+    /// A new leader is elected just after a majority has acknowledged the old one. The old leader must not answer gets
+    /// from its own state.
     func testFollowersMayElectAnotherAtOnce() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             for round in 0..<4 {
@@ -76,7 +76,7 @@ final class AdverseReadTests: LabTestCase {
                 let leader = try await cluster.servers.checkOneLeader()
                 let (rival, others) = ((leader + 1) % cluster.size, (0..<cluster.size).filter { $0 != leader })
                 cluster.setReach(of: reader, to: [leader])
-                // From now on it asks the leader first.
+                // After this, the clerk tries the leader first.
                 try await reader.get("k")
                 cluster.servers.setLink(from: leader, to: rival, isUp: false)
                 cluster.servers.setLink(from: rival, to: leader, isUp: false)

@@ -1,10 +1,10 @@
 import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
-/// Lab 3A: what may be a key, and a value.
+/// Lab 3A: keys and values can be any text.
 final class AdverseTextTests: LabTestCase {
-    /// Keys and values are empty, or have spaces, line breaks and quotation marks in them, and are there again when all
-    /// servers have restarted. Long values that are appended at the same time don't mix.
+    /// Keys and values that are empty or contain spaces, line breaks or quotation marks must survive a restart. Long
+    /// concurrent appends must not interleave.
     func testAnyTextIsAKeyAndAValue() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             try await cluster.expectAnyText()

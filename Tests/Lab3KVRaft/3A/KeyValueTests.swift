@@ -4,29 +4,29 @@ import Lab3KVRaftSolution
 
 /// Lab 3A: a linearizable key/value store without snapshots. These are MIT's tests.
 final class KeyValueTests: LabTestCase {
-    /// One client.
+    /// One client appends and reads, and must always get the value that it wrote.
     func testBasic() {
         keyValue(KVServer.self, Clerk.self, points: 3) { try await $0.run(ClientLoad()) }
     }
 
-    /// A thousand appends one after the other take at most a third of a heartbeat interval each.
+    /// One client makes a thousand sequential appends on three servers, and must complete at least 30 a second.
     func testSpeed() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { try await $0.measureSpeed() }
     }
 
-    /// Five clients.
+    /// Five clients append and read concurrently, and each must get the values that it wrote.
     func testConcurrent() {
         keyValue(KVServer.self, Clerk.self, points: 3) { try await $0.run(ClientLoad(clients: 5)) }
     }
 
-    /// Messages are lost.
+    /// Five clients append and read over a network that loses messages. Every write must take effect once.
     func testUnreliable() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, points: 3) {
             try await $0.run(ClientLoad(clients: 5))
         }
     }
 
-    /// Five clients append to one key while messages are lost: each append is there once, and in its client's order.
+    /// Five clients append to one key while messages are lost. Each append must appear once, in its client's order.
     func testUnreliableOneKey() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isUnreliable: true, points: 3) { cluster in
             let reader = cluster.makeClient()
@@ -45,12 +45,14 @@ final class KeyValueTests: LabTestCase {
                         throw LabFailure(
                             .wrongValue, nodes: [client.machineNumber],
                             message: """
-                                of \(clients.count) clients with \(times) appends each, C\(client.number)'s \
-                                '\(wanted)' stands \(value.ranges(of: wanted).count) times in the value, or before an \
-                                earlier one of its own.
+                                \(clients.count) clients made \(times) appends each. C\(client.number)'s '\(wanted)' \
+                                must appear once, after that client's earlier appends, but it is missing, repeated or \
+                                out of order: it appears \(value.ranges(of: wanted).count) times.
                                 """,
-                            question:
-                                "A clerk asks again when a reply is lost: how does a server know the same append again?"
+                            question: """
+                                A clerk retries when a reply is lost. Does the server recognise the retry as a \
+                                duplicate?
+                                """
                         )
                     }
                     rest = rest[place.upperBound...]
@@ -59,7 +61,8 @@ final class KeyValueTests: LabTestCase {
         }
     }
 
-    /// A minority answers nobody; what was asked of it is done once the network is whole again.
+    /// Servers in a minority partition must not answer. The requests that wait there must complete after the network
+    /// heals.
     func testOnePartition() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let reader = cluster.makeClient()
@@ -90,10 +93,10 @@ final class KeyValueTests: LabTestCase {
                 throw LabFailure(
                     .unexpectedAnswer, nodes: minority, section: "8",
                     message: """
-                        \(cluster.servers.names(minority)) answered a client, though they can't talk to a majority of \
-                        \(cluster.size) servers: they can't know what the others have done since.
+                        \(cluster.servers.names(minority)) answered a client without being able to reach a majority of \
+                        the \(cluster.size) servers, which may have executed newer commands.
                         """,
-                    question: "Does every command go through the log, a get too, before its client is answered?")
+                    question: "Does every command, including a get, go through the log before the server answers it?")
             }
             try await inMajority.expect("14", at: "1")
             try await inMajority.put("1", "16")
@@ -104,7 +107,7 @@ final class KeyValueTests: LabTestCase {
             cluster.setReach(of: asker, to: Array(0..<cluster.size))
             try await cluster.sleep(for: cluster.servers.electionTimeout)
             try await cluster.expectAnswers(isWritten: isWritten, isRead: isRead, after: minority)
-            // Only the mit profile comes here without the get's answer.
+            // Only the mit profile reaches this line without an answer to the get.
             if !isRead.isSet { asker.leave() }
             try await write
             if isRead.isSet { try await read }
@@ -112,48 +115,50 @@ final class KeyValueTests: LabTestCase {
         }
     }
 
-    /// One client, and partitions that come and go.
+    /// One client appends and reads while the partitions keep changing. Its history must be linearizable.
     func testManyPartitionsOneClient() {
         keyValue(KVServer.self, Clerk.self, points: 3) { try await $0.run(ClientLoad(partitions: true)) }
     }
 
-    /// Five clients, and partitions that come and go.
+    /// Five clients append and read while the partitions keep changing. Their history must be linearizable.
     func testManyPartitionsManyClients() {
         keyValue(KVServer.self, Clerk.self, points: 3) { try await $0.run(ClientLoad(clients: 5, partitions: true)) }
     }
 
-    /// All servers crash and restart, one client.
+    /// All servers crash and restart between rounds of one client's operations. No write may be lost.
     func testPersistOneClient() {
         keyValue(KVServer.self, Clerk.self, points: 3) { try await $0.run(ClientLoad(crashes: true)) }
     }
 
-    /// All servers crash and restart, five clients.
+    /// All servers crash and restart between rounds of five clients' operations. No write may be lost.
     func testPersistConcurrent() {
         keyValue(KVServer.self, Clerk.self, points: 3) { try await $0.run(ClientLoad(clients: 5, crashes: true)) }
     }
 
-    /// Crashes, and messages lost.
+    /// Five clients work through lost messages and restarts of all servers. No write may be lost or repeated.
     func testPersistConcurrentUnreliable() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, points: 3) {
             try await $0.run(ClientLoad(clients: 5, crashes: true))
         }
     }
 
-    /// Crashes and partitions.
+    /// Five clients work through partitions and restarts of all servers. No write may be lost or repeated.
     func testPersistPartition() {
         keyValue(KVServer.self, Clerk.self, points: 3) {
             try await $0.run(ClientLoad(clients: 5, crashes: true, partitions: true))
         }
     }
 
-    /// Crashes, partitions, and messages lost.
+    /// Five clients work through lost messages, partitions and restarts of all servers. No write may be lost or
+    /// repeated.
     func testPersistPartitionUnreliable() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, points: 3) {
             try await $0.run(ClientLoad(clients: 5, crashes: true, partitions: true))
         }
     }
 
-    /// Fifteen clients that share their keys, seven servers, and everything goes wrong.
+    /// Fifteen clients share keys on seven servers, with lost messages, partitions and restarts. The history must be
+    /// linearizable.
     func testPersistPartitionUnreliableLinearizable() {
         keyValue(KVServer.self, Clerk.self, servers: 7, isUnreliable: true, points: 5) {
             try await $0.run(ClientLoad(clients: 15, crashes: true, partitions: true, sharedKeys: true))
@@ -162,8 +167,8 @@ final class KeyValueTests: LabTestCase {
 }
 
 extension KVCluster {
-    /// A put and a get that were waiting for a minority must end, now that the network has been healed for a second.
-    /// MIT's tester checks only the put.
+    /// Checks that a put and a get that waited on a minority complete, a second after the network healed. MIT's tester
+    /// checks only the put.
     fileprivate func expectAnswers(isWritten: Flag, isRead: Flag, after minority: [Int]) async throws {
         let limit = Duration.seconds(3)
         world.enforces(servers.electionTimeout + limit, .tooSlow)
@@ -172,12 +177,12 @@ extension KVCluster {
         let slip = LabFailure(
             .tooSlow, nodes: minority, section: "8",
             message: """
-                a \(isWritten.isSet ? "get" : "put") that was waiting for a minority had no answer 4 s after the \
-                network was healed.
+                a \(isWritten.isSet ? "get" : "put") that was waiting on a minority had no answer 4 s after the \
+                network healed.
                 """,
             question: """
-                A request that waits on a deposed leader must be refused, so that the clerk asks another server: when \
-                does that server notice, and does the clerk give up waiting by itself?
+                Does a deposed leader fail its waiting requests, so that the clerk tries another server? Does the \
+                clerk have a timeout of its own?
                 """)
         if !isWritten.isSet {
             try await report(delay: slip) { isWritten.isSet }

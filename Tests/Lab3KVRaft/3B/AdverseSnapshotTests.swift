@@ -6,7 +6,8 @@ import Lab3KVRaftSolution
 final class AdverseSnapshotTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .keyValue }
 
-    /// Servers lose their power right after they save, between the saves of a snapshot too.
+    /// Servers lose power right after a save, including between two saves. The snapshot and the log on disk must always
+    /// match.
     func testCrashDuringSnapshot() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 300, points: 5) { cluster in
             cluster.servers.nemesis.longestOutage = .milliseconds(200)
@@ -17,7 +18,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// Snapshots arrive twice and late, while the log goes on. At last it is the refusal of one that is late.
+    /// Snapshots arrive twice and late while the log grows, and the rejection of one arrives in a later term. Every
+    /// follower must catch up.
     func testRepeatedAndLateSnapshots() {
         raft(Raft.self, servers: 3, points: 5) { cluster in
             cluster.conditions.duplication = 0.5
@@ -28,16 +30,17 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A follower that lacks what its leader has no more, and can't answer, is sent the snapshot again and again. It
-    /// hears its leader, and so has no reason for an election. Later it has held some, and only one answer to the
-    /// snapshot tells of their terms.
+    /// A follower whose replies are lost receives the leader's snapshot repeatedly. InstallSnapshot must reset its
+    /// election timer.
+    ///
+    /// Later the follower starts elections, and the leader learns the new term only from one reply to InstallSnapshot.
     func testAMuteFollowerThatNeedsASnapshot() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 5
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
             let mute = (leader + 1) % 3
-            // It is down meanwhile, since alone it would begin terms of its own.
+            // Crash the server, because it would start new terms if it were only disconnected.
             cluster.crash(mute)
             for number in 0..<20 { try await cluster.agree(on: "with two, \(number)", servers: 2, retry: true) }
             for server in 0..<3 where server != mute { cluster.setLink(from: mute, to: server, isUp: false) }
@@ -57,8 +60,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A leader of an older term, who hears nobody, sends snapshots: whoever has come to a newer term takes none of
-    /// them.
+    /// A leader of an older term sends snapshots. The receiver must reject them, and must not reset its election timer.
     func testSnapshotsOfAnOlderTermChangeNothing() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 5
@@ -84,7 +86,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
                         cluster.tookStaleSnapshot(behind, its.term, its.snapshotIndex, from: leader, term))
                 }
             }
-            // A server with PreVote begins no term without asking first, and so may follow this leader.
+            // A server with PreVote does not increase its term on its own, so it may still follow this leader.
             guard let its = cluster.inspect(behind), let leaders = cluster.inspect(leader), leaders.role == .leader,
                 its.term > leaders.term
             else { return }
@@ -92,8 +94,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// What a client asked before it was cut off is asked again when many others have written, and every server has
-    /// restarted from a snapshot, and from another one that was taken since.
+    /// Clients retry appends after every server has restarted from two successive snapshots. The duplicate table must
+    /// survive both.
     func testDuplicatesAcrossSnapshots() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 200, isTimed: true, points: 5) { cluster in
             let clients = (0..<3).map { _ in cluster.makeClient() }
@@ -107,9 +109,11 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A leader that was cut off takes a write, and then its successor's snapshot, which stands for that index, too.
-    /// But what was committed there is another's: the write is yet to be done. Nor does the snapshot answer a
-    /// get: more was written after it.
+    /// A write and a get wait on a deposed leader when a snapshot that covers their indexes arrives. The server must
+    /// not answer either from the snapshot.
+    ///
+    /// Other commands were committed at those indexes, so the write has not been executed. The snapshot is also too old
+    /// for the get, because more was written after it.
     func testASnapshotAnswersNobody() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 200, isTimed: true, points: 4) { cluster in
             for round in 0..<8 {
@@ -134,14 +138,14 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// Many commands are committed at one moment, each of which makes a snapshot, and then the power fails everywhere:
-    /// what a snapshot is named after is what is in it.
+    /// Twenty commands commit together, each triggers a snapshot, and all servers crash. Each snapshot must contain
+    /// exactly the commands up to its index.
     func testSnapshotsAmongManyCommands() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1, isTimed: true, points: 3) { cluster in
             let clients = (0..<20).map { _ in cluster.makeClient() }
             for round in 0..<10 {
                 try await cluster.each(clients) { try await $0.append("\($0.number)", " \(round)") }
-                // The followers hear of the commits with the next heartbeat.
+                // The followers learn of the commits from the next heartbeat.
                 try await cluster.sleep(for: .milliseconds(200))
                 for server in 0..<cluster.size { cluster.servers.crash(server) }
                 cluster.servers.startAll()
@@ -151,12 +155,12 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// The power fails everywhere when there is one command only, and a snapshot of it.
+    /// All servers crash when their snapshots cover only the first command. They must restore that command's value.
     func testASnapshotOfTheFirstEntry() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1, isTimed: true, points: 1) { cluster in
             let client = cluster.makeClient()
             try await client.put("k", "the first")
-            // The followers hear of the commit with the next heartbeat.
+            // The followers learn of the commit from the next heartbeat.
             try await cluster.sleep(for: .milliseconds(200))
             for server in 0..<cluster.size { cluster.servers.crash(server) }
             cluster.servers.startAll()
@@ -164,7 +168,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// Clients only read. What the store holds stays the same, but the log grows, so snapshots are due as ever.
+    /// A client only reads. Gets also fill the log, so the servers must still take snapshots.
     func testSnapshotsWhileClientsOnlyRead() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 300, isTimed: true, points: 3) { cluster in
             let client = cluster.makeClient()
@@ -174,7 +178,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// The store grows far beyond what a log may take. Its snapshots cost more and more, and are due as ever.
+    /// The store grows to thirty times `maxRaftState`, and then gets long keys. The log must stay short.
     func testALargeStoreHasAShortLog() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 500, isTimed: true, points: 2) { cluster in
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 150))
@@ -183,7 +187,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
                 try await cluster.sleep(for: .milliseconds(20))
                 try cluster.expectSizes()
             }
-            // Keys take room, too.
+            // Keys also take up space.
             for _ in 0..<30 {
                 try await client.put(String(repeating: "k", count: 350), "")
                 try await cluster.sleep(for: .milliseconds(20))
@@ -192,7 +196,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// Clients put long values, and whenever one has its answer, others wait. Logs stay short all the same.
+    /// Clients put long values, and some request is always waiting. The servers must still take snapshots.
     func testSnapshotsWhileOthersWait() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 2000, isTimed: true, points: 3) { cluster in
             let value = String(repeating: "v", count: 1000)
@@ -205,8 +209,10 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// All servers have everything when they restart. Whoever leads then keeps its snapshot to itself, also when one
-    /// comes back with too few entries behind it, or wrong ones, or when the answer to an older snapshot comes late.
+    /// A new leader must not send its snapshot to a follower that already has it and lacks only later entries, or none.
+    ///
+    /// This also holds if the follower has conflicting entries after the snapshot, or if its reply to an older snapshot
+    /// arrives late.
     func testANewLeaderSendsNobodyItsSnapshot() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 3) { cluster in
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 2000))
@@ -214,7 +220,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
                 try await client.put("\(number)", value)
                 try await cluster.sleep(for: .milliseconds(50))
             }
-            // Who was behind for a moment needs a snapshot, and may get it in small parts: then nothing can be said.
+            // A follower that fell behind needs a snapshot and may still be receiving it in chunks, which would spoil
+            // the count.
             let haveAll = try await cluster.world.wait(within: .seconds(5)) {
                 Set((0..<cluster.size).map { cluster.servers.inspect($0)?.commitIndex }).count == 1
             }
@@ -225,7 +232,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             let end = cluster.servers.inspect(0)?.lastIndex ?? 0
             try await cluster.servers.checkOneLeader()
             try await cluster.sleep(for: .seconds(1))
-            let purpose = "elect a leader and stay idle, when all have the same snapshot of 80,000 bytes"
+            let purpose = "elect a leader and stay idle when all servers have the same snapshot of 80,000 bytes"
             try cluster.servers.expectBytes(cluster.servers.bytesSent - before, within: 0...40_000, to: purpose)
             for isWrong in [false, true] {
                 try await cluster.bringBack(withWrongEntries: isWrong, behind: end, by: client)
@@ -234,8 +241,10 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A snapshot with a very long value comes to a server that was cut off, over a network that repeats and reorders.
-    /// It takes the place of all that the server had, and had answered; then that one leads, and is asked.
+    /// A snapshot with a 98,000-byte value reaches a follower over a network that duplicates and reorders requests. It
+    /// must replace the follower's whole state.
+    ///
+    /// The follower then becomes the leader, and a client reads the values from it.
     func testALargeSnapshotReplacesAll() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 20_000, isTimed: true, points: 3) { cluster in
             let (client, part) = (cluster.makeClient(), cluster.world.randomWord(length: 7000))
@@ -262,23 +271,24 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// Keys and values are empty, or have spaces, line breaks and quotation marks in them, and come back from a
-    /// snapshot as they were.
+    /// Keys and values that are empty or contain spaces, line breaks or quotation marks must be restored unchanged from
+    /// a snapshot.
     func testAnyTextComesBackFromASnapshot() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 100, isTimed: true, points: 3) {
             try await $0.expectAnyText()
         }
     }
 
-    /// Every entry makes a snapshot, and a service that lags gets one in place of what it has not seen yet.
+    /// With a `maxRaftState` of 1, every entry triggers a snapshot. The store must stay correct through crashes,
+    /// partitions and lost messages.
     func testASnapshotForEachEntry() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, maxRaftState: 1, points: 4) {
             try await $0.run(ClientLoad(clients: 3, crashes: true, partitions: true), isSizeChecked: false)
         }
     }
 
-    /// One leader follows the other, each for a few round trips, and there is a snapshot after every few entries: it
-    /// meets logs that are longer, shorter, and of newer terms.
+    /// Raft only: the leader changes every few round trips, with frequent snapshots. Followers must install them
+    /// correctly over longer, shorter and newer logs.
     func testSnapshotsOfOneLeaderAfterAnother() {
         raft(Raft.self, servers: 3, points: 4, timeLimit: .seconds(800)) { cluster in
             cluster.snapshotInterval = 2 + cluster.random(below: 3)
@@ -286,16 +296,18 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// The same with the store and its clients.
+    /// The leader changes every few round trips while clients use a store that takes snapshots. The history must be
+    /// linearizable.
     func testClientsOfOneLeaderAfterAnother() {
         keyValue(
             KVServer.self, Clerk.self, servers: 3, maxRaftState: 200, isTimed: true, points: 3, timeLimit: .seconds(400)
         ) {
-            try await $0.runSuccession(elections: 50)
+            try await $0.runLeaderChurn(elections: 50)
         }
     }
 
-    /// Everything at once on the Raft level: crashes at saves, cuts, partitions, and messages lost, repeated and late.
+    /// Raft only: random crashes, including crashes between saves, combine with partitions and lost, duplicated and
+    /// late messages. Raft's invariants must hold.
     func testSnapshotsInChaos() {
         raft(Raft.self, servers: 5, points: 6) { cluster in
             cluster.snapshotInterval = 7
@@ -309,7 +321,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 }
 
 extension KVCluster {
-    /// A follower's first answers are held up until it has long caught up, and its leader has newer snapshots.
+    /// Holds a follower's first replies until it has caught up and the leader has newer snapshots.
     fileprivate func answerASnapshotLate(by client: KVClient<Clerk>) async throws {
         setReach(of: client, to: Array(0..<size))
         let leader = try await servers.checkOneLeader()
@@ -320,7 +332,7 @@ extension KVCluster {
         let late = world.messages.hold(answers)
         servers.start(behind)
         try await sleep(for: .milliseconds(250))
-        // The newer rule decides.
+        // The newer rule takes precedence.
         world.messages.delay(answers, by: .zero)
         for number in 0..<3 {
             try await sleep(for: .milliseconds(300))
@@ -336,10 +348,10 @@ extension KVCluster {
         try await sleep(for: .seconds(1))
         try servers.expectBytes(
             servers.bytesSent - before, within: 0...40_000,
-            to: "stay idle when old answers of S\(behind) arrive, which has since confirmed all of the 80,000 bytes")
+            to: "stay idle when old replies arrive from S\(behind), which has since acknowledged all 80,000 bytes")
     }
 
-    /// Restarts the others with clocks that nearly stand still, so that a server is the first whose timer runs out.
+    /// Restarts the other servers with very slow clocks, so that the given server's election timer expires first.
     fileprivate func prefer(_ heir: Int) async throws {
         let others = (0..<size).filter { $0 != heir }
         for server in others {
@@ -350,8 +362,9 @@ extension KVCluster {
         for server in others { servers.setClockRate(1, of: server) }
     }
 
-    /// A leader comes back without the last entry, and perhaps with wrong ones, to a leader that has all it needs.
-    /// - Parameter end: where the logs ended when the servers last restarted all.
+    /// Reconnects an old leader that lacks the last entry and may have conflicting ones. The new leader's log has all
+    /// the entries that it needs.
+    /// - Parameter end: the last log index when all servers last restarted.
     fileprivate func bringBack(withWrongEntries: Bool, behind end: Int, by client: KVClient<Clerk>) async throws {
         let stranded = makeClient()
         try await stranded.put("k", "with all")
@@ -365,17 +378,17 @@ extension KVCluster {
         stranded.leave()
         write.cancel()
         try await client.put("k", "in its place")
-        // The next leader knows nothing of the one that is away, and begins at the end of its own log.
+        // The next leader knows nothing about the disconnected server, and starts at the end of its own log.
         servers.restart(try await servers.checkOneLeader(among: others))
         try await servers.checkOneLeader(among: others)
         let before = servers.bytesSent
         servers.connect(leader)
         try await sleep(for: .seconds(2))
-        // Who has taken another snapshot meanwhile may have to send it.
+        // A server that has taken another snapshot in the meantime may have to send it.
         guard others.allSatisfy({ servers.inspect($0)?.snapshotIndex ?? .max <= end }) else { return }
         try servers.expectBytes(
             servers.bytesSent - before, within: 0...40_000,
-            to: "bring back S\(leader), which has the same snapshot of 80,000 bytes and needs only entries behind it")
+            to: "catch up S\(leader), which has the same snapshot of 80,000 bytes and needs only the entries after it")
     }
 
     fileprivate func restartWhileDeaf(_ clients: [KVClient<Clerk>], _ round: Int, _ others: [KVClient<Clerk>])
@@ -383,35 +396,35 @@ extension KVCluster {
     {
         // Long enough for the write to be executed, too short for its reply.
         try await sleep(for: .microseconds(200 + servers.random(below: 3000)))
-        for client in clients { setHearing(of: client, isDeaf: true) }
+        for client in clients { setReplies(to: client, areDropped: true) }
         for count in [5, 1] {
             try await each(others) { other in
                 for number in 0..<count { try await other.put("of \(other.number)", "\(round) \(number)") }
             }
             for server in 0..<size { servers.restart(server) }
         }
-        for client in clients { setHearing(of: client, isDeaf: false) }
+        for client in clients { setReplies(to: client, areDropped: false) }
     }
 }
 
 extension RaftCluster {
-    /// A server that receives nothing but snapshots from the leader of an older term must go on with its elections.
+    /// Checks that a server keeps starting elections while it receives only snapshots from the leader of an older term.
     fileprivate func expectElections(by server: Int, despite leader: Int) async throws {
         let limit = Duration.seconds(4)
         world.enforces(limit, .staleSnapshotAccepted)
         guard try await waitsBeforeElections(of: server, count: 2, within: limit).isEmpty else { return }
-        // If elections come after all, the snapshots do not hold them up, and the timeouts are just long.
+        // If elections do start later, then the snapshots are not delaying them and the timeouts are just long.
         let isHeldUp = try await waitsBeforeElections(of: server, count: 1, within: limit * 3).isEmpty
         try world.report(
             LabFailure(
                 isHeldUp ? .staleSnapshotAccepted : .unsuitableTimeout, nodes: [server, leader],
                 term: status(of: server)?.term, section: "5.2",
                 message: """
-                    S\(server) started fewer than two elections in 4 s, though it receives only snapshots from \
-                    S\(leader), which leads an older term. \(situation)
+                    S\(server) started fewer than two elections in 4 s, although it receives only snapshots from \
+                    S\(leader), the leader of an older term. \(situation)
                     """,
                 question: isHeldUp
-                    ? "Only requests of the current leader reset the election timer: is that so for InstallSnapshot?"
+                    ? "Does InstallSnapshot reset the election timer only if it comes from the current leader?"
                     : "How long does a candidate wait before its next election?"))
     }
 
@@ -421,17 +434,17 @@ extension RaftCluster {
         LabFailure(
             .staleSnapshotAccepted, nodes: [server, leader], term: term, index: index, section: "7",
             message: """
-                S\(server) is in term \(term), and took a snapshot up to index \(index) from S\(leader), who leads the \
-                older term \(older).
+                S\(server) is in term \(term), but installed a snapshot up to index \(index) from S\(leader), the \
+                leader of the older term \(older).
                 """,
             question: """
-                InstallSnapshot is a request like the others: what does its receiver look at first, and what does it \
-                answer if the sender's term is older than its own (Figure 13, step 1)?
+                Does the InstallSnapshot handler check the term first, and reject a request from an older term (Figure \
+                13, step 1)?
                 """)
     }
 
-    /// Of three servers, one needs a snapshot, and refuses it, for it is in a newer term. One refusal deposes the
-    /// leader, and the others arrive when it leads again.
+    /// One of three servers needs a snapshot, but rejects it because it is in a newer term. One rejection deposes the
+    /// leader, and the others arrive after it has been elected again.
     fileprivate func hearLateOfARefusedSnapshot() async throws {
         let leader = try await checkOneLeader()
         let (behind, third) = ((leader + 1) % size, (leader + 2) % size)
@@ -440,11 +453,11 @@ extension RaftCluster {
         messages.drop(.requests(from: [behind], to: [leader, third]))
         let unheard = messages.drop(toBehind)
         for number in 0..<20 { try await agree(on: "with two, \(number)", servers: size - 1, retry: true) }
-        // A server with PreVote begins no term alone, and there is nothing to see.
+        // A server with PreVote does not increase its term on its own, so this case cannot arise.
         guard try await world.wait(within: .seconds(2), until: { status(of: behind)?.term ?? 0 > term }) else {
             return messages.endAll()
         }
-        // So the same leader is elected, in a term that is the newest of all.
+        // This makes the same leader win the election for the newest term.
         for server in [behind, third] { setClockRate(0.05, of: server) }
         let refusals = messages.hold(.replies(from: [behind], to: [leader]))
         unheard.end()
@@ -463,13 +476,14 @@ extension RaftCluster {
             LabFailure(
                 kind, nodes: [behind, leader], index: index, section: "7",
                 message: """
-                    S\(behind) had refused a snapshot of term \(term), and S\(leader) learned that when it led a later \
-                    term. All have been able to talk for \(time.inSeconds) s since, and S\(behind)'s service has what \
-                    was committed up to index \(lastApplied(on: behind)) only, and not up to \(index). \(situation)
+                    S\(behind) rejected a snapshot of term \(term), and S\(leader) received the rejection as the \
+                    leader of a later term. All servers have been connected for \(time.inSeconds) s since then, but \
+                    S\(behind) has applied entries only up to index \(lastApplied(on: behind)) instead of \(index). \
+                    \(situation)
                     """,
                 question: """
-                    The refusal of a snapshot looks like a confirmation, but for its term. Does a leader check in \
-                    which term it sent the request, before it believes that the follower has the snapshot?
+                    Only the term distinguishes a rejected snapshot from an installed one. Does the leader ignore a \
+                    reply to a request that it sent in an earlier term?
                     """)
         }
     }

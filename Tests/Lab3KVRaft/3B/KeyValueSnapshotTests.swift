@@ -1,10 +1,11 @@
 import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
-/// Lab 3B: the key/value store takes snapshots, so that Raft's state stays below eight times `maxRaftState`. These are
+/// Lab 3B: the key/value store takes snapshots, which keep Raft's state within eight times `maxRaftState`. These are
 /// MIT's tests.
 final class KeyValueSnapshotTests: LabTestCase {
-    /// A server that was away gets a snapshot from one that has no log of what it missed.
+    /// A partitioned server misses entries that the others compact. It must catch up from a snapshot and then serve as
+    /// part of the only majority.
     func testSnapshotRPC() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 4) { cluster in
             let client = cluster.makeClient()
@@ -32,7 +33,7 @@ final class KeyValueSnapshotTests: LabTestCase {
         }
     }
 
-    /// Eight hundred operations on one key: logs and snapshots stay small.
+    /// One client performs 800 operations on one key. The log and the snapshot must stay small.
     func testSnapshotSize() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 4) { cluster in
             let client = cluster.makeClient()
@@ -49,49 +50,53 @@ final class KeyValueSnapshotTests: LabTestCase {
         }
     }
 
-    /// As fast as without snapshots.
+    /// One client makes a thousand sequential appends while the servers take snapshots, and must complete at least 30 a
+    /// second.
     func testSpeed() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 3) {
             try await $0.measureSpeed()
         }
     }
 
-    /// All servers crash and restart, one client.
+    /// All servers restart from snapshots between rounds of one client's operations. No write may be lost.
     func testSnapshotRecover() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 1000, points: 3) {
             try await $0.run(ClientLoad(crashes: true))
         }
     }
 
-    /// All servers crash and restart, twenty clients.
+    /// All servers restart from snapshots between rounds of twenty clients' operations. No write may be lost.
     func testSnapshotRecoverManyClients() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 1000, points: 3) {
             try await $0.run(ClientLoad(clients: 20, crashes: true))
         }
     }
 
-    /// Messages are lost.
+    /// Five clients work over a network that loses messages while the servers take snapshots. Every write must take
+    /// effect once.
     func testSnapshotUnreliable() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, maxRaftState: 1000, points: 3) {
             try await $0.run(ClientLoad(clients: 5))
         }
     }
 
-    /// Messages are lost, and all servers crash and restart.
+    /// Five clients work through lost messages and restarts from snapshots. No write may be lost or repeated.
     func testSnapshotUnreliableRecover() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, maxRaftState: 1000, points: 3) {
             try await $0.run(ClientLoad(clients: 5, crashes: true))
         }
     }
 
-    /// Messages lost, crashes, partitions.
+    /// Five clients work through lost messages, partitions and restarts from snapshots. No write may be lost or
+    /// repeated.
     func testSnapshotUnreliableRecoverConcurrentPartition() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, maxRaftState: 1000, points: 3) {
             try await $0.run(ClientLoad(clients: 5, crashes: true, partitions: true))
         }
     }
 
-    /// Fifteen clients that share their keys, seven servers, and everything goes wrong.
+    /// Fifteen clients share keys on seven servers, with snapshots, lost messages, partitions and restarts. The history
+    /// must be linearizable.
     func testSnapshotUnreliableRecoverConcurrentPartitionLinearizable() {
         keyValue(KVServer.self, Clerk.self, servers: 7, isUnreliable: true, maxRaftState: 1000, points: 5) {
             try await $0.run(ClientLoad(clients: 15, crashes: true, partitions: true, sharedKeys: true))

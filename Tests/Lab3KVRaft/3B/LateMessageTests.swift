@@ -1,12 +1,13 @@
 import Lab2RaftSolution
 import Lab3KVRaftGrading
 
-/// Lab 3B: what comes late to a log that was shortened meanwhile, what comes to a cluster that rests, and what comes in
-/// a row.
+/// Lab 3B: messages that reach a log after it has been compacted, snapshots in an idle cluster, and snapshots in quick
+/// sequence.
 final class LateMessageTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .keyValue }
 
-    /// Requests that arrive twice and late begin before the receiver's snapshot, and end before it or after it.
+    /// Late and duplicated AppendEntries requests begin before the receiver's snapshot. The receiver must skip the
+    /// entries that the snapshot covers.
     func testLateRequestsAcrossSnapshots() {
         raft(Raft.self, servers: 3, points: 4) { cluster in
             cluster.snapshotInterval = 3
@@ -22,8 +23,11 @@ final class LateMessageTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A follower that can't answer takes snapshots, while the leader's service is slow and takes none: each request
-    /// begins where the leader's last news of it ends, before the follower's snapshot, and brings entries after it.
+    /// A follower whose replies are lost takes snapshots, so the leader's requests begin before them. The follower must
+    /// still accept the new entries.
+    ///
+    /// The leader's service is slow and takes no snapshots, so each request begins at the last entry that the follower
+    /// acknowledged.
     func testRequestsBeginBeforeTheSnapshot() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             for round in 0..<3 {
@@ -37,7 +41,7 @@ final class LateMessageTests: LabTestCase, HasRubric {
                     _ = cluster.submit("round \(round), \(number)", to: leader)
                     try await cluster.sleep(for: .milliseconds(110))
                 }
-                // From now on the leader needs the follower that it has not heard for so long.
+                // From now on, the leader needs the follower whose replies were lost.
                 cluster.disconnect(third)
                 _ = cluster.submit("round \(round), without S\(third)", to: leader)
                 try await cluster.sleep(for: .milliseconds(150))
@@ -49,9 +53,10 @@ final class LateMessageTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A follower can't tell its leader that it has the first entry of a new term, and takes a snapshot that ends
-    /// there. The leader's service is slow and takes none. So its requests begin before that snapshot, in an older
-    /// term.
+    /// A follower's snapshot ends at the first entry of a new term, and the leader's requests begin in an older term.
+    /// The follower must accept them.
+    ///
+    /// The follower's replies are lost, and the leader's service is slow and takes no snapshots.
     func testASnapshotEndsWhereTheTermChanges() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             let interval = 3
@@ -67,7 +72,7 @@ final class LateMessageTests: LabTestCase, HasRubric {
             cluster.setLink(from: mute, to: leader, isUp: false)
             _ = cluster.submit("the first of its term", to: leader)
             try await cluster.sleep(for: .milliseconds(300))
-            // From now on the leader needs the follower that it has not heard for so long.
+            // From now on, the leader needs the follower whose replies were lost.
             cluster.disconnect(third)
             cluster.setLink(from: mute, to: leader, isUp: true)
             try await cluster.expectCommit(of: "with S\(mute)", by: leader, with: mute)
@@ -75,8 +80,8 @@ final class LateMessageTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A follower whose answers take long gets one snapshot after the other, sometimes two at once. Then one comes to a
-    /// candidate, from the leader of its term.
+    /// A follower with slow replies receives a newer snapshot with each heartbeat, sometimes two at once, and later one
+    /// as a candidate. It must apply them in order.
     func testOneSnapshotAfterAnother() {
         raft(Raft.self, servers: 3, points: 4) { cluster in
             let behind = try await cluster.sendOneSnapshotAfterAnother()
@@ -85,18 +90,21 @@ final class LateMessageTests: LabTestCase, HasRubric {
         }
     }
 
-    /// One follower's answers reach the leader at the instant of its heartbeats: it commits, and takes a snapshot,
-    /// while an older one is about to leave for the other follower.
+    /// The leader takes a new snapshot just as an older one is about to be sent. The bytes that it sends must match the
+    /// index in the request.
+    ///
+    /// One follower's replies arrive at the instant of the leader's heartbeats, so the leader commits and takes a
+    /// snapshot then.
     func testASnapshotIsTakenWhileOneLeaves() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 1
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let behind = (try await cluster.checkOneLeader() + 1) % 3
-            // It is down meanwhile, since alone it would begin terms of its own.
+            // Crash the server, because it would start new terms if it were only disconnected.
             cluster.crash(behind)
             for number in 0..<3 { try await cluster.agree(on: "with two, \(number)", servers: 2, retry: true) }
             let leader = try await cluster.checkOneLeader()
-            // It never says what it has, and so gets a snapshot with each heartbeat.
+            // Its replies are lost, so it receives a snapshot with each heartbeat.
             for server in 0..<3 where server != behind { cluster.setLink(from: behind, to: server, isUp: false) }
             cluster.conditions.timerWait = .milliseconds(110)
             cluster.start(behind)
@@ -107,8 +115,8 @@ final class LateMessageTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A follower has taken a snapshot, and before it can say so, the leader takes a newer one. Then nobody asks for
-    /// anything: the follower still lacks what came in between.
+    /// The leader takes a newer snapshot before a follower's reply to the previous one arrives. It must still send the
+    /// follower what is missing.
     func testTheLeaderGoesOnBeforeTheAnswer() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 4
@@ -126,20 +134,20 @@ final class LateMessageTests: LabTestCase, HasRubric {
                 try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(200)) {
                     cluster.inspect(behind)?.snapshotIndex ?? 0 >= before
                 }
-                // Less than two heartbeats are lost, and the answer isn't.
+                // Fewer than two heartbeats are lost, and the reply still arrives.
                 cluster.setLink(from: leader, to: behind, isUp: false)
                 for number in 0..<4 { _ = cluster.submit("round \(round), meanwhile, \(number)", to: leader) }
                 try await cluster.sleep(for: .milliseconds(130))
                 cluster.setLink(from: leader, to: behind, isUp: true)
                 cluster.setLatency(nil, from: behind, to: leader)
                 try await cluster.expectCatchUp(
-                    of: behind, to: cluster.lastApplied, within: .seconds(6), after: "its leader could reach it again")
+                    of: behind, to: cluster.lastApplied, within: .seconds(6), after: "the leader could reach it again")
             }
         }
     }
 
-    /// A snapshot comes while the service still deals with an entry that it stands for. When the service is done, it
-    /// hands over its own snapshot, and that is the older one.
+    /// A slow service calls `snapshot(upTo:state:)` after a newer snapshot has arrived from the leader. Raft must keep
+    /// the newer one.
     func testASnapshotOvertakesTheService() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             let interval = 3
@@ -164,8 +172,8 @@ final class LateMessageTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A leader that is cut off fills its log with what nobody commits, far beyond the place where the others take a
-    /// snapshot. When it is back and gets that one, nothing of its own log is worth keeping.
+    /// A deposed leader with a long uncommitted log receives a snapshot that conflicts with that log. It must discard
+    /// the whole log.
     func testASnapshotReplacesALongerLog() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 4
@@ -176,12 +184,12 @@ final class LateMessageTests: LabTestCase, HasRubric {
             for number in 0..<9 { try await cluster.agree(on: "with two, \(number)", servers: 2, retry: true) }
             cluster.connect(leader)
             try await cluster.expectCatchUp(
-                of: leader, to: cluster.lastApplied, within: .seconds(6), after: "it was connected again")
+                of: leader, to: cluster.lastApplied, within: .seconds(6), after: "it was reconnected")
         }
     }
 
-    /// Two servers have missed what the others have only as a snapshot. One of them gets it, and is elected before it
-    /// restarts or takes one of its own. Then the other comes back.
+    /// A server installs a snapshot and becomes the leader before taking one of its own. It must send that snapshot to
+    /// a lagging follower.
     func testASnapshotIsPassedOn() {
         raft(Raft.self, servers: 5, points: 3) { cluster in
             cluster.snapshotInterval = 4
@@ -193,7 +201,7 @@ final class LateMessageTests: LabTestCase, HasRubric {
             for number in 1...8 { try await cluster.agree(on: "with three, \(number)", servers: 3, retry: true) }
             cluster.start(heir)
             try await cluster.agree(on: "with four", servers: 4, retry: true)
-            // So it is the first whose election timer runs out.
+            // This makes its election timer expire first.
             for server in others {
                 cluster.setClockRate(0.05, of: server)
                 cluster.restart(server)
@@ -205,8 +213,10 @@ final class LateMessageTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A follower gets a snapshot, and nothing else, when nobody asks for anything. Its service has the state at
-    /// once, and not only when the next command comes. After a restart it gets it again, or finds it on the disk.
+    /// A follower in an idle cluster receives only a snapshot. Its service must get that state at once, and again after
+    /// a restart.
+    ///
+    /// After the restart, Raft may deliver the snapshot, or the service may read it from the disk.
     func testASnapshotReachesAnIdleService() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 4
@@ -214,12 +224,12 @@ final class LateMessageTests: LabTestCase, HasRubric {
             let away = (leader + 1) % 3
             cluster.crash(away)
             for number in 1...8 { try await cluster.agree(on: "number \(number)", servers: 2, retry: true) }
-            // Whoever leads then has its snapshot from the disk.
+            // The next leader will have loaded its snapshot from the disk.
             for server in 0..<3 where server != away { cluster.restart(server) }
             try await cluster.checkOneLeader()
             cluster.start(away)
             try await cluster.expectCatchUp(
-                of: away, to: 8, within: .seconds(4), after: "it was started and could talk")
+                of: away, to: 8, within: .seconds(4), after: "it started and was connected")
             cluster.restart(away)
             try await cluster.expectRestored(upTo: 8, on: away)
         }
@@ -227,7 +237,7 @@ final class LateMessageTests: LabTestCase, HasRubric {
 }
 
 extension RaftCluster {
-    /// A leader must commit a command with a follower that has a snapshot of what the leader's requests begin with.
+    /// Checks that a leader commits a command with a follower whose snapshot covers the start of the leader's requests.
     fileprivate func expectCommit(of command: String, by leader: Int, with follower: Int) async throws {
         guard let submission = submit(command, to: leader), submission.isLeader else { return }
         try await expectCatchUp(within: .seconds(2)) {
@@ -236,28 +246,28 @@ extension RaftCluster {
             LabFailure(
                 kind, nodes: [leader, follower], term: submission.term, index: submission.index, section: "7",
                 message: """
-                    S\(leader) has not committed index \(submission.index) in \(time.inSeconds) s, though S\(follower) \
-                    can talk to it and the two are a majority. S\(follower)'s snapshot ends at index \
-                    \(inspect(follower)?.snapshotIndex ?? 0), the first of a term, and the leader's requests may begin \
-                    before that. \(situation)
+                    S\(leader) has not committed index \(submission.index) within \(time.inSeconds) s, although it is \
+                    connected to S\(follower) and the two form a majority. S\(follower)'s snapshot ends at index \
+                    \(inspect(follower)?.snapshotIndex ?? 0), the first entry of a term, and the leader's requests may \
+                    begin before that. \(situation)
                     """,
                 question: """
-                    When a follower skips the entries that its snapshot stands for, which entry comes before the rest? \
-                    The request's prevLogTerm is the term of another one.
+                    After a follower skips the entries that its snapshot covers, which term does it use for the \
+                    consistency check? The request's prevLogTerm belongs to an earlier entry.
                     """)
         }
     }
 
-    /// A follower whose answers take four seconds lacks what the leader has no more, and the leader goes on: each
-    /// heartbeat brings a newer snapshot than the one before. For a while, some arrive at the same instant.
-    /// - Returns: the follower, which runs.
-    /// - Throws: what `expectNoElection` throws if it starts an election meanwhile.
+    /// A follower whose replies take four seconds needs a snapshot while the leader keeps committing, so each heartbeat
+    /// brings a newer one. For a while, some of them arrive at the same instant.
+    /// - Returns: the follower, which is running.
+    /// - Throws: the failure of `expectNoElection` if the follower starts an election.
     fileprivate func sendOneSnapshotAfterAnother() async throws -> Int {
         snapshotInterval = 3
         try await agree(on: "with all", servers: size, retry: true)
         let leader = try await checkOneLeader()
         let behind = (leader + 1) % size
-        // It is down meanwhile, since alone it would begin terms of its own.
+        // Crash the server, because it would start new terms if it were only disconnected.
         crash(behind)
         for number in 0..<8 { try await agree(on: "with two, \(number)", servers: size - 1, retry: true) }
         for server in 0..<size where server != behind { setLatency(.seconds(4), from: behind, to: server) }
@@ -265,7 +275,7 @@ extension RaftCluster {
         conditions.arrivalReceivers = [behind]
         start(behind)
         try await sleep(for: .milliseconds(300))
-        try await expectNoElection(by: behind, under: leader, though: "but that S\(behind)'s answers take 4 s") {
+        try await expectNoElection(by: behind, under: leader, though: "except that S\(behind)'s replies take 4 s") {
             for number in 0..<150 {
                 _ = submit("in a row, \(number)", to: leader)
                 try await sleep(for: .milliseconds(20))
@@ -277,13 +287,12 @@ extension RaftCluster {
         return behind
     }
 
-    /// A server that is alone becomes a candidate in the very term that the others' leader leads, and then hears it.
-    /// The leader has the entries that it lacks only as a snapshot.
-    /// - Parameter server: who is to be the candidate.
+    /// An isolated server becomes a candidate in the current leader's term, and then receives that leader's snapshot.
+    /// - Parameter server: the server that becomes the candidate.
     fileprivate func sendSnapshotToCandidate(_ server: Int) async throws {
         crash(server)
         heal()
-        // The others must be ahead, for alone it begins term after term.
+        // The others must be several terms ahead, because the isolated server keeps starting new terms.
         for _ in 0..<3 { restart(try await checkOneLeader()) }
         for number in 0..<8 { try await agree(on: "before, \(number)", servers: size - 1, retry: true) }
         let leader = try await checkOneLeader()

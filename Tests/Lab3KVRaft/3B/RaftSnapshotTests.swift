@@ -1,41 +1,43 @@
 import Lab2RaftSolution
 import Lab3KVRaftGrading
 
-/// Lab 3B, the Raft side: snapshots take the place of entries (section 7 of the Raft paper). MIT later made a lab of
-/// its own of these, 2D.
+/// Lab 3B, Raft only: snapshots replace log entries (section 7 of the Raft paper). MIT later moved such tests to Lab
+/// 2D.
 final class RaftSnapshotTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .keyValue }
 
-    /// A service takes a snapshot after every tenth entry, and logs stay short.
+    /// Raft only: the service takes a snapshot after every tenth entry, and the log must stay short.
     func testSnapshotBasic() {
         raft(Raft.self, servers: 3, points: 3) { try await $0.runWithSnapshots(victims: .none) }
     }
 
-    /// A follower that was cut off lacks entries that its leader has no more: it gets the snapshot.
+    /// Raft only: a disconnected follower misses entries that the leader compacts. It must catch up from the leader's
+    /// snapshot.
     func testSnapshotInstall() {
         raft(Raft.self, servers: 3, points: 4) { try await $0.runWithSnapshots(victims: .disconnected) }
     }
 
-    /// The same with messages lost.
+    /// Raft only: a disconnected follower must catch up from the leader's snapshot while messages are lost.
     func testSnapshotInstallUnreliable() {
         raft(Raft.self, servers: 3, isUnreliable: true, points: 4) {
             try await $0.runWithSnapshots(victims: .disconnected)
         }
     }
 
-    /// The same with servers that crash: each restarts from the snapshot and the log on its disk.
+    /// Raft only: a crashed server must restart from its own snapshot and log, and then catch up from the leader's
+    /// snapshot.
     func testSnapshotInstallCrash() {
         raft(Raft.self, servers: 3, points: 4) { try await $0.runWithSnapshots(victims: .crashed) }
     }
 
-    /// Crashes, and messages lost.
+    /// Raft only: a crashed server must restart and catch up from the leader's snapshot while messages are lost.
     func testSnapshotInstallUnreliableCrash() {
         raft(Raft.self, servers: 3, isUnreliable: true, points: 4) {
             try await $0.runWithSnapshots(victims: .crashed)
         }
     }
 
-    /// All servers crash, and restart from what is on their disks.
+    /// Raft only: all servers restart from their snapshots, and new entries must continue at the next index.
     func testSnapshotAllCrash() {
         raft(Raft.self, servers: 3, points: 4) { cluster in
             cluster.snapshotInterval = 10
@@ -52,7 +54,7 @@ final class RaftSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// A snapshot must not be lost when Raft's state is saved again.
+    /// Raft only: all servers restart twice. A later save of Raft's state must not lose the snapshot.
     func testSnapshotInit() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             cluster.snapshotInterval = 10

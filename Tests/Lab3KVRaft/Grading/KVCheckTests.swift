@@ -75,7 +75,7 @@ final class KVCheckTests: XCTestCase {
             try await cluster.makeClient().put("k", "a")
         }
         assert(
-            failure, .unanswered, says: "the time of the test is up, and C0 has waited since",
+            failure, .unanswered, says: "the test reached its time limit, and C0 has waited since",
             asks: "which server does the clerk")
     }
 
@@ -83,33 +83,34 @@ final class KVCheckTests: XCTestCase {
         let failure = run(KVServer.self, WaitsForEver.self) { _ in }
         assert(
             failure, .notRecovered, says: "a new client had no answer to a put and a get in 10 seconds",
-            asks: "Does the clerk go on to the next server")
+            asks: "Does the clerk try the next server")
     }
 
     func testTooManyEntries() {
         let failure = run(RemembersTooMany.self, Clerk.self) { try $0.expectBoundedMemory(clients: 3) }
         assert(
             failure, .memoryGrows, says: "S0's duplicate table has 100 entries, but only 3 clients have ever written.",
-            asks: "which of its commands can still come again")
+            asks: "only the last write of each client")
     }
 
     func testRequestsThatWait() {
         let failure = run(LetsRequestsWait.self, Clerk.self) { try $0.expectBoundedMemory(clients: 3) }
         assert(
-            failure, .memoryGrows, says: "2 requests still wait in S0 for an answer",
-            asks: "when are such requests given up")
+            failure, .memoryGrows, says: "2 requests are still waiting in S0",
+            asks: "remove a waiting request")
     }
 
     func testASnapshotThatNobodyAskedFor() {
         let failure = run(SavesASnapshot.self, Clerk.self) { try $0.expectSizes() }
         assert(
-            failure, .unrequestedSnapshot, says: "S0 saved a snapshot, though maxRaftState is nil",
-            asks: "nobody gave it a limit")
+            failure, .unrequestedSnapshot, says: "S0 saved a snapshot, although maxRaftState is nil",
+            asks: "skip snapshots")
     }
 
     func testASnapshotThatIsTooLarge() {
         let failure = run(SavesASnapshot.self, Clerk.self, maxRaftState: 1000) { try $0.expectSnapshots(atMost: 2) }
         assert(
-            failure, .stateTooLarge, says: "S0's snapshot takes 3 bytes; 2 are allowed.", asks: "what else is in yours")
+            failure, .stateTooLarge, says: "S0's snapshot takes 3 bytes; the limit is 2.",
+            asks: "anything besides the keys")
     }
 }

@@ -2,30 +2,32 @@ import Harness
 import Lab2RaftGrading
 import LabKit
 
-/// What clients and faults do in most tests of Lab 3, as in MIT's `GenericTest`: three rounds of clients that write and
-/// read, of partitions, and of crashes of all servers.
+/// The workload of most Lab 3 tests, modelled on MIT's `GenericTest`: three rounds of reads and writes, optionally with
+/// partitions and with crashes of all servers.
 public struct ClientLoad: Sendable {
-    /// How many clients there are.
+    /// The number of clients.
     public var clients = 1
-    /// Whether all servers crash at the end of each round, and restart.
+    /// Whether all servers crash and restart at the end of each round.
     public var crashes = false
-    /// Whether the servers are parted at random, again and again.
+    /// Whether the servers are repeatedly partitioned at random.
     public var partitions = false
-    /// Whether clients share fifteen keys; else each has a key of its own.
+    /// Whether the clients share fifteen keys. Otherwise each client has its own key.
     public var sharedKeys = false
-    /// How long the clients go on in each round; longer if the servers are parted meanwhile.
+    /// The length of each round. The default is longer with partitions.
     public var duration: Duration
-    /// The longest time that a client thinks between two operations.
+    /// The longest pause between two operations of a client.
     public var pause = Duration.milliseconds(100)
-    /// Clients are busy for a while, all at once, and then rest. MIT's never rest; but what matters is that operations
-    /// overlap, not how many there are, and here each costs the same real time whatever it takes in virtual time.
+    /// How long all clients are busy, and how long they then rest.
+    ///
+    /// MIT's clients never rest. But bugs are exposed by overlapping operations, not by the number of operations, and
+    /// every operation costs real time to simulate.
     public var burst = (busy: Duration.milliseconds(200), resting: Duration.milliseconds(800))
 
     /// - Parameters:
-    ///   - clients: how many clients there are.
-    ///   - crashes: whether all servers crash at the end of each round, and restart.
-    ///   - partitions: whether the servers are parted at random.
-    ///   - sharedKeys: whether clients share fifteen keys.
+    ///   - clients: the number of clients.
+    ///   - crashes: whether all servers crash and restart at the end of each round.
+    ///   - partitions: whether the servers are partitioned at random.
+    ///   - sharedKeys: whether the clients share fifteen keys.
     public init(clients: Int = 1, crashes: Bool = false, partitions: Bool = false, sharedKeys: Bool = false) {
         self.clients = clients
         self.crashes = crashes
@@ -36,11 +38,11 @@ public struct ClientLoad: Sendable {
 }
 
 extension KVCluster {
-    /// Runs a load.
+    /// Runs a workload.
     /// - Parameters:
-    ///   - load: what clients and faults do.
-    ///   - isSizeChecked: whether Raft's state must stay below its bound after each round.
-    /// - Throws: the first thing that was wrong.
+    ///   - load: the clients and the faults.
+    ///   - isSizeChecked: whether to check the size of Raft's state after each round.
+    /// - Throws: the first failure.
     public func run(_ load: ClientLoad, isSizeChecked: Bool = true) async throws {
         let clients = (0..<load.clients).map { _ in makeClient() }
         let reader = makeClient()
@@ -66,8 +68,8 @@ extension KVCluster {
         }
     }
 
-    /// One client, for one round.
-    /// - Returns: what its own key must hold at the end.
+    /// Runs one client for one round.
+    /// - Returns: the value that the client's own key must have at the end.
     private func use(
         _ client: KVClient<Clerk>, _ load: ClientLoad, _ round: Int, until end: VirtualTime
     ) async throws -> String {
@@ -97,7 +99,7 @@ extension KVCluster {
         return expected
     }
 
-    /// Waits for the next time to be busy, or for the end.
+    /// Waits until the next busy period, or until the end of the round.
     private func rest(_ load: ClientLoad, until end: VirtualTime) async throws {
         let cycle = load.burst.busy + load.burst.resting
         let place = Duration.nanoseconds(Int64(world.now.nanoseconds % cycle.wholeNanoseconds))
@@ -105,7 +107,7 @@ extension KVCluster {
         try await sleep(for: min(cycle - place, end - world.now))
     }
 
-    /// Parts the servers at random until a time, and then mends the network.
+    /// Partitions the servers at random until `end`, and then heals the network.
     private func part(_ load: ClientLoad, until end: VirtualTime) async throws {
         let areLong = world.faults.weather?.hasLongPartitions == true
         guard load.partitions || areLong else { return }

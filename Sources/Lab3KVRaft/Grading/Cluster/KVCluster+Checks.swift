@@ -3,31 +3,32 @@ import Lab2RaftGrading
 import LabKit
 import Linearizability
 
-// What must hold of a key/value store whatever a scenario does.
+// Checks that apply to a key/value store in every scenario.
 
 extension KVCluster {
     // MARK: - Sizes
 
-    /// Raft's state on a disk may take eight times `maxRaftState` (MIT's bound); without that there are no snapshots.
-    /// - Throws: `stateTooLarge`, or `unrequestedSnapshot`.
+    /// Checks that Raft's saved state takes at most eight times `maxRaftState` (MIT's bound), or that there are no
+    /// snapshots if `maxRaftState` is nil.
+    /// - Throws: `stateTooLarge` or `unrequestedSnapshot`.
     public func expectSizes() throws {
         if let maxRaftState {
             let factor = 8
             world.enforces(factor, "times", .stateTooLarge)
             return try servers.expectLogs(
                 atMost: factor * maxRaftState,
-                question: "Does the server check after each command, also after a get, whether a snapshot is due? ")
+                question: "Does the server check whether a snapshot is due after every command, including a get? ")
         }
         guard let server = (0..<size).first(where: { servers.snapshotSize(of: $0) > 0 }) else { return }
         try world.report(
             LabFailure(
                 .unrequestedSnapshot, nodes: [server], section: "7",
-                message: "S\(server) saved a snapshot, though maxRaftState is nil: then it should take none.",
-                question: "When does the server ask Raft for a snapshot, and what does it do if nobody gave it a limit?"
+                message: "S\(server) saved a snapshot, although maxRaftState is nil.",
+                question: "Does the server skip snapshots when maxRaftState is nil?"
             ))
     }
 
-    /// The snapshots on all disks may take only so many bytes.
+    /// Checks that no server's snapshot takes more than `bound` bytes.
     public func expectSnapshots(atMost bound: Int) throws {
         world.enforces(bound, "bytes", .stateTooLarge, citing: Rubric.smallSnapshots)
         guard let server = (0..<size).first(where: { servers.snapshotSize(of: $0) > bound }) else { return }
@@ -35,17 +36,17 @@ extension KVCluster {
             LabFailure(
                 .stateTooLarge, nodes: [server], section: "7",
                 message: """
-                    S\(server)'s snapshot takes \(servers.snapshotSize(of: server)) bytes; \(bound) are allowed.
+                    S\(server)'s snapshot takes \(servers.snapshotSize(of: server)) bytes; the limit is \(bound).
                     """,
                 question: """
-                    A snapshot holds the keys and values, and for each client the number of its last command: what \
-                    else is in yours?
+                    Does the snapshot contain anything besides the keys, the values and one duplicate table entry for \
+                    each client?
                     """
             ).citing(Rubric.smallSnapshots))
     }
 
-    /// When no client waits, no server may remember more than it needs.
-    /// - Parameter clients: how many clients ever wrote.
+    /// Checks that no server keeps more than it needs. Call it when no client is waiting.
+    /// - Parameter clients: the number of clients that have written.
     public func expectBoundedMemory(clients: Int) throws {
         for server in 0..<size {
             guard let state = inspect(server) else { continue }
@@ -58,8 +59,8 @@ extension KVCluster {
                             \(clients) clients have ever written.
                             """,
                         question: """
-                            A client begins a command when it has the answer to the one before: which of its commands \
-                            can still come again? And what harm does a get, if it does?
+                            Does the table keep only the last write of each client? Does it leave out gets, which are \
+                            safe to repeat?
                             """
                     ).citing(Rubric.smallDuplicateTable))
             }
@@ -68,18 +69,18 @@ extension KVCluster {
                 LabFailure(
                     .memoryGrows, nodes: [server], section: "8",
                     message: """
-                        \(state.waitingRequests) requests still wait in S\(server) for an answer, though every client \
-                        has its answer and all servers can talk.
+                        \(state.waitingRequests) requests are still waiting in S\(server), although every client has \
+                        its answer and all servers are connected.
                         """,
                     question: """
-                        A request waits for ever if another command was executed at its index, or if its server lost \
-                        the leadership: when are such requests given up?
+                        Does the server remove a waiting request when another command is executed at its index? Does \
+                        it remove all waiting requests when it stops being the leader?
                         """
                 ).citing(Rubric.noRequestLeft))
         }
     }
 
-    /// Lets time pass in which servers can give up the requests that wait in them, and then checks their memory.
+    /// Gives the servers time to remove their waiting requests, and then checks their memory.
     package func expectBoundedMemory(clients: Int, after pause: Duration) async throws {
         world.enforces(pause, .memoryGrows, citing: Rubric.noRequestLeft)
         try await sleep(for: pause)
@@ -89,17 +90,17 @@ extension KVCluster {
     // MARK: - Liveness
 
     /// Ends every fault, and waits until a new client can write and read.
-    /// - Throws: `notRecovered` with what stands in the way.
+    /// - Throws: `notRecovered`, with the state of the cluster.
     package func recover() async throws {
         servers.endFaults()
         _ = try await servers.waitForLeader(within: .seconds(5))
         try await makeClient().expectRecovery(
             of: servers.connectedServers, in: world, section: "8", situation: servers.situation,
             question: """
-                The leader's Raft commits, and its service must execute and answer: does anything wait for something \
-                that waits for it in turn? Does the clerk go on to the next server when one doesn't answer?
+                Does the service execute and answer the commands that Raft commits? Can Raft and the service wait for \
+                each other? Does the clerk try the next server when one does not reply?
                 """)
-        // A service that checks the size of its log only now and then is late, but gets there.
+        // A service that checks the size of its log only periodically needs time to take its snapshot.
         guard servers.missingCompaction != nil else { return }
         try await world.wait(within: .seconds(10)) { servers.missingCompaction == nil }
     }

@@ -2,10 +2,10 @@ import Harness
 import Lab2RaftGrading
 import LabKit
 
-// What several clients do at once.
+// Concurrent clients.
 
 extension KVCluster {
-    /// Each of these clients does something, all at once.
+    /// Runs `body` once for each client, concurrently.
     public func each(
         _ clients: [KVClient<Clerk>], do body: @escaping @Sendable (KVClient<Clerk>) async throws -> Void
     ) async throws {
@@ -15,12 +15,12 @@ extension KVCluster {
         }
     }
 
-    /// Each of these clients does something again and again, all at once.
+    /// Runs `body` repeatedly for each client, concurrently.
     /// - Parameters:
-    ///   - clients: who.
-    ///   - end: the time at which they stop.
-    ///   - pause: a client thinks for less than that in between.
-    ///   - body: what: the client, and which of its turns it is, from 1.
+    ///   - clients: the clients.
+    ///   - end: the time at which the clients stop.
+    ///   - pause: the longest pause between two runs of `body`.
+    ///   - body: receives the client and the number of the iteration, counted from 1.
     public func each(
         _ clients: [KVClient<Clerk>], until end: VirtualTime, pause: Duration,
         do body: @escaping @Sendable (_ client: KVClient<Clerk>, _ number: Int) async throws -> Void

@@ -7,11 +7,11 @@ import Simulation
 // Clients that wait too long.
 
 extension KVCluster {
-    /// How long a client may wait: no fault of a scenario lasts as long.
+    /// How long a client may wait. No fault in a scenario lasts this long.
     static var patience: Duration { .seconds(20) }
 
-    /// What is wrong if a client has waited too long; nil if none has.
-    /// - Parameter occasion: why that is asked now; it begins the message.
+    /// Returns the failure for a client that has waited too long, or nil if no client has.
+    /// - Parameter occasion: the reason for the check, which begins the message.
     func unanswered(when occasion: String) -> LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > Self.patience else { return nil }
         let leaders = (0..<size).filter { servers.status(of: $0)?.isLeader == true }
@@ -29,49 +29,51 @@ extension KVCluster {
                 \(holders.isEmpty ? "No request waits in any server." : "Requests wait in \(places).")
                 """,
             question: """
-                If the request waits in a server: who tells it that its entry was executed, that another entry stands \
-                at its index, or that the leadership is lost? If it waits nowhere: which server does the clerk ask, \
-                and what does it do after silence or a refusal? Or is the command taken for an old copy, because two \
-                clients have the same name?
+                If the request is waiting in a server, does the wait end when its entry is executed, when another \
+                entry takes its index, and when the server stops being the leader? If not, which server does the clerk \
+                try after a timeout or a refusal? Do two clients share an ID, so that a new command is treated as a \
+                duplicate?
                 """)
-        // If the request waits in a server, the events that matter are from the time when it came; a clerk that asks in
-        // vain does so still.
+        // For a request that waits in a server, the relevant events are those around its arrival. For a clerk that is
+        // still retrying, they are the latest ones.
         if !holders.isEmpty {
             failure.lastEvent = waiting.since + .seconds(2)
         }
         return failure
     }
 
-    /// The failure at the time limit if no client has waited too long; nil if none waits.
+    /// The failure at the time limit if no single client has waited too long; nil if no client is waiting.
     var slowProgress: LabFailure? {
         guard let waiting = clients.longestWaiting else { return nil }
         return LabFailure(
             LabFailure.Kind(rawValue: SimulationFailure.Kind.timeLimit.rawValue), nodes: [waiting.machineNumber],
             section: "8",
             message: """
-                the time of the test is up after \(clients.history.operations.count) operations, and \
+                the test reached its time limit after \(clients.history.operations.count) operations, and \
                 \(world.names[waiting.machineNumber]) has waited since \(waiting.since) for an answer to \
                 \(KeyValueModel().describe(waiting.input, nil)). \(servers.situation)
                 """,
             question: """
-                No single operation hangs, but together they take too long: does each wait for a heartbeat, for a \
-                timeout, or for the clerk to find the leader again?
+                No single operation hangs, but together they are too slow. Does each operation wait for a heartbeat, \
+                for a timeout, or for the clerk to find the leader again?
                 """)
     }
 
-    /// Reports that an answer is late, and goes on waiting for it.
-    /// - Throws: the slip, or `unanswered` if the answer does not come at all.
+    /// Reports that an answer is late, and keeps waiting for it.
+    /// - Throws: `slip`, or `unanswered` if the answer never arrives.
     package func report(delay slip: LabFailure, waitingUntil isAnswered: () -> Bool) async throws {
         try world.report(slip)
         if try await world.wait(within: Self.patience, until: isAnswered) { return }
         throw LabFailure(
             .unanswered, nodes: slip.nodes, section: slip.section,
-            message: "\(slip.message) Another \(Self.patience.inSeconds) s did not help. \(servers.situation)",
+            message: """
+                \(slip.message) There was still no answer \(Self.patience.inSeconds) s later. \(servers.situation)
+                """,
             question: slip.question)
     }
 
-    /// Clients must have their answers in time.
-    /// - Throws: `slip`, or `unanswered` if they do not get them at all.
+    /// Checks that clients get their answers in time.
+    /// - Throws: `slip`, or `unanswered` if the answers never arrive.
     package func expectAnswers(
         within limit: Duration, to body: @escaping @Sendable () async throws -> Void, otherwise slip: () -> LabFailure
     ) async throws {

@@ -4,9 +4,9 @@ import KeyValueClients
 import LabKit
 import Simulation
 
-// What a key/value store takes while nothing goes wrong but single servers, for `labs compare`. A round trip is 10 ms.
+// The metrics of a key/value store for `labs compare`, on a reliable network with a round trip of 10 ms.
 
-/// What a store's clients notice, in Labs 3 and 4 alike.
+/// The metrics that clients can observe, shared by Labs 3 and 4.
 package enum ServiceFigures {
     package static let operation = "an operation is answered"
     package static let requests = "requests for each operation"
@@ -24,51 +24,60 @@ package enum ServiceFigures {
     private static let replica = "Sources/Lab3KVRaft/Reference/Replica.swift"
     private static let clerk = "Sources/Lab3KVRaft/Reference/Clerk.swift"
 
-    /// From the cause with the most effects to those that show in one figure only.
+    /// Ordered from the cause that affects the most metrics to the causes that affect only one.
     package static let reasons: [Yardstick.Reason] = [
         .init(
             [operation], and: [crowd, recovery],
-            "A client's answer waits for more than its commit: a heartbeat that takes the command along, or a server "
-                + "that looks only now and then whether it was executed.",
+            """
+            Operations wait for more than their commit. Check whether a command waits for the next heartbeat, and \
+            whether the server polls for executed commands.
+            """,
             section: "8", file: replica),
         .init(
             [crowd], and: [crowdRequests, recovery],
-            "Operations wait for each other: hand each to Raft at once, and let each wait for its own index.",
+            """
+            Operations wait for each other. Submit each command to Raft at once, and let each request wait for its own \
+            index.
+            """,
             section: "8", file: replica),
         .init(
             [requests], and: [bytes, crowdRequests],
-            "More is asked than needed: a clerk that remembers the leader sends one request, and the leader one to "
-                + "each follower.",
+            """
+            Operations use more requests than they need. A clerk that remembers the leader sends one request, and the \
+            leader sends one to each follower.
+            """,
             section: "8", file: clerk),
         .init(
             [crowdRequests], and: [bytes],
-            "Each operation is replicated by itself: let those that come together travel together.",
+            "Each operation is replicated separately. Send commands that arrive together in one AppendEntries.",
             section: "5.3", file: "Sources/Lab2Raft/Reference/PeerProgress.swift"),
         .init(
             [bytes],
-            "Messages carry more than the operation and its answer: what of a request does a server know already?",
+            "Messages carry more than the operation and its result. Leave out what the receiver already knows.",
             section: "8", file: "Sources/Lab3KVRaft/Reference/Messages.swift"),
         .init(
             [recovery],
-            "After a restart clients wait longer than an election takes: how soon does a clerk try the next server, "
-                + "and does the new leader commit an entry of its own term?",
+            """
+            After a restart, clients wait longer than an election takes. Check how soon a clerk tries the next server, \
+            and whether the new leader commits an entry of its own term.
+            """,
             section: "8", file: clerk),
         .init(
             [Measured.memory],
-            "More is kept than the keys and the last answer to each client.",
+            "Servers store more than the keys, the values and the last result for each client.",
             section: "8", file: "Sources/Lab3KVRaft/Reference/DuplicateTable.swift"),
     ]
 }
 
-/// Measures what clients notice of a store.
+/// Measures a store as its clients observe it.
 /// - Parameters:
-///   - client: makes a client.
-///   - restart: makes all servers crash and start again.
+///   - client: creates a client.
+///   - restart: crashes and restarts all servers.
 package func measureService<Clerk: KeyValueOperations>(
     _ meter: Meter, in world: World, client makeClient: () -> KVClient<Clerk>, restart: () -> Void
 ) async throws {
     let clients = (0..<50).map { _ in makeClient() }
-    // Each knows whom to ask from then on.
+    // After this, every clerk knows the leader.
     for client in clients { try await client.put("x", "") }
     for number in 0..<40 {
         try await world.sleep(for: .milliseconds(50 + world.random(below: 150)))
@@ -110,7 +119,7 @@ extension KVCluster: MeasuredCluster {
 
     package func measure(with meter: Meter) async throws {
         world.setLatency(.milliseconds(5) ... .milliseconds(5))
-        // The seed's weather is over.
+        // End the seed's fault profile.
         world.endFaults(among: Array(0..<size))
         try await measureService(meter, in: world, client: makeClient) {
             for server in 0..<size { servers.crash(server) }

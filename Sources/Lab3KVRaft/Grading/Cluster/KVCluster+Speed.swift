@@ -3,18 +3,18 @@ import Lab2RaftGrading
 import LabKit
 import LabRPC
 
-// What operations cost.
+// The cost of operations.
 
 extension KVCluster {
-    /// Has one client append a thousand times, at least three times for each heartbeat interval of 100 ms (MIT's
-    /// SpeedHelper).
-    /// - Parameter appends: how often instead of that.
-    /// - Throws: what `expectCheap` throws.
+    /// Checks that one client completes at least three appends in each heartbeat interval of 100 ms, as in MIT's speed
+    /// test.
+    /// - Parameter appends: the number of appends.
+    /// - Throws: the failures of `expectCheap`.
     public func measureSpeed(appends: Int = 1000) async throws {
         let client = makeClient()
         try await client.put("x", "")
         let expected = (0..<appends).map { " \($0)" }.joined()
-        // The strict profile tolerates no slip, and counts the network's time against the solution.
+        // The strict profile tolerates no efficiency finding, and counts network latency against the solution.
         let isLenient = world.findings.isTolerated(LabFailure(.tooSlow, message: ""))
         try await expectCheap(appends, within: .seconds(Double(appends) / 30), besidesTravel: isLenient) {
             for number in 0..<appends { try await client.append("x", " \(number)") }
@@ -22,18 +22,18 @@ extension KVCluster {
         try await client.expect(expected, at: "x")
     }
 
-    /// Operations that are done one after the other, while nothing goes wrong, may take only so long and so many RPCs.
+    /// Checks the time and the number of RPCs that sequential operations take when there are no faults.
     /// - Parameters:
-    ///   - operations: how many there are.
-    ///   - limit: how long all may take.
-    ///   - body: does them.
+    ///   - operations: the number of operations.
+    ///   - limit: the time allowed for all of them.
+    ///   - body: performs the operations.
     /// - Throws: `tooSlow`, `tooManyRPCs` or `tooFewRPCs`.
     public func expectCheap(_ operations: Int, within limit: Duration, _ body: () async throws -> Void) async throws {
         try await expectCheap(operations, within: limit, besidesTravel: false, body)
     }
 
-    /// - Parameter besidesTravel: whether the time that messages travel is added to the limit. MIT's limits are for a
-    ///   network that takes no time, whereas on the slowest one here an operation travels for twenty milliseconds.
+    /// - Parameter besidesTravel: whether network latency is added to the limit. MIT's limits assume a network without
+    ///   latency, but on the slowest network here an operation spends twenty milliseconds in transit.
     package func expectCheap(
         _ operations: Int, within limit: Duration, besidesTravel: Bool, _ body: () async throws -> Void
     ) async throws {
@@ -45,17 +45,17 @@ extension KVCluster {
         // Each operation takes a round trip from the clerk to the leader, and one from there to a follower.
         let travel = besidesTravel ? (latency.lowerBound + latency.upperBound) * 2 * operations : .zero
         if duration > limit + travel {
-            let allowance = besidesTravel ? ", and \(travel.inSeconds) more for the travel of their messages" : ""
+            let allowance = besidesTravel ? ", plus \(travel.inSeconds) s for network latency" : ""
             try world.report(
                 LabFailure(
                     .tooSlow, section: "8",
                     message: """
-                        \(operations) operations one after the other took \(duration.inSeconds) s; \
-                        \(limit.inSeconds) are allowed\(allowance).
+                        \(operations) sequential operations took \(duration.inSeconds) s; the limit is \
+                        \(limit.inSeconds) s\(allowance).
                         """,
                     question: """
-                        Does start() wait for the next heartbeat until it sends, does the server poll for what was \
-                        applied, or does a snapshot make clients wait?
+                        Does start() send the new entry at once, without waiting for the next heartbeat? Does the \
+                        server poll for applied commands? Do clients have to wait while it takes a snapshot?
                         """
                 ).citing(Rubric.speed))
         }
@@ -63,21 +63,21 @@ extension KVCluster {
     }
 
     private func expectFewRPCs(for operations: Int, in duration: Duration, since before: Traffic) throws {
-        // For each operation the client's request and one to each follower, and half as many to spare.
+        // Each operation needs the client's request and one request to each follower. Allow half as many again.
         world.enforces(Double(size) * 1.5, "RPCs", .tooManyRPCs)
         let bound = operations * size * 3 / 2 + Int(duration / .milliseconds(100) + 1) * (size - 1)
         let count = world.network.traffic.calls - before.calls
-        // The shared check has the words for a failure, but would declare this run's figure as a bound.
+        // The shared check words the failure, but it would also record this run's figure as a bound.
         guard !(operations...bound).contains(count) else { return }
         try servers.expectRPCs(
-            count, within: operations...bound, to: "do \(operations) operations", since: before,
+            count, within: operations...bound, to: "perform \(operations) operations", since: before,
             question: """
-                Does the clerk ask one server at a time, first the one that answered last? And do followers learn of a \
-                commit with the next entries or the next heartbeat, not in a message of its own?
+                Does the clerk call one server at a time, starting with the one that answered last? Does the leader \
+                send its commit index with the next entries or heartbeat, instead of in an extra message?
                 """)
     }
 
-    /// How many requests these clients have sent so far.
+    /// The number of requests that these clients have sent so far.
     package func requests(by clients: [KVClient<Clerk>]) -> Int {
         let calls = world.network.traffic.callsMade
         return clients.map(\.machineNumber).filter(calls.indices.contains).reduce(0) { $0 + calls[$1] }

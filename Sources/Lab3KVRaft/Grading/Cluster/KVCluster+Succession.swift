@@ -3,11 +3,13 @@ import Lab2RaftGrading
 import LabKit
 
 extension KVCluster {
-    /// Lets one leader follow the other, each for a few round trips, while clients write and read three keys. Their
-    /// requests come at the moments when a leader has just been elected, is cut off, or deposed and doesn't know it.
-    /// - Parameter elections: how many there are; each takes up to 5 s of the test's time.
-    /// - Throws: `unanswered` if a client still waits long after the last, or `memoryGrows`.
-    public func runSuccession(elections: Int) async throws {
+    /// Changes the leader every few round trips while clients write and read three keys.
+    ///
+    /// Requests reach leaders that have just been elected, that are cut off, or that have been deposed without knowing
+    /// it.
+    /// - Parameter elections: the number of elections. Each takes up to 5 s of the test's time.
+    /// - Throws: `unanswered` if a client is still waiting long after the last election, or `memoryGrows`.
+    public func runLeaderChurn(elections: Int) async throws {
         let clients = (0..<6).map { _ in makeClient() }
         let errands = Errands(for: clients, in: world)
         var number = 0
@@ -26,8 +28,12 @@ extension KVCluster {
         }
         servers.endFaults()
         world.enforces(Self.patience, .unanswered)
-        let occasion = "after many short leaderships all servers have been able to talk for 21 s"
+        let occasion = "all servers have been connected for 21 s after many leader changes"
         if try await !errands.finish(within: .seconds(21)), let failure = unanswered(when: occasion) { throw failure }
         try await expectBoundedMemory(clients: clients.count, after: .seconds(3))
     }
+
+    /// The former name of `runLeaderChurn(elections:)`.
+    @available(*, deprecated, renamed: "runLeaderChurn(elections:)")
+    public func runSuccession(elections: Int) async throws { try await runLeaderChurn(elections: elections) }
 }

@@ -2,10 +2,10 @@ import Harness
 import KeyValueClients
 import LabKit
 
-// Keys and values are any text, and some texts may be taken for something else.
+// Keys and values can be any text, including text that an encoding might misread.
 
 extension KVCluster {
-    /// Nothing, and what somebody may separate or end other texts with.
+    /// The empty string, and common separators and terminators.
     private var texts: [String] {
         [
             "", " ", "two words", "two\nlines", "\t", "a,b;c:d=e|f/g", "\"quoted\"", "\\n", "{}", "0", "nil", "größer",
@@ -13,8 +13,8 @@ extension KVCluster {
         ]
     }
 
-    /// Puts such texts in the place of others, at keys that are such texts, and appends more of them. All must be
-    /// there, also when all servers have restarted.
+    /// Uses unusual strings as keys and values in puts and appends, and checks the values before and after all servers
+    /// restart.
     /// - Throws: `wrongValue`.
     public func expectAnyText() async throws {
         let client = makeClient()
@@ -32,7 +32,7 @@ extension KVCluster {
         try await expect(values, ", and all servers have restarted since")
     }
 
-    /// - Parameter since: what has happened since the texts were written, to follow "was written there".
+    /// - Parameter since: what has happened since the writes; it follows "was written there" in the message.
     private func expect(_ values: [String], _ since: String) async throws {
         let reader = makeClient()
         for (key, value) in zip(texts, values) {
@@ -45,8 +45,8 @@ extension KVCluster {
                     there\(since).
                     """,
                 question: """
-                    Keys and values are any text. In which form do they stand in the log, in the store and in a \
-                    snapshot, and what becomes of an empty one there, of a space, or of a line break?
+                    Do the log, the store and the snapshot preserve every string, including an empty one and one with \
+                    spaces or line breaks?
                     """)
         }
     }

@@ -5,7 +5,7 @@ import LabRPC
 import Linearizability
 import Simulation
 
-/// A replicated key/value store under test, with clients: what a scenario does to it, and what the clients saw.
+/// A replicated key/value store under test, with its clients.
 ///
 /// ```swift
 /// func testBasic() {
@@ -17,20 +17,20 @@ import Simulation
 ///     }
 /// }
 /// ```
-/// What all clients asked and heard is recorded; when the scenario is over, it must be linearizable.
+/// The cluster records every call and result. When the scenario ends, this history must be linearizable.
 public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// The servers and the network between them: crashes, partitions, and the rules of Raft, as in Lab 2.
+    /// The servers and their network, with the crashes, partitions and Raft invariants of Lab 2.
     public let servers: RaftCluster<Server.Raft>
-    /// What `maxRaftState` the servers were created with.
+    /// The `maxRaftState` that the servers were created with.
     public let maxRaftState: Int?
     let clients: KVClients<Clerk>
 
     /// - Parameters:
     ///   - size: the number of servers.
-    ///   - world: the run it belongs to.
-    ///   - maxRaftState: what the servers get.
+    ///   - world: the run that the cluster belongs to.
+    ///   - maxRaftState: passed to each server.
     init(size: Int, world: World, maxRaftState: Int?) {
         self.maxRaftState = maxRaftState
         servers = RaftCluster(size: size, world: world, stage: .persistence, inspectService: Self.inspect(in: world)) {
@@ -45,24 +45,26 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
         if maxRaftState != nil { askAboutSnapshots() }
     }
 
-    /// With snapshots, a wrong value has more possible causes, and the report names the one that there is evidence for.
+    /// With snapshots, a wrong value has more possible causes. The report names the one that the evidence supports.
     private func askAboutSnapshots() {
         clients.questionOfValues += """
-             After a restart or InstallSnapshot, does the service go on from the snapshot, with its duplicate table?
+             After a restart or InstallSnapshot, does the service continue from the snapshot, including its \
+            duplicate table?
             """
         servers.watchForUnsavedSnapshots { [unowned clients, unowned world] evidence in
             world.hint(evidence)
             let question = """
-                Does the InstallSnapshot handler save the snapshot together with Raft's state, in one call of \
-                node.disk.save(_:snapshot:)? Otherwise a server restarts from an older snapshot than its log follows.
+                Does the InstallSnapshot handler save the snapshot and Raft's state in one call of \
+                node.disk.save(_:snapshot:)? Otherwise a server can restart with a snapshot that ends before its log \
+                begins.
                 """
             (clients.questionOfValues, clients.questionOfOrder) = (question, question)
         }
     }
 
-    /// The run: its network, its time, its randomness.
+    /// The run's network, clock and random numbers.
     public var world: World { servers.world }
-    /// How many servers there are.
+    /// The number of servers.
     public var size: Int { servers.size }
 
     /// Lets virtual time pass.
@@ -72,14 +74,14 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
 
     // MARK: - Clients
 
-    /// A new client on a machine of its own, with a clerk that knows the servers in an order of its own. Cuts and
-    /// partitions between servers don't concern it.
+    /// Creates a client on its own machine. Its clerk gets the servers in a random order, and partitions between
+    /// servers do not affect it.
     public func makeClient() -> KVClient<Clerk> { clients.make() }
 
-    /// Crashes a client's machine, and starts it again with a new clerk.
+    /// Crashes a client's machine and restarts it with a new clerk.
     public func restart(_ client: KVClient<Clerk>) -> KVClient<Clerk> { clients.restart(client) }
 
-    /// Lets a client reach only some servers, or all again.
+    /// Connects a client to the given servers only.
     public func setReach(of client: KVClient<Clerk>, to reachable: [Int]) {
         let number = client.machineNumber
         for server in 0..<size {
@@ -89,21 +91,25 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
         }
     }
 
-    /// Lets a client hear nothing, or again what it is answered.
-    public func setHearing(of client: KVClient<Clerk>, isDeaf: Bool) {
+    /// Drops all replies to a client, or delivers them again.
+    public func setReplies(to client: KVClient<Clerk>, areDropped: Bool) {
         let number = client.machineNumber
-        for server in 0..<size { world.network.setLink(from: server, to: number, isUp: !isDeaf) }
+        for server in 0..<size { world.network.setLink(from: server, to: number, isUp: !areDropped) }
     }
 
-    /// How long what a client asks travels to any server; nil for as long as usual.
+    /// The former name of `setReplies(to:areDropped:)`.
+    @available(*, deprecated, renamed: "setReplies(to:areDropped:)")
+    public func setHearing(of client: KVClient<Clerk>, isDeaf: Bool) { setReplies(to: client, areDropped: isDeaf) }
+
+    /// Sets the latency of a client's requests to every server; nil restores the usual latency.
     public func setTravelTime(_ time: Duration?, of client: KVClient<Clerk>) {
         let number = client.machineNumber
         for server in 0..<size { world.network.setLatency(time.map { .constant($0) }, from: number, to: server) }
     }
 
-    // MARK: - Looking inside
+    // MARK: - Inspection
 
-    /// What a server reports of itself.
+    /// Reads the state that a server reports.
     private static func inspect(
         in world: World
     ) -> (RaftCluster<Server.Raft>.Server, SimulatedPlatform) -> any Equatable & Sendable {
@@ -113,7 +119,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
         }
     }
 
-    /// How much a server remembers; nil if it isn't running.
+    /// Returns the size of a server's bookkeeping, or nil if the server is not running.
     public func inspect(_ server: Int) -> KeyValueServerState? {
         guard let running = servers.group.running[server], let whole = running.replica.whole as? Server else {
             return nil

@@ -1,21 +1,22 @@
 import LabKit
 
-/// The core together with its disk: the place to save what a rule changed, before anybody sees the rule's result.
+/// The core and its disk. Every change of the core goes through `step`, so this is the one place that has to save.
+/// See the diagram in Sources/Lab2Raft/HANDOUT.md#background.
 struct DurableCore {
     private(set) var core: RaftCore
 
-    /// Begins with a new server's state.
+    /// Creates the state of a new server.
     init(me: Int, peerCount: Int, disk: Disk) {
-        // 2C: a restarted server finds what it saved on its disk.
+        // Step 13 (2C): restore what the server saved before it crashed.
         core = RaftCore(me: me, peerCount: peerCount)
     }
 
-    /// Runs a rule of the core.
-    /// - Returns: its result, and what else it leaves to do.
+    /// Calls a method of the core.
+    /// - Returns: the method's result, and the effects that it recorded.
     mutating func step<Result>(_ rule: (inout RaftCore) -> Result) -> (result: Result, effects: Effects) {
         core.effects = Effects()
         let result = rule(&core)
-        // 2C: save what the rule changed, before anything of it goes anywhere.
+        // Step 13 (2C): save the persistent state here, if it has changed (2C.1).
         return (result, core.effects)
     }
 }

@@ -1,6 +1,7 @@
-/// What a rule of the core leaves to do, besides the answer that it returns. `Raft.step` does it, once all is saved.
+/// The work that a method of the core leaves for the actor. `Raft.step` carries it out after the state is saved.
+/// See the example in Sources/Lab2Raft/HANDOUT.md#background.
 struct Effects {
-    // 2A: requests to send, and to whom; whether to wait for a whole election time-out from now on; whether this server
-    // has just won its election.
-    // 2B: whether there is something to apply.
+    // Step 2 (2A): the requests to send and their receivers, and whether to reset the election timer.
+    // Step 3 (2A): whether this server has just won an election.
+    // Step 7 (2B): whether there are new committed entries to apply.
 }

@@ -1,4 +1,4 @@
-/// One command, with the term in which a leader received it.
+/// A command, and the term in which a leader received it.
 struct LogEntry: Codable, Sendable, Equatable {
     var term: Int
     var command: [UInt8]
@@ -6,6 +6,6 @@ struct LogEntry: Codable, Sendable, Equatable {
 
 /// The replicated log. Indexes start at 1 (Figure 2).
 struct Log: Codable, Sendable, Equatable {
-    // 2B: the entries, and what the rules ask about them: the last index and term, the term at an index, the entries
-    // after an index, cutting off what conflicts.
+    // Step 7 (2B): the entries, the last index and term, and the term at an index.
+    // Step 8 (2B): the entries after an index, and a way to replace conflicting entries (2B.9).
 }

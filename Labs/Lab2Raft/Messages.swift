@@ -1,24 +1,26 @@
 import LabKit
 
-/// Figure 2, RequestVote RPC.
+/// The RequestVote RPC of Figure 2.
 public struct RequestVote: RPC {
-    // 2A: the four arguments of Figure 2.
+    // Step 2 (2A): `term`, and the candidate's ID.
+    // Step 9 (2B): the index and term of the candidate's last entry.
 
-    /// The voter's answer.
+    /// The voter's reply.
     public struct Reply: Codable, Sendable {
         var term: Int
         var voteGranted: Bool
     }
 }
 
-/// Figure 2, AppendEntries RPC. Without entries it is a heartbeat.
+/// The AppendEntries RPC of Figure 2. A request without entries is a heartbeat.
 public struct AppendEntries: RPC {
-    // 2A: the arguments that a heartbeat needs; 2B: the rest of Figure 2's.
+    // Step 3 (2A): `term`.
+    // Step 8 (2B): the other arguments of Figure 2.
 
-    /// The follower's answer.
+    /// The follower's reply.
     public struct Reply: Codable, Sendable {
         var term: Int
         var success: Bool
-        // 2C: what lets a leader step back faster than one entry at a time (end of section 5.3).
+        // Step 12 (2B): the details of a conflict, so that the leader can skip a whole term (2B.21).
     }
 }

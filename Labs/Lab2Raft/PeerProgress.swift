@@ -1,5 +1,6 @@
-/// What a leader knows of one peer's log: Figure 2, "Volatile state on leaders", made anew for each term.
+/// What a leader knows about one follower's log (Figure 2, "Volatile state on leaders"). Each term starts afresh.
 struct PeerProgress: Equatable {
-    // 2B: nextIndex, a guess, and matchIndex, never a guess; and what a success or a refusal does to them. Replies come
-    // late, twice and in any order.
+    // Step 8 (2B): nextIndex, which is a guess, and matchIndex, which must be certain. Replies can arrive late, twice
+    // and in any order.
+    // Step 11 (2B): whether the latest request to this follower is still in flight.
 }

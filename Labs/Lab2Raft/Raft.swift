@@ -1,12 +1,11 @@
 import LabKit
 
-/// A Raft server: this is where Lab 2 happens. HANDOUT.md, chapter "Lab 2", is the guide.
+/// A Raft server. Start at Sources/Lab2Raft/HANDOUT.md#step-1-start-elections.
 ///
-/// The actor is what the outside sees: it waits for timers, sends and answers messages, and saves what must survive.
-/// The rules of Figure 2 can go into `RaftCore`, where no `await` can come between them, and `DurableCore` is the one
-/// way to run them.
+/// This actor runs the timers, and sends and receives RPCs. The rules of Figure 2 belong in `RaftCore`, where no
+/// `await` can interrupt them. Call them through `step`.
 public actor Raft: RaftPeer {
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
     private let peers: [Peer]
     private let me: Int
@@ -24,19 +23,20 @@ public actor Raft: RaftPeer {
         durable = DurableCore(me: me, peerCount: peers.count, disk: node.disk)
     }
 
-    /// The server's life: register handlers, then wait for timers until the machine crashes.
+    /// Registers the RPC handlers, and then runs the server's loops until the machine crashes.
     public func run() async throws {
         node.serve(RequestVote.self) { await self.handle($0) }
         node.serve(AppendEntries.self) { await self.handle($0) }
         node.log("begin here (Lab 2A): run() has nothing more to do; write the election timer, and take this line out")
-        // 2A: sleep with node.clock until an election is due, then ask every peer for its vote.
-        // 2B: hand committed entries to apply, one after the other.
+        // Step 1 (2A): in a loop, sleep until the election deadline, and start an election if it has passed.
+        // Step 7 (2B): in a second task, pass committed entries to apply, one at a time (2B.16).
     }
 
-    /// Asks to append a command. Returns at once.
+    /// Appends a command to the log if this server is the leader. Returns at once.
     public func start(_ command: [UInt8]) -> Submission {
         node.log("begin here (Lab 2B): start() takes no command yet")
-        // 2B: a leader appends the command to its log and starts to replicate it.
+        // Step 7 (2B): a leader appends the command, and returns its index (2B.3).
+        // Step 11 (2B): it also starts to replicate the command at once (2B.19).
         return Submission(index: 0, term: core.term, isLeader: false)
     }
 
@@ -45,33 +45,33 @@ public actor Raft: RaftPeer {
         (core.term, core.isLeader)
     }
 
-    /// A look inside, on which the graders' checks rest. Keep it true as your state grows: in 2A the role, the term and
-    /// the vote, in 2B the rest.
+    /// The server's variables, which the graders check after every step.
     public func inspect() -> RaftState {
+        // Step 1 (2A): report the role and the vote. Step 7 (2B): report the log and the commit index.
         RaftState(role: .follower, term: core.term, votedFor: nil, lastIndex: 0, lastTerm: 0, commitIndex: 0)
     }
 
-    /// The term of an entry, for the same checks.
+    /// The term of the entry at an index, for the same checks.
     public func logTerm(at index: Int) -> Int? {
-        // 2B: nil where the log has no entry.
+        // Step 7 (2B): return nil only if the log has no entry at this index.
         nil
     }
 
-    /// Runs a rule of the core: the one way to change this server.
+    /// Calls a method of the core and carries out its effects. This is the only way to change the core.
     private func step<Result>(_ rule: (inout RaftCore) -> Result) -> Result {
         let (result, _) = durable.step(rule)
-        // 2A: do what else the rule leaves to do: `durable` returns it beside the result.
+        // Step 2 (2A): replace the _ above with a name for the effects, and carry them out here.
         return result
     }
 
     private func handle(_ request: RequestVote) -> RequestVote.Reply {
-        // 2A: Figure 2, "RequestVote RPC", receiver implementation.
+        // Step 2 (2A): use step to call a method of the core that implements the RequestVote receiver of Figure 2.
         RequestVote.Reply(term: core.term, voteGranted: false)
     }
 
     private func handle(_ request: AppendEntries) -> AppendEntries.Reply {
-        // 2A: a heartbeat from the leader of the current term restarts the election timer.
-        // 2B: Figure 2, "AppendEntries RPC", receiver implementation.
+        // Steps 3 and 4 (2A): a request from the leader of the current term resets the election timer (2A.16).
+        // Step 8 (2B): the rest of the AppendEntries receiver of Figure 2.
         AppendEntries.Reply(term: core.term, success: false)
     }
 }

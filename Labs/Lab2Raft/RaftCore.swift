@@ -1,21 +1,24 @@
-/// The protocol: Figure 2 of the Raft paper as state and rules, without clocks, messages in flight or tasks.
+import LabKit
+
+/// The state and the rules of Figure 2, without clocks, RPC calls or tasks.
 ///
-/// Functions here change the state and say what to answer or what to send; none of them awaits anything, so each sees
-/// and leaves a consistent state. You may organise your code differently: the graders only know `Raft`.
+/// A method changes the state, records in `effects` what else must happen, and returns the reply. No method awaits,
+/// so each one finds and leaves a consistent state.
 struct RaftCore {
     let me: Int
     let peerCount: Int
     let quorum: Quorum
 
-    // 2A: the rest of Figure 2's state, top left.
+    // Step 1 (2A): add votedFor and the role, and compute isLeader from the role.
+    // Step 7 (2B): add the log, commitIndex and lastApplied.
     private(set) var term = 0
     private(set) var isLeader = false
-    /// What the rules leave to do. `DurableCore.step` empties it before each.
+    /// The work that the current step leaves for the actor. `DurableCore.step` clears it before each step.
     var effects = Effects()
 
     /// - Parameters:
-    ///   - me: this server's place among the peers.
-    ///   - peerCount: how many servers the cluster has.
+    ///   - me: this server's ID, which is its index in `peers`.
+    ///   - peerCount: the number of servers, including this one.
     init(me: Int, peerCount: Int) {
         self.me = me
         self.peerCount = peerCount

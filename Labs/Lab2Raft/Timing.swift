@@ -1,8 +1,7 @@
-/// How long a server waits for what.
+/// The durations of the protocol.
 enum Timing {
-    /// A leader with nothing to say says so this often: at most ten times a second.
+    /// The interval between heartbeats. A leader may send each follower at most ten a second (2A.14).
     static let heartbeat = Duration.milliseconds(100)
 
-    // 2A: how long a follower waits before it starts an election. The paper's 150 to 300 ms suit heartbeats that are
-    // sent more often than these; a new leader must be elected within five seconds.
+    // Step 1 (2A): the range of election timeouts, as a ClosedRange<Duration> (2A.9).
 }

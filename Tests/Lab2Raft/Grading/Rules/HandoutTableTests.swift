@@ -22,7 +22,7 @@ final class HandoutTableTests: XCTestCase {
         for _ in 0..<5 { root.deleteLastPathComponent() }
         let text = try String(contentsOf: root.appendingPathComponent("Sources/Lab2Raft/HANDOUT.md"), encoding: .utf8)
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        let head = try XCTUnwrap(lines.firstIndex(of: "| Rule | Paper | In raft.tla | Kind |"))
+        let head = try XCTUnwrap(lines.firstIndex(of: "| Invariant | Paper | In raft.tla | Failure |"))
         return lines[(head + 2)...].prefix { $0.hasPrefix("|") }.map { line in
             let cells = line.split(separator: "|").map {
                 $0.trimmingCharacters(in: .whitespaces).replacing("`", with: "")

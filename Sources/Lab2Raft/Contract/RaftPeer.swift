@@ -1,4 +1,4 @@
-/// What the labs ask of a Raft implementation. The hand-out of Lab 2 explains every part.
+/// The interface of a Raft server, as the graders use it. See Sources/Lab2Raft/HANDOUT.md#the-interface.
 ///
 /// ```swift
 /// public actor Raft: RaftPeer {
@@ -12,48 +12,48 @@
 /// }
 /// ```
 public protocol RaftPeer: LabActor {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a server. After a restart, `node.disk` holds what the server had saved.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers of the cluster, in the same order everywhere; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - apply: takes each committed entry, in order, once it is committed.
+    ///   - node: the machine that the server runs on.
+    ///   - peers: all servers of the cluster, in the same order on every server. `peers[me]` is this server.
+    ///   - me: this server's ID, which is its index in `peers`.
+    ///   - apply: the function to call with each committed entry, in order.
     init(node: Node, peers: [Peer], me: Int, apply: @escaping Apply)
 
-    /// Asks to append a command to the replicated log. Returns at once; there is no promise that the command will
-    /// ever be committed.
+    /// Appends a command to the log if this server is the leader, and returns at once. The command may never be
+    /// committed.
     func start(_ command: [UInt8]) -> Submission
 
     /// The current term, and whether this server believes it is the leader.
     func status() -> (term: Int, isLeader: Bool)
 
-    /// A look inside. The graders take one after every step of the server and hold it to the rules of the paper, so
-    /// it must be cheap and tell the truth: report the variables themselves.
+    /// The server's variables. The graders call this after every step of the server to check Raft's invariants, so it
+    /// must be cheap and report the variables exactly.
     func inspect() -> RaftState
 
     /// The term of one entry in the log, for the same checks.
-    /// - Parameter index: the entry's index; the first is 1.
-    /// - Returns: nil if the log has no entry there, or only a snapshot of it; the term of a snapshot's last entry
-    ///   itself is known.
+    /// - Parameter index: the entry's index. The first entry has index 1.
+    /// - Returns: nil if the log has no entry at that index, or if a snapshot has replaced it. The last entry of a
+    ///   snapshot is an exception: its term is returned.
     func logTerm(at index: Int) -> Int?
 
-    /// Lab 3B: the service has put its state into a snapshot. Forgets the entries that it stands for, and saves it
-    /// together with what is left of them (section 7). Until Lab 3B there is nothing to do, and no need to write it.
+    /// Discards the entries that a snapshot of the service covers, and saves the snapshot together with the remaining
+    /// log (section 7). You do not need this method before Lab 3B.
     /// - Parameters:
     ///   - index: the last entry that the service has applied to the state.
     ///   - state: the service's state, encoded.
     func snapshot(upTo index: Int, state: [UInt8])
 
-    /// For the picture of a run, and nothing else: a leader's `nextIndex` (Figure 2), a number for each peer in their
-    /// order. There is no need to write it; the picture then shows the other variables alone.
-    /// - Returns: nil if this server doesn't lead.
+    /// A leader's `nextIndex` (Figure 2) for each server, in the order of `peers`. This method is optional: only the
+    /// timeline of a run uses it.
+    /// - Returns: nil if this server is not the leader.
     func nextIndexes() -> [Int]?
 }
 
 extension RaftPeer {
-    /// Keeps all entries.
+    /// By default, a server keeps all entries.
     public func snapshot(upTo index: Int, state: [UInt8]) {}
 
-    /// Tells nothing.
+    /// By default, the timeline does not show `nextIndex`.
     public func nextIndexes() -> [Int]? { nil }
 }

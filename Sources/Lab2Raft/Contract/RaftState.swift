@@ -1,25 +1,25 @@
 /// The three roles of Figure 4 in the Raft paper, for example `.candidate`.
 public enum Role: String, Sendable, Codable {
-    /// Answers leaders and candidates, and asks nobody.
+    /// Responds to leaders and candidates, and sends no requests.
     case follower
-    /// Asks for votes, because it heard from no leader.
+    /// Requests votes, because its election timeout elapsed.
     case candidate
-    /// Takes commands and replicates them.
+    /// Accepts commands and replicates them.
     case leader
 }
 
-/// A Raft server from the inside, in the terms of Figure 2.
+/// The variables of a Raft server, as Figure 2 names them.
 ///
 /// ```swift
 /// return RaftState(
 ///     role: .leader, term: 3, votedFor: me, lastIndex: log.lastIndex, lastTerm: log.lastTerm, commitIndex: 2)
 /// ```
 public struct RaftState: Sendable, Equatable {
-    /// What the server takes itself for.
+    /// The server's current role.
     public var role: Role
     /// `currentTerm`.
     public var term: Int
-    /// `votedFor`: the candidate's place among the peers, nil if none in this term.
+    /// `votedFor`: the ID of the candidate that received this server's vote in this term, or nil.
     public var votedFor: Int?
     /// The index of the last entry in the log; 0 if there is none.
     public var lastIndex: Int
@@ -31,9 +31,9 @@ public struct RaftState: Sendable, Equatable {
     public var snapshotIndex: Int
 
     /// - Parameters:
-    ///   - role: what the server takes itself for.
+    ///   - role: the server's current role.
     ///   - term: `currentTerm`.
-    ///   - votedFor: whom it voted for in this term, nil if for none.
+    ///   - votedFor: the ID of the candidate that received its vote in this term, or nil.
     ///   - lastIndex: the index of the last entry in the log; 0 if there is none.
     ///   - lastTerm: the term of the last entry in the log; 0 if there is none.
     ///   - commitIndex: `commitIndex`.

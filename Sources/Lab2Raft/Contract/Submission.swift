@@ -1,20 +1,20 @@
-/// What `start` answers.
+/// The result of `start`.
 ///
 /// ```swift
 /// return Submission(index: log.lastIndex, term: term, isLeader: true)
 /// ```
 public struct Submission: Sendable, Equatable {
-    /// The index at which the command will appear if it is ever committed; meaningless if not the leader.
+    /// The index that the command will have if it is committed. It has no meaning if `isLeader` is false.
     public var index: Int
     /// The server's current term.
     public var term: Int
-    /// Whether this server believes it is the leader; if not, the command was not taken.
+    /// Whether this server believes it is the leader. If it does not, it rejected the command.
     public var isLeader: Bool
 
     /// - Parameters:
-    ///   - index: where the command will appear if it is ever committed.
+    ///   - index: the index that the command will have if it is committed.
     ///   - term: the server's current term.
-    ///   - isLeader: whether this server believes it is the leader, and so took the command.
+    ///   - isLeader: whether this server believes it is the leader, and so accepted the command.
     public init(index: Int, term: Int, isLeader: Bool) {
         self.index = index
         self.term = term

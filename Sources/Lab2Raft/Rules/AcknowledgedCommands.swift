@@ -39,10 +39,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                     \(oneLine(bytes: command)), but \(cluster.name(first.server)) had promised it to \
                     \(oneLine(bytes: first.command)).
                     """,
-                question: """
-                    Each command takes the next free index: what comes between choosing the index and appending the \
-                    entry?
-                    """)
+                question: "Does start() choose the index and append the entry with no await in between?")
         }
         promises[place] = Promise(command: command, server: server)
     }
@@ -66,17 +63,17 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                 .extraEntry, nodes: [server], term: term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(server)) applied \(oneLine(bytes: command)) at index \(index) of term \(term), but \
-                    no start() ever promised that place to a command.
+                    no start() ever promised that index to a command.
                     """,
                 question: """
                     Does a new leader append a no-op (section 8)? That is safe, but these tests count entries, as \
-                    MIT's do: put nothing but commands in the log.
+                    MIT's do. Put only commands in the log.
                     """)
         }
         let fact =
             ownPlace.map { "start() had promised it index \($0.index) of term \($0.term)" }
-            ?? promise.map { "start() had promised that place to \(oneLine(bytes: $0.command))" }
-            ?? "no start() ever promised that place to a command"
+            ?? promise.map { "start() had promised that index to \(oneLine(bytes: $0.command))" }
+            ?? "no start() ever promised that index to a command"
         throw LabFailure(
             .wrongSubmission, nodes: [server], term: term, index: index, section: "5.3",
             message: """
@@ -89,18 +86,18 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     private func question(_ index: Int, _ promised: Place?) -> String {
         guard let promised else {
             return """
-                start() answers with the index and the term of the entry that it appended; the first index is 1, and \
-                nothing but commands is put in the log. Which of the two is off?
+                Does start() return the index and term of the entry that it appended? Is the first index 1? Does the \
+                log hold only commands?
                 """
         }
         return promised.index == index
             ? """
-            An entry keeps the term in which its leader received it: does start() answer with that term, and is the \
-            service told that one, and not the current?
+            Does start() return the term of the new entry? Does apply receive the entry's own term, and not the \
+            current term?
             """
             : """
-            start() answers with the index of the entry that it appended, and the first index is 1: does it? Or was \
-            the command lost, and somebody has appended it again?
+            Does start() return the index of the entry that it appended, counting from 1? Does a server append a lost \
+            command again?
             """
     }
 }

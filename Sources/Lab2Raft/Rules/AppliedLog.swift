@@ -61,8 +61,8 @@ package struct AppliedLog {
     }
 
     private static let questionOfSaving: String = """
-        Is every snapshot saved in one call with the log that follows it, also one that came by InstallSnapshot? Do \
-        later saves keep it?
+        Is every snapshot saved in one call with the log that follows it, including a snapshot from InstallSnapshot? \
+        Do later saves keep it?
         """
 
     private mutating func advance(_ server: Int, to index: Int) {
@@ -105,8 +105,8 @@ package struct AppliedLog {
             throw LabFailure(
                 .misuse, nodes: [server], term: term, index: index,
                 message: """
-                    S\(server) applied a snapshot up to index \(index), but Lab 2 has no snapshots: hand every command \
-                    to apply, one after the other.
+                    S\(server) applied a snapshot up to index \(index), but Lab 2 has no snapshots. Pass every command \
+                    to apply, in order.
                     """)
         }
         // The snapshot of the index that the service has reached changes nothing.
@@ -114,9 +114,9 @@ package struct AppliedLog {
             throw violation(
                 .applyOrder,
                 """
-                applied a snapshot up to index \(index), though its service has everything up to \
-                \(lastApplied[server]) already: its state goes back in time.
-                """, "Is a snapshot that is older than what was applied ignored, also if it comes late or twice?")
+                applied a snapshot up to index \(index), but its service has already applied everything up to \
+                \(lastApplied[server]), so its state goes back in time.
+                """, "Does the server ignore a late or duplicate snapshot that is older than lastApplied?")
         }
         let isFromDisk = restored[server].map { $0.index == index && $0.bytes == bytes } ?? false
         guard let state = try? WireDecoder().decode(ServiceState.self, from: bytes) else {
@@ -124,7 +124,7 @@ package struct AppliedLog {
                 .wrongSnapshot, "applied \(bytes.count) bytes as a snapshot that the service never made.",
                 isFromDisk && bytes.isEmpty
                     ? Self.questionOfSaving
-                    : "What is handed to snapshot(upTo:state:) comes back as it was: is it saved and sent unchanged?")
+                    : "Are the bytes that snapshot(upTo:state:) received saved and sent unchanged?")
         }
         guard state.index == index, digests.indices.contains(index), state.digest == digests[index] else {
             throw violation(
@@ -132,8 +132,8 @@ package struct AppliedLog {
                 "applied a snapshot as the state up to index \(index), but the service made it at index "
                     + "\(state.index).",
                 isFromDisk
-                    ? Self.questionOfSaving + " Which index does a restarted server take for the snapshot on its disk?"
-                    : "A snapshot and its index belong together: are they saved in one step, and sent together?")
+                    ? Self.questionOfSaving + " Which index does a restarted server use for the snapshot on its disk?"
+                    : "Are a snapshot and its index saved in one call, and sent in one request?")
         }
     }
 
@@ -148,13 +148,12 @@ package struct AppliedLog {
             .wrongSnapshot, nodes: [server], index: index, section: "7",
             message: """
                 S\(server) saved the snapshot that the service made at index \(state.index), but its log begins after \
-                index \(index): if it restarts, both don't belong together.
+                index \(index). After a restart, the snapshot and the log would not match.
                 """,
             question: """
-                A snapshot that is older than the log, or comes from the leader of an older term, is ignored: is it \
-                saved all the same? Are the shorter log and its snapshot saved in one call? And if it came from the \
-                leader, did that take index and bytes for the request at one moment, and are the bytes its newest, \
-                also if it had received them itself?
+                Does the server save a snapshot that it should ignore, because it is older than the log or comes from \
+                an older term? Are the shorter log and its snapshot saved in one call? Does the leader read the index \
+                and the bytes of its newest snapshot together, even if it received that snapshot itself?
                 """)
     }
 
@@ -165,18 +164,18 @@ package struct AppliedLog {
             expected == 1 ? "before anything else since it started" : "after everything up to \(expected - 1)"
         let question =
             if index < expected {
-                "Which variable says what was applied, and is it raised before the next await?"
+                "Does only one task apply entries? Does it raise lastApplied before the next await?"
             } else if expected == 1, hasSnapshots {
                 """
-                Were the entries before it replaced by a snapshot? A server that starts with one on its disk goes on \
-                with that snapshot, or with the entry right after it.
+                Did a snapshot replace the earlier entries? A server that restarts with a snapshot must first apply \
+                that snapshot, or the entry right after it.
                 """
             } else {
-                "Entries are applied one by one, from lastApplied + 1 to commitIndex: where did the others go?"
+                "Does the server apply every entry from lastApplied + 1 to commitIndex, in order?"
             }
         throw LabFailure(
             .applyOrder, nodes: [server], term: term, index: index, section: "5.3",
-            message: "S\(server) applied index \(index) \(place), so \(expected) was next.", question: question)
+            message: "S\(server) applied index \(index) \(place), but index \(expected) was next.", question: question)
     }
 
     private mutating func checkCommand(_ bytes: [UInt8], at index: Int, on server: Int, term: Int) throws(LabFailure) {
@@ -196,12 +195,11 @@ package struct AppliedLog {
             message: """
                 S\(server) applied \(oneLine(bytes: bytes)) at index \(index), where \
                 \(isOwn ? "it had itself, before a restart," : "S\(first.server) had") applied \
-                \(oneLine(bytes: first.bytes)). State Machine Safety (Figure 3): once an entry is applied, no server \
-                may ever apply another one at its index.
+                \(oneLine(bytes: first.bytes)).
                 """,
             question: """
-                How could a leader without the first entry be elected, or an entry count as committed that was not \
-                safe yet (Figure 8)?
+                Can a candidate that lacks a committed entry win an election? Does a leader commit an entry of an \
+                older term by counting replicas (Figure 8)?
                 """)
     }
 

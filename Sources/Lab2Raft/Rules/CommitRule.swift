@@ -34,8 +34,8 @@ final class CommitRule: ChangeRule {
                     term beyond it is on a majority yet.
                     """,
                 question: """
-                    Figure 8 shows how such an entry can still be overwritten: which condition on log[N].term is \
-                    missing where the leader raises commitIndex (Figure 2, rules for leaders)?
+                    Does the leader require log[N].term == currentTerm before it sets commitIndex to N (Figure 2, \
+                    rules for leaders)? Figure 8 shows how an older entry can still be overwritten.
                     """)
         }
         if let failure = quorumMissed(change, entryTerm: term, in: cluster) { throw failure }
@@ -47,9 +47,9 @@ final class CommitRule: ChangeRule {
                 store that entry; \(cluster.quorum(for: change.server)).
                 """,
             question: """
-                What does a successful reply prove? The follower has the entries of *that* request: matchIndex is its \
-                prevLogIndex plus the number of its entries, whatever nextIndex or the log are by now. (If that is \
-                right, which follower answers that it has what it does not have?)
+                After a successful reply, is matchIndex the prevLogIndex of that request plus the number of its \
+                entries? It must not depend on the current nextIndex or log. Does a follower reply with success only \
+                if it stores the entries?
                 """)
     }
 
@@ -67,16 +67,16 @@ final class CommitRule: ChangeRule {
             .committedTooEarly, nodes: [leader], term: change.after.term, index: index, section: "6",
             message: """
                 \(cluster.name(leader)) leads term \(change.after.term) and committed index \(index) without a quorum. \
-                By the last membership in its log \(cluster.quorum(for: leader)). Voters that store the entry: \
-                \(voters.isEmpty ? "none" : names(voters)).
+                According to the last membership in its log, \(cluster.quorum(for: leader)). Voters that store the \
+                entry: \(voters.isEmpty ? "none" : names(voters)).
                 """
                     + (others.isEmpty
-                        ? "" : " Stored without a vote, and so not counted: \(uncounted.joined(separator: ", "))."),
+                        ? "" : " Servers that store it but have no vote: \(uncounted.joined(separator: ", "))."),
             question: others.contains(leader)
                 ? "The leader has no vote in that membership. Does it still count its own copy?"
                 : """
-                Does the leader count only voters, by the last membership in its log, and each group separately? If \
-                so, does matchIndex cover only what a follower has confirmed?
+                Does the leader count only voters, according to the last membership in its log, and each group \
+                separately? Does matchIndex cover only what a follower has confirmed?
                 """)
     }
 }

@@ -19,11 +19,11 @@ final class ConsecutiveTerms: ChangeRule {
                 .termSkipped, nodes: [change.server], term: after.term, section: "5.2",
                 message: """
                     \(cluster.name(change.server)) restarted in term \(after.term) and was then elected in that same \
-                    term, without having begun a new one since.
+                    term, without starting a new one.
                     """,
                 question: """
-                    A server restarts as a follower, and each election begins with a new term. Does something on its \
-                    disk, such as a vote for itself, make it go on with an election from before the crash?
+                    Does a server always restart as a follower? A saved vote for itself must not make it continue an \
+                    election from before the crash.
                     """)
         }
         if !change.isRestart, after.term > cluster.newestTerm + 1 {
@@ -31,9 +31,9 @@ final class ConsecutiveTerms: ChangeRule {
                 .termSkipped, nodes: [change.server], term: after.term, section: "5.2",
                 message: """
                     \(cluster.name(change.server)) went from term \(before.term) to term \(after.term), but the newest \
-                    that anybody had was \(cluster.newestTerm).
+                    term of any server was \(cluster.newestTerm).
                     """,
-                question: "To begin an election a server increments its current term: by how much?")
+                question: "Does a server add exactly 1 to currentTerm when it starts an election?")
         }
     }
 }

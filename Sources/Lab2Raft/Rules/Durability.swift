@@ -149,8 +149,7 @@ struct Durability {
             throw violation(
                 nil, "in term \(restored.term)",
                 """
-                currentTerm must be on disk before anybody hears of it (node.disk.save): which step raises it without \
-                saving, or saves it after the reply? Does init load it?
+                Is every change of currentTerm saved with node.disk.save before any message leaves? Does init load it?
                 """)
         }
         if restored.term == told.term, let vote = told.votedFor, restored.votedFor != vote,
@@ -160,8 +159,8 @@ struct Durability {
             throw violation(
                 nil, "\(found), but had voted for \(cluster.name(vote))",
                 """
-                What must be on disk before a vote leaves the machine? A server that forgets its vote can give it \
-                again, to somebody else, and elect two leaders.
+                Is votedFor saved before the vote leaves the server, and does init load it? A server that forgets its \
+                vote can help to elect two leaders in one term.
                 """)
         }
         guard told.lastIndex > 0 else { return }
@@ -175,20 +174,17 @@ struct Durability {
                     index,
                     """
                     with \(found) at index \(index), but it had committed the entry of term \(term) there, as a leader \
-                    whose own copy was one of the majority
+                    that counted its own copy towards the majority
                     """,
                     """
-                    What start() appends must be on disk before the leader counts its own copy: when is it saved, also \
-                    if there is nobody to send it to?
+                    Does the leader save a new entry before it counts its own copy, even if it has no follower to send \
+                    it to?
                     """)
             }
             throw violation(
                 index,
                 "with \(found) at index \(index), but it had confirmed the entry of term \(term) there",
-                """
-                The leader counts this server's copy as one of a majority: what must be on disk before AppendEntries \
-                is answered, and does init load it?
-                """)
+                "Are new entries saved before the reply to AppendEntries leaves? Does init load the log?")
         }
     }
 }

@@ -20,13 +20,11 @@ final class ElectionRestriction: ChangeRule {
             message: """
                 \(cluster.name(change.server)) voted for \(cluster.name(candidate)) in term \(voter.term), though its \
                 own log ends with index \(voter.lastIndex) of term \(voter.lastTerm) and \(cluster.name(candidate))'s \
-                with index \(end.index) of term \(end.term).
+                log ends with index \(end.index) of term \(end.term).
                 """,
             question: """
-                Of two logs the one whose last entry has the later term is more up-to-date; if the terms are equal, \
-                the longer one. Which of the two does your check miss, and what could this candidate overwrite as a \
-                leader? (If the check is right, does the request carry the index and term of the candidate's own last \
-                entry?)
+                Does the voter compare the terms of the last entries first, and the lengths only if the terms are \
+                equal? Does the request carry the index and term of the candidate's last entry?
                 """)
     }
 }

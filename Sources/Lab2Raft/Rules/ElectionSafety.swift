@@ -22,8 +22,8 @@ final class ElectionSafety: ChangeRule {
                 \(cluster.name(first)) and \(cluster.name(change.server)) were both elected leader of term \(term).
                 """,
             question: """
-                Each won a majority, and two majorities share a server: who voted for both, or who counted a vote that \
-                was not for it or of another term?
+                Can a server vote for two candidates in one term? Does a candidate count a rejection, or a vote from \
+                another term?
                 """)
     }
 }

@@ -14,9 +14,9 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
 
     private enum Restart: String {
         case start = "it started"
-        case vote = "it gave its vote"
+        case vote = "it granted its vote"
         case election = "its last election"
-        case leader = "it heard from the leader of its term"
+        case leader = "it received a request from the leader of its term"
     }
 
     /// A request of a leader.
@@ -89,9 +89,8 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
                 \((change.time - last.time).inMilliseconds) ms after \(last.cause.rawValue).
                 """,
             question: """
-                An election time-out is several heartbeat intervals long, and begins anew with a start, a granted \
-                vote, a request of the current leader, and an election (Figure 2): which of these does not restart the \
-                timer?
+                Is the election timeout several heartbeat intervals long? Is the timer reset when the server starts, \
+                grants a vote, starts an election, or receives a request from the current leader?
                 """)
     }
 

@@ -18,7 +18,10 @@ final class EntriesOfTheLeader: ChangeRule {
         guard let leader = leaders[after.term] else {
             throw violation(
                 change, at: firstChanged,
-                "changed its log at index \(firstChanged) as a \(after.role.rawValue), though nobody has led that term",
+                """
+                changed its log at index \(firstChanged) as a \(after.role.rawValue), though that term has had no \
+                leader
+                """,
                 in: cluster)
         }
         // A leader that crashed or was deposed may have another log by now.
@@ -28,7 +31,10 @@ final class EntriesOfTheLeader: ChangeRule {
         where cluster.term(at: index, on: change.server) != cluster.term(at: index, on: leader) {
             throw violation(
                 change, at: index,
-                "took an entry at index \(index) that \(cluster.name(leader)), the leader of that term, does not have",
+                """
+                accepted an entry at index \(index) that \(cluster.name(leader)), the leader of that term, does not \
+                have
+                """,
                 leader, in: cluster)
         }
         for (index, term) in zip(firstChanged..., change.removedTerms)
@@ -40,8 +46,8 @@ final class EntriesOfTheLeader: ChangeRule {
                     \(cluster.name(leader)), the leader of that term, has the same one.
                     """,
                 question: """
-                    A late request brings fewer entries than the log has by now. A follower removes entries only from \
-                    the first one that conflicts (Figure 2, AppendEntries step 3): what if none does?
+                    Does a follower remove entries only from the first conflict on (Figure 2, AppendEntries step 3)? A \
+                    late request with fewer entries has no conflict, and must remove nothing.
                     """)
         }
     }
@@ -52,13 +58,12 @@ final class EntriesOfTheLeader: ChangeRule {
         let question =
             change.newEntries.isEmpty
             ? """
-            A follower removes entries only when a request of the current term's leader contradicts them: what else \
-            cuts this log, a new term, a new role, a vote, or a request of an older term?
+            Does anything truncate the log other than a conflict with a request from the current leader? Check new \
+            terms, role changes, votes, and requests from older terms.
             """
             : """
-            Only a leader may append what start() is given, and only requests of the current term may change a log. \
-            Does start() ask whether this server still leads, and does anything await between comparing the request's \
-            term and storing its entries?
+            Does start() check that this server is still the leader? Is there an await between checking the term of a \
+            request and storing its entries?
             """
         return LabFailure(
             .foreignEntry, nodes: [change.server] + (leader.map { [$0] } ?? []), term: change.after.term, index: index,

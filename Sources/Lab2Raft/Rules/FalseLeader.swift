@@ -19,13 +19,13 @@ final class FalseLeader: RequestRule {
         else { return }
         let term = change.after.term
         if term > change.before.term {
-            throw violation(request, at: receiver, "took term \(term) from", term, in: cluster)
+            throw violation(request, at: receiver, "adopted term \(term) because of", term, in: cluster)
         }
         // A request of an older term should change nothing, but then it is the receiver that is wrong.
         guard change.before.role != .follower, change.after.role == .follower, request.terms().contains(term) else {
             return
         }
-        let effect = "was a \(change.before.role.rawValue) and gave up for"
+        let effect = "was a \(change.before.role.rawValue) and became a follower because of"
         throw violation(request, at: receiver, effect, term, in: cluster)
     }
 
@@ -35,12 +35,12 @@ final class FalseLeader: RequestRule {
         LabFailure(
             .falseLeader, nodes: [request.sender, receiver], term: term, section: "5.2",
             message: """
-                \(cluster.name(request.sender)) sent \(request.method.name) in term \(term), which it has never led: \
-                \(cluster.name(receiver)) \(effect) this request, as from the leader of the term.
+                \(cluster.name(request.sender)) sent \(request.method.name) in term \(term), but was never the leader \
+                of that term. \(cluster.name(receiver)) \(effect) this request.
                 """,
             question: """
-                A task that was begun while the server led may run when it has been deposed, and find another term: is \
-                the request made before the task begins, or are role and term compared again where it is made?
+                Can a task that the leader started run after the leader is deposed? Build the request before you start \
+                the task, or check the role and the term again inside it.
                 """)
     }
 }

@@ -53,12 +53,9 @@ final class FollowsLeader: RequestRule, WaitingRule {
             .leaderNotFollowed, nodes: [server, heard.leader], term: state.term, section: "5.2",
             message: """
                 \(cluster.name(server)) is still a candidate in term \(state.term), though \
-                \(cluster.name(heard.leader)), which leads it, sent a request more than \
+                \(cluster.name(heard.leader)), the leader of that term, sent it a request more than \
                 \(Self.patience.inMilliseconds) ms ago.
                 """,
-            question: """
-                A request from the leader of its own term tells a candidate that the election is over: does every kind \
-                of request that leaders send make it a follower?
-                """)
+            question: "Does a candidate become a follower on every kind of request from the leader of its own term?")
     }
 }

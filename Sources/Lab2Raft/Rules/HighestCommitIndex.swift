@@ -24,8 +24,8 @@ struct HighestCommitIndex {
             .commitIndexDecreased, nodes: [server], term: state.term, index: reported, section: "5.3",
             message: "\(cluster.name(server))'s commit index went from \(highest) back to \(reported).",
             question: """
-                A request that was late carries an older leaderCommit: is commitIndex raised only if leaderCommit is \
-                greater (Figure 2, AppendEntries step 5), and is a request of an older term refused before that?
+                Does commitIndex change only if the new value is greater (Figure 2, AppendEntries step 5)? A late \
+                request carries an older leaderCommit. Is a request from an older term rejected first?
                 """)
     }
 }

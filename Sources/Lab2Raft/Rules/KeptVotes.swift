@@ -41,9 +41,6 @@ struct KeptVotes {
                 \(cluster.name(server)) went from term \(before.term) to term \(state.term), and its votedFor is \
                 still \(cluster.name(candidate)). That vote belongs to the older term.
                 """,
-            question: """
-                A server has a new vote in each term: is votedFor cleared wherever currentTerm is raised, for every \
-                kind of request and for replies?
-                """)
+            question: "Is votedFor cleared wherever currentTerm is raised, for every kind of request and reply?")
     }
 }

@@ -21,8 +21,8 @@ final class LeaderAppendOnly: ChangeRule {
                     index \(index) of its own log.
                     """,
                 question: """
-                    Followers make their logs like the leader's, never the other way round: what made a leader take \
-                    entries from somebody else, or cut its log?
+                    Can a leader accept AppendEntries from another server without stepping down? Does anything else \
+                    truncate its log?
                     """)
         }
         for index in change.newEntries where cluster.term(at: index, on: change.server) != after.term {
@@ -33,7 +33,7 @@ final class LeaderAppendOnly: ChangeRule {
                     \(cluster.term(at: index, on: change.server) ?? 0) at index \(index).
                     """,
                 question:
-                    "A new entry carries the term in which its leader received it: which variable did this one take?")
+                    "Does start() give a new entry the leader's current term?")
         }
     }
 }

@@ -34,9 +34,8 @@ final class LeaderCompleteness: ChangeRule {
                     \(entry.term) was committed in term \(entry.inTerm).
                     """,
                 question: """
-                    A majority stored the entry and a majority elected this leader: which server in both voted for a \
-                    log that is less up-to-date than its own, or lost the entry? Or was it committed too early (Figure \
-                    8)?
+                    Does a server vote for a candidate whose log is less up-to-date than its own? Can a server lose an \
+                    entry that it confirmed? Was the entry committed too early (Figure 8)?
                     """)
         }
     }

@@ -12,16 +12,16 @@ final class LeaderVotesQuorum: ChangeRule {
         let term = change.after.term
         let voters = cluster.voters(for: change.server, in: term)
         guard !cluster.isQuorum(for: change.server, voters.contains) else { return }
-        let names = voters.isEmpty ? "nobody" : voters.map { "\(cluster.name($0))" }.joined(separator: ", ")
+        let names = voters.isEmpty ? "no server" : voters.map { "\(cluster.name($0))" }.joined(separator: ", ")
         throw LabFailure(
             .unelectedLeader, nodes: [change.server], term: term, section: "5.2",
             message: """
-                \(cluster.name(change.server)) became leader of term \(term) with the votes of \(names) (by their \
-                votedFor), but \(cluster.quorum(for: change.server)).
+                \(cluster.name(change.server)) became leader of term \(term) with the votes of \(names) (according to \
+                their votedFor), but \(cluster.quorum(for: change.server)).
                 """,
             question: """
-                Is every vote counted once, only if it was granted, and only in the term it was asked for? (If the \
-                count is right, does inspect() report votedFor, the candidate's own vote included?)
+                Is each vote counted once, only if it was granted, and only in the term of its request? Does inspect() \
+                report votedFor, including a candidate's vote for itself?
                 """)
     }
 }

@@ -38,8 +38,8 @@ final class LogMatching: ChangeRule {
                     \(first.term).
                     """,
                 question: """
-                    AppendEntries may be accepted only if the entry at prevLogIndex has the term prevLogTerm. Is that \
-                    compared, and does a conflict remove the entry and all that follow it?
+                    Does a follower reject AppendEntries unless its entry at prevLogIndex has the term prevLogTerm? \
+                    Does it remove a conflicting entry and all that follow it?
                     """)
         }
     }

@@ -19,8 +19,9 @@ final class MonotonicCommitIndex: ChangeRule {
                     counted everything up to \(before.commitIndex) as committed.
                     """,
                 question: """
-                    Requests come late and twice. A follower removes entries only from the first one that conflicts \
-                    with the request, not whatever follows prevLogIndex (Figure 2, AppendEntries step 3): is that so?
+                    Does a follower remove entries only from the first conflict on (Figure 2, AppendEntries step 3)? \
+                    If it removes everything after prevLogIndex, a late or duplicate request destroys committed \
+                    entries.
                     """)
         }
         if after.commitIndex > after.lastIndex {
@@ -31,8 +32,8 @@ final class MonotonicCommitIndex: ChangeRule {
                     \(after.lastIndex).
                     """,
                 question: """
-                    A follower may lag behind the leader: does it take min(leaderCommit, index of last new entry)? (If \
-                    it does, does inspect() report where the log ends?)
+                    Does a follower set commitIndex to min(leaderCommit, index of last new entry)? Does inspect() \
+                    report the last index of the log?
                     """)
         }
     }

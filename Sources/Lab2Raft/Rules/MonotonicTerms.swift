@@ -16,7 +16,10 @@ final class MonotonicTerms: ChangeRule {
                 .termWentBack, nodes: [change.server], term: after.term, section: "5.1",
                 message: "\(cluster.name(change.server)) went from term \(before.term) back to term \(after.term).",
                 question:
-                    "A server adopts a term only if it is newer than its own: which assignment skips that comparison?")
+                    """
+                    Does the server adopt a term only if it is greater than currentTerm? Check every assignment to \
+                    currentTerm.
+                    """)
         }
         for index in change.newEntries {
             let term = cluster.term(at: index, on: change.server) ?? 0
@@ -26,11 +29,11 @@ final class MonotonicTerms: ChangeRule {
                 .termWentBack, nodes: [change.server], term: after.term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(change.server)), in term \(after.term), has an entry of term \(term) at index \
-                    \(index), after one of term \(previous): along a log terms never shrink, and none is newer than \
-                    the server's own.
+                    \(index), after one of term \(previous). The terms in a log must never decrease or exceed the \
+                    server's own term.
                     """,
                 question:
-                    "Does every request with a newer term change the current term before anything else is done with it?"
+                    "Does a server adopt the newer term of a request before it does anything else with the request?"
             )
         }
     }

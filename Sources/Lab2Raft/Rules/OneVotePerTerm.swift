@@ -16,7 +16,10 @@ final class OneVotePerTerm: ChangeRule {
         // A note of who leads the term already is no vote.
         if let noted = change.after.votedFor, noted != server, noted == cluster.leaders[term] { return }
         let name = cluster.name(server)
-        let question = "What must be on disk before a vote leaves the machine, and what may clear votedFor?"
+        let question = """
+            Does the server reject a candidate if votedFor names another one? Is votedFor cleared only in a newer \
+            term? From Lab 2C on, is it saved before the reply leaves?
+            """
         guard let second = change.after.votedFor else {
             throw LabFailure(
                 .votedTwice, nodes: [server], term: term, section: "5.2",
@@ -24,7 +27,10 @@ final class OneVotePerTerm: ChangeRule {
                     \(name) forgot in term \(term) that it had voted for \(cluster.name(first)), and is free to vote \
                     again.
                     """,
-                question: "Only a new term makes a server free to vote again: does something else clear votedFor?")
+                question: """
+                    Is votedFor cleared only when the term increases? A heartbeat or a change of role must not clear \
+                    it.
+                    """)
         }
         throw LabFailure(
             .votedTwice, nodes: [server, first, second].uniqued(), term: term, section: "5.2",

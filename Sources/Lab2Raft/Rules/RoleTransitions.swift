@@ -60,18 +60,18 @@ final class RoleTransitions: ReplyRule, ChangeRule {
             throw LabFailure(
                 .leaderSteppedDown, nodes: [change.server], term: after.term, section: "5.1",
                 message: """
-                    \(cluster.name(change.server)) led term \(after.term), had replies from a majority all along, and \
-                    became a \(after.role.rawValue) in the same term.
+                    \(cluster.name(change.server)) led term \(after.term), kept receiving replies from a majority, and \
+                    yet became a \(after.role.rawValue) in the same term.
                     """,
                 question: cluster.hasVote(change.server)
                     ? """
-                    Only a newer term makes a follower of a leader: what does it do with a request of its own term, or \
-                    of an older one, or with a reply that refuses? (If it gives up when it hears no majority: how long \
-                    does it listen, also after its election?)
+                    Does a leader step down only for a newer term, and not for a rejection or a request of its own or \
+                    an older term? If it steps down when a majority is silent, does it wait long enough, also just \
+                    after its election?
                     """
                     : """
-                    A leader that was removed leads until the others have agreed to that, and then only follows: does \
-                    its election timer ask whether it has a vote?
+                    Does a server without a vote ignore its election timer? A leader that was removed leads until that \
+                    change is committed, and then remains a follower.
                     """)
         case (.candidate, .follower) where !ledTerms.contains(after.term):
             let duration = change.time - candidacies[change.server]
@@ -79,13 +79,12 @@ final class RoleTransitions: ReplyRule, ChangeRule {
             throw LabFailure(
                 .candidacyGivenUp, nodes: [change.server], term: after.term, section: "5.2",
                 message: """
-                    \(cluster.name(change.server)) was a candidate in term \(after.term) for \
-                    \(duration.inMilliseconds) ms only and became a follower again, though nobody leads that \
-                    term.
+                    \(cluster.name(change.server)) was a candidate in term \(after.term) for only \
+                    \(duration.inMilliseconds) ms and then became a follower, though that term has no leader.
                     """,
                 question: """
-                    A candidate goes on until it wins, hears from a leader of its term or of a newer term, or its time \
-                    is over: what does it do when one server refuses, or when another candidate asks it?
+                    Does a candidate give up after one rejection, or when another candidate asks for its vote? It must \
+                    continue until it wins, learns of a leader or a newer term, or times out.
                     """)
         default: return
         }

@@ -128,7 +128,7 @@ package final class SafetyMonitor {
                 message: """
                     \(cluster.name(server))'s inspect() reports \(state.lastIndex) as the index of its last entry.
                     """,
-                question: "Indexes count the commands from 1: which index has the last entry of an empty log?")
+                question: "Does inspect() report 0 as lastIndex for an empty log? The first entry has index 1.")
         }
         if isRestart, let durability {
             try durability.check(server, state, isTrial: false, in: cluster, logTerm: logTerm)
@@ -177,9 +177,9 @@ package final class SafetyMonitor {
             message: """
                 \(cluster.name(server))'s inspect() reports \(state.lastTerm) as the term of its last entry, at index \
                 \(state.lastIndex), but its logTerm(at: \(state.lastIndex)) is \(term.map { "\($0)" } ?? "nil"). The \
-                checks rest on both: let them report the server's own log (HANDOUT.md, Lab 2).
+                graders rely on both, so both must report the server's own log.
                 """,
-            question: "Are both answered from the same log, with the same first index?")
+            question: "Do inspect() and logTerm(at:) read the same log, with the same first index?")
     }
 
     /// A server was started, for the first time or again.
@@ -264,10 +264,10 @@ extension LabFailure {
             failure.nodes = (nodes + [request.sender]).uniqued()
         }
         if isRestart {
-            failure.message += " \(cluster.name(server)) has just restarted, and this is what it made of its disk."
+            failure.message += " \(cluster.name(server)) has just restarted, and restored this state from its disk."
             failure.question = """
-                What was on the disk when it crashed, and does init take all of it over, and nothing else? What \
-                belongs together must be saved together, and each change saved before anybody hears of it.
+                Does init restore exactly what was saved? Are the term, the vote and the log saved in one call, before \
+                any message that depends on them?
                 """
         }
         return failure

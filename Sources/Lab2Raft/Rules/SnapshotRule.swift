@@ -19,15 +19,15 @@ final class SnapshotRule: ChangeRule {
         if index > max(after.commitIndex, cluster.committed.count) || index < 0 {
             throw violation(
                 .wrongSnapshot,
-                " forgot its entries up to index \(index) for a snapshot, but has committed only up to "
+                " replaced its entries up to index \(index) with a snapshot, but has committed only up to "
                     + "\(after.commitIndex).",
-                "A snapshot stands for what the service has applied: which index did it belong to?")
+                "Does the server discard entries only up to the index that the snapshot was made at?")
         }
         if !change.isRestart, index < before.snapshotIndex {
             throw violation(
                 .wrongSnapshot,
                 " went from a snapshot up to index \(before.snapshotIndex) back to one up to \(index).",
-                "Requests come late and twice: is an older snapshot ignored?")
+                "Does the server ignore a late or duplicate snapshot that is older than its own?")
         }
         guard index > 0, index != before.snapshotIndex || change.isRestart else { return }
         if index <= cluster.committed.count, let term = cluster.term(at: index, on: change.server),
@@ -39,10 +39,7 @@ final class SnapshotRule: ChangeRule {
                 's snapshot ends with an entry of term \(term) at index \(index), but the one that was committed \
                 there is of term \(cluster.committed[index - 1].term).
                 """,
-                """
-                With the entries go their terms, except the last one's: is lastIncludedTerm the term of the entry at \
-                lastIncludedIndex, and is it saved?
-                """)
+                "Is lastIncludedTerm the term of the entry at lastIncludedIndex? Is it saved with the log?")
         }
         guard index > after.commitIndex else { return }
         throw violation(

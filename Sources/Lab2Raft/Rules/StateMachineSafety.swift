@@ -26,12 +26,11 @@ final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
                 term: change.after.term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(change.server)) counts its entry of term \(term) at index \(index) as committed, \
-                    but there \(cluster.name(first.server)) had committed an entry of term \(first.term).
+                    but \(cluster.name(first.server)) had committed an entry of term \(first.term) at that index.
                     """,
                 question: """
-                    A follower commits up to min(leaderCommit, index of last new entry), because its log may hold \
-                    entries beyond that which the leader does not have: which index does yours take? And is the entry \
-                    at prevLogIndex compared first?
+                    Does a follower check the entry at prevLogIndex first? Does it commit only up to min(leaderCommit, \
+                    index of last new entry)? Beyond that index, its log may differ from the leader's.
                     """)
         }
     }
@@ -53,9 +52,6 @@ final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
         throw LabFailure(
             .appliedUncommitted, nodes: [server], term: term, index: index, section: "5.3",
             message: "\(cluster.name(server)) applied index \(index), but its own commit index is \(commitIndex).",
-            question: """
-                Only committed entries may be applied: which index does the applying loop run up to? (If that is \
-                right, does inspect() report the commit index?)
-                """)
+            question: "Does the task that applies entries stop at commitIndex? Does inspect() report commitIndex?")
     }
 }

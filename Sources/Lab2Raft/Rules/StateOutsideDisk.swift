@@ -61,15 +61,14 @@ struct StateOutsideDisk {
         let disk = sight.isEmpty ? "an empty disk" : "its disk as it was earlier"
         let words =
             raft != sight.raft
-            ? "\(describe(raft)); such a disk makes it a server \(describe(sight.raft))"
-            : "with \(service); such a disk makes it a server with \(expected)"
+            ? "\(describe(raft)), but with that disk it should start \(describe(sight.raft))"
+            : "with \(service), but with that disk it should start with \(expected)"
         throw LabFailure(
             .stateOutsideDisk, nodes: [server], term: raft.term, section: "Figure 2",
-            message: "\(names[server]) crashed, and was created on \(disk) for a trial. There it begins \(words).",
-            question: """
-                What survives a crash must be on node.disk, and nowhere else: which static or global variable did this \
-                server find it in? On a machine of its own that would be gone.
-                """)
+            message: """
+                \(names[server]) crashed, and the test created a copy of it on \(disk). The copy starts \(words).
+                """,
+            question: "Does the server keep state in a static or global variable? Only node.disk may survive a crash.")
     }
 
     private func describe(_ state: RaftState) -> String {

@@ -75,13 +75,14 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
         throw LabFailure(
             .termIgnored, nodes: [server, heard.server], term: state.term, section: "5.1",
             message: """
-                \(cluster.name(server)) is still \(state.role.rawValue) in term \(state.term), though \
-                \(cluster.name(heard.server)) told it of term \(heard.term) in an answer more than \
+                \(cluster.name(server)) is still a \(state.role.rawValue) in term \(state.term), though \
+                \(cluster.name(heard.server)) sent it a reply with term \(heard.term) more than \
                 \(Self.patience.inMilliseconds) ms ago.
                 """,
             question: """
-                Each reply carries the term of who sent it, not that of the request. Is that so, and is it compared \
-                with the current term? This reply was not stale: the request is from the server's present term and role.
+                Does each reply carry the current term of its sender, and not the term of the request? Is that term \
+                compared with currentTerm? This reply was not stale: the server sent the request in its current term \
+                and role.
                 """)
     }
 }

@@ -15,14 +15,13 @@ final class VotesAreAsked: ChangeRule {
         throw LabFailure(
             .voteNotAskedFor, nodes: [change.server, candidate], term: term, section: "5.2",
             message: """
-                \(cluster.name(change.server)) voted in term \(term) for \(cluster.name(candidate)), which has not \
-                been a candidate of that term.
+                \(cluster.name(change.server)) voted in term \(term) for \(cluster.name(candidate)), which was not a \
+                candidate in that term.
                 """,
             question: """
-                A request of an older term is refused before anything else is asked (Figure 2, RequestVote step 1): is \
-                its term compared with the current one? (If it is, does a candidate vote for itself, and does \
-                inspect() report that? And is its request written when the election begins? By the time that a task \
-                sends it, the server may have gone on to another term, as a follower.)
+                Is a request from an older term rejected first (Figure 2, RequestVote step 1)? Does a candidate vote \
+                for itself, and does inspect() report that? Is the request built when the election starts, and not \
+                later in the task that sends it?
                 """)
     }
 }

@@ -1,5 +1,5 @@
-// All that graders know of a solution. They import this module, not the solution's own, so that whatever else is public
-// there, an operator or a member of Int, changes nothing of what graders say.
+// The graders import this module and not the solution's own, so that nothing else that a solution makes public, such as
+// an operator or an extension of Int, can change their verdict.
 
 import Lab2Raft
 

@@ -2,7 +2,7 @@ import IsolationGuest
 import IsolationHost
 import LabKit
 
-/// Stands in for a Raft server that has a process of its own: graders ask it, and it asks there.
+/// A proxy for a Raft server that runs in a process of its own. It forwards the graders' calls to that process.
 public actor Raft: RaftPeer {
     /// The machine on this side of the pipe.
     public nonisolated let node: Node
@@ -25,10 +25,10 @@ public actor Raft: RaftPeer {
         }
     }
 
-    /// Its life is in its process.
+    /// Does nothing, because the server runs in its own process.
     public func run() {}
 
-    /// Hands it a command.
+    /// Forwards a command.
     public func start(_ command: [UInt8]) -> Submission {
         server.ask {
             $0.put(RaftQuestion.start.rawValue)
@@ -38,7 +38,7 @@ public actor Raft: RaftPeer {
         } ?? Submission(index: 0, term: 0, isLeader: false)
     }
 
-    /// What it says of its term and itself.
+    /// The server's term, and whether it believes it is the leader.
     public func status() -> (term: Int, isLeader: Bool) {
         server.ask {
             $0.put(RaftQuestion.status.rawValue)
@@ -47,7 +47,7 @@ public actor Raft: RaftPeer {
         } ?? (0, false)
     }
 
-    /// Gives it a snapshot of the service.
+    /// Forwards a snapshot of the service.
     public func snapshot(upTo index: Int, state: [UInt8]) {
         _ = server.ask {
             $0.put(RaftQuestion.snapshot.rawValue)
@@ -57,7 +57,7 @@ public actor Raft: RaftPeer {
         }
     }
 
-    /// What it reported after its latest step.
+    /// The state that the server reported after its latest step.
     public func inspect() -> RaftState {
         takeLook()
         return state

@@ -1,10 +1,10 @@
 import Lab2RaftGrading
 import Lab2RaftSolution
 
-/// Lab 2A under conditions that MIT's tests don't create: links that fail in one direction, elections that overlap,
-/// leaders that come back.
+/// Lab 2A with faults that MIT's tests lack: one-way link failures, overlapping elections and returning leaders.
 final class AdverseElectionTests: LabTestCase {
-    /// A deposed leader that hears nobody goes on sending heartbeats. Nobody may take them for those of a leader.
+    /// A deposed leader that receives nothing keeps sending heartbeats. The other servers must still elect a new
+    /// leader.
     func testAStaleLeaderDoesNotHoldUpElections() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             let stale = try await cluster.checkOneLeader()
@@ -19,7 +19,7 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// A leader that can't send is replaced, and steps down when it hears of it.
+    /// A leader that cannot send is replaced, and must step down when the new leader's requests reach it.
     func testAMuteLeaderStepsDown() {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             let mute = try await cluster.checkOneLeader()
@@ -31,7 +31,7 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// On a network that is slow, repeats requests and lets them overtake each other, elections overlap.
+    /// Leaders must be elected on a slow network that duplicates and reorders requests, so that elections overlap.
     func testOverlappingElections() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             cluster.conditions.requestDelay = .zero ... .milliseconds(100)
@@ -45,9 +45,11 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// Every server leads again and again; in the end only one of them speaks, and not more often than it should. Nor
-    /// does it make up for heartbeats that it couldn't send, because its machine stood still for ten seconds. But who
-    /// is deposed and leads again before its next heartbeat was due does send that.
+    /// A leader must keep to ten heartbeats a second after many elections, a ten-second pause, or an immediate
+    /// re-election.
+    ///
+    /// A leader that is deposed and elected again before its next heartbeat is due must run exactly one heartbeat loop.
+    /// A follower that was paused must not make up for the elections that it missed.
     func testALeaderThatComesBackSendsNoMore() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             for _ in 0..<10 {
@@ -76,8 +78,11 @@ final class AdverseElectionTests: LabTestCase {
             try await cluster.sleep(for: .milliseconds(110))
             try cluster.expectRPCs(
                 cluster.callsMade(by: leader) - calls, within: 0...40,
-                to: "go on for 100 ms as a leader that had stood still for ten seconds", since: laterTraffic,
-                question: "Its clock went on: what does a leader do whose next heartbeat was due long ago?")
+                to: "run for 100 ms as a leader that had been paused for ten seconds", since: laterTraffic,
+                question: """
+                    The clock advanced during the pause. Does the leader send all the heartbeats that it missed? One \
+                    round is enough.
+                    """)
             cluster.connect(leader)
             for _ in 0..<12 { try await cluster.expectHeartbeatsOfWhoLeadsAgain() }
 
@@ -89,8 +94,8 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// A candidate's requests take a second, and meanwhile another wins the election of the same term. The first
-    /// follows it, and its late requests change nothing.
+    /// One candidate's requests take a second, and another wins the same term. The loser must follow the winner, and
+    /// its late requests must change nothing.
     func testASlowRivalOfTheSameTerm() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             for _ in 0..<8 {
@@ -112,8 +117,8 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// A follower that can hear its leader but not answer goes on hearing it, however long that lasts, and so has no
-    /// reason for an election. Nor has its leader one to send it more than the others.
+    /// One follower's replies are lost for 15 seconds. The leader must keep sending it heartbeats at the normal rate,
+    /// and no election may start.
     func testAMuteFollowerStaysQuiet() {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             let leader = try await cluster.checkOneLeader()
@@ -124,15 +129,19 @@ final class AdverseElectionTests: LabTestCase {
             try await cluster.sleep(for: .seconds(15))
             try cluster.expectRPCs(
                 cluster.callsMade(by: leader) - calls, within: 0...750,
-                to: "let S\(leader) lead for 15 seconds while one server can't answer", since: traffic,
-                question: "The next heartbeat comes anyway: what else does a leader do when one is not answered?")
+                to: "let S\(leader) lead for 15 seconds while one server cannot reply", since: traffic,
+                question: """
+                    Does the leader retry a heartbeat that got no reply? It should wait for the next regular \
+                    heartbeat.
+                    """)
             try cluster.expectSameTerm(
-                term, as: try cluster.settledTerm(), though: "but one follower's answers were lost for 15 seconds")
+                term, as: try cluster.settledTerm(), though: "but one follower's replies were lost for 15 seconds")
         }
     }
 
-    /// A server that is alone starts one election after the other, and waits another time before each, but no longer
-    /// and longer, nor longer than a follower that has just heard its leader.
+    /// An isolated server must keep starting elections, with timeouts that vary and do not grow.
+    ///
+    /// Its timeouts are also compared with those of followers that have just lost their leader.
     func testTimeOutsAreDrawnAnew() {
         raft(Raft.self, servers: 3, points: 3, stage: .election) { cluster in
             let alone = (try await cluster.checkOneLeader() + 1) % 3
@@ -145,8 +154,8 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// News of a newer term reaches leaders at the very instant when their timers fire: what the timer has begun in the
-    /// old term must not go on in the new one.
+    /// A newer term reaches a leader at the instant when its timer fires. The leader must not send heartbeats in the
+    /// new term.
     func testMessagesMeetTimers() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             cluster.conditions.timerWait = .milliseconds(110)
@@ -160,8 +169,8 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// A server was alone, and is terms ahead. It asks for votes, and that comes to the others at the very instant when
-    /// they begin an election of their own. From then on they are candidates no more, and ask nobody.
+    /// A request with a much newer term reaches servers at the instant when they start an election. They must become
+    /// followers and stop requesting votes.
     func testANewerTermMeetsCandidates() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             for _ in 0..<12 {
@@ -183,7 +192,8 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// No server can talk to a majority for a long time. When two can talk, one of them leads as soon as ever.
+    /// No majority can communicate for 40 seconds. When two of three servers reconnect, they must elect a leader within
+    /// 5 seconds.
     func testAMajorityIsBackAfterLong() {
         raft(Raft.self, servers: 3, points: 3, stage: .election) { cluster in
             for round in 0..<2 {
@@ -198,7 +208,8 @@ final class AdverseElectionTests: LabTestCase {
         }
     }
 
-    /// Servers and links are cut off, slowed down and mended at random, and messages lost, repeated and reordered.
+    /// Elections must stay safe under random disconnections, partitions, slow servers, and lost, duplicated and
+    /// reordered messages.
     func testElectionsInChaos() {
         raft(Raft.self, servers: 5, points: 5, stage: .election) { cluster in
             try await cluster.run([.messages], for: .seconds(15))
@@ -207,7 +218,7 @@ final class AdverseElectionTests: LabTestCase {
 }
 
 extension RaftCluster {
-    /// A refusal tells a leader of a newer term. If it wins the next one, it must go on leading that.
+    /// A rejection with a newer term deposes the leader. If it wins the next election, it must send heartbeats again.
     fileprivate func expectHeartbeatsOfWhoLeadsAgain() async throws {
         let leader = try await checkOneLeader()
         let (ahead, old) = ((leader + 1) % 5, status(of: leader)?.term ?? 0)
@@ -229,22 +240,23 @@ extension RaftCluster {
         try await sleep(for: .seconds(1))
         try expectSameTerm(
             status.term, as: try settledTerm(),
-            though: "since S\(leader), which a refusal had deposed, was elected again",
+            though: "since S\(leader), which a rejection had deposed, was elected again",
             question: """
-                Does a leader send heartbeats that was deposed and elected again in less than 100 ms? What sent them \
-                in its earlier term may not have noticed yet that this is over.
+                Does a leader send heartbeats if it is deposed and elected again within 100 ms? The heartbeat task of \
+                its earlier term may still be asleep.
                 """)
         try expectRPCs(
             callsMade(by: leader) - calls, within: 0...60,
             to: "let S\(leader) lead for an idle second, when it had been deposed and at once elected again",
             since: before,
             question: """
-                What sent heartbeats in its earlier term may have slept all the while. When it wakes, the server \
-                leads: does it look which term?
+                Does the heartbeat task of the earlier term end? When it wakes, the server is the leader again, so the \
+                task must also compare the term.
                 """)
     }
 
-    /// Ten times a follower is cut off, and waits for its first election; the last one stays alone, and holds more.
+    /// Times the first election of ten disconnected followers, and compares that with the later elections of the last
+    /// one.
     fileprivate func compareFirstAndLaterWaits() async throws {
         var (alone, first) = (0, [Duration]())
         for _ in 0..<10 {
@@ -263,7 +275,7 @@ extension RaftCluster {
         try expect(later, of: alone, toBeLike: first)
     }
 
-    /// Waits until a server that doesn't lead asks others for something: that is an election, or what comes before it.
+    /// Waits until a server that is not the leader sends a request, which means an election or a PreVote round.
     fileprivate func waitForElection(of server: Int, within limit: Duration) async throws {
         let calls = callsMade(by: server)
         try await world.wait(within: limit, lookingEvery: .milliseconds(1)) { callsMade(by: server) > calls }

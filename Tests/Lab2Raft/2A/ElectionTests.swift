@@ -3,7 +3,7 @@ import Lab2RaftSolution
 
 /// Lab 2A: leader election (sections 5.1, 5.2 and 5.4.1 of the Raft paper).
 final class ElectionTests: LabTestCase {
-    /// A new cluster elects a leader, and keeps it as long as nothing fails.
+    /// Three new servers must elect a leader, and keep the same term while nothing fails.
     func testInitialElection() {
         raft(Raft.self, servers: 3, points: 8, stage: .election) { cluster in
             try cluster.expectFirstBoot()
@@ -18,8 +18,7 @@ final class ElectionTests: LabTestCase {
         }
     }
 
-    /// A new leader takes over from one that is cut off; without a majority there is none; the old one follows when it
-    /// comes back.
+    /// A new leader must replace a disconnected one, and no leader may be elected without a majority.
     func testReElection() {
         raft(Raft.self, servers: 3, points: 8, stage: .election) { cluster in
             let first = try await cluster.checkOneLeader()
@@ -42,7 +41,7 @@ final class ElectionTests: LabTestCase {
         }
     }
 
-    /// Seven servers elect a leader again and again while up to three of them are cut off.
+    /// Seven servers must have a leader in each of nine rounds, with up to three of them disconnected.
     func testManyElections() {
         raft(Raft.self, servers: 7, points: 9, stage: .election) { cluster in
             try await cluster.checkOneLeader()

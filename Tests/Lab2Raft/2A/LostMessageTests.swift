@@ -1,9 +1,10 @@
 import Lab2RaftGrading
 import Lab2RaftSolution
 
-/// Lab 2A when single messages are lost, by name and not at random.
+/// Lab 2A with specific messages lost or delayed.
 final class LostMessageTests: LabTestCase {
-    /// Every request arrives twice, and the first answer is lost: who has voted for a candidate says so again.
+    /// Every request arrives twice, and the first reply is lost. A server must grant its vote to the same candidate
+    /// again.
     func testTheFirstAnswerIsLost() {
         raft(Raft.self, servers: 3, points: 3, stage: .election) { cluster in
             cluster.conditions.duplication = 1
@@ -17,8 +18,7 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
-    /// Now and then one heartbeat to one follower is lost. Time-outs leave room for that, also while another follower
-    /// is cut off: heartbeats don't wait for its answers.
+    /// A single lost heartbeat must not start an election, even while another follower is disconnected.
     func testALostHeartbeatStartsNoElection() {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             let leader = try await cluster.checkOneLeader()
@@ -40,7 +40,7 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
-    /// A vote arrives when its candidate has begun the next election, of which the voter hears nothing.
+    /// A vote arrives after its candidate has started the next election. The candidate must not count it.
     func testAVoteComesLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
             let (messages, old) = (cluster.world.messages, try await cluster.checkOneLeader())
@@ -60,9 +60,11 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
-    /// A server that has gone on to newer terms refuses what it is asked, and its answer comes when the election that
-    /// it is about has been won without it, or when the sender of the heartbeat leads no more. Such a reply may be
-    /// discarded, but a server that adopts its term must forget its vote. A current heartbeat's refusal must be heeded.
+    /// Rejections with a newer term arrive late. A server may discard a stale one, but must adopt the term of a current
+    /// one.
+    ///
+    /// A rejection is stale if the election has been won without it, or if the sender of the heartbeat is no longer the
+    /// leader. A server that adopts the term of a stale rejection must also clear its vote.
     func testRefusalsComeLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
             let messages = cluster.world.messages
@@ -97,8 +99,8 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
-    /// The vote that makes a candidate the leader arrives together with the request of a server that is terms ahead.
-    /// Whichever it sees first, it leads no term but the one that it was elected in.
+    /// The deciding vote arrives together with a request from a newer term. The candidate may lead only the term in
+    /// which it was elected.
     func testANewerTermMeetsTheLastVote() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
             let messages = cluster.world.messages
@@ -126,7 +128,7 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
-    /// Whoever wins an election says so at once, before the next time-out ends.
+    /// A new leader must send its first heartbeats at once.
     func testANewLeaderSpeaksAtOnce() {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             for _ in 0..<5 {
@@ -138,8 +140,8 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
-    /// Whoever wins an election is cut off before anybody hears of it. Those who have voted for it wait no longer than
-    /// others, and elect the next.
+    /// A new leader is disconnected before its first heartbeat arrives. The servers that voted for it must elect
+    /// another.
     func testANewLeaderIsCutOffAtOnce() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             // Longer than the time between two looks for a leader.
@@ -156,8 +158,7 @@ final class LostMessageTests: LabTestCase {
         }
     }
 
-    /// Who has won an election needs no more votes, whoever couldn't be asked for one: it sends two servers that are
-    /// cut off its heartbeats, and nothing else.
+    /// A leader must send only heartbeats to two disconnected servers, and stop requesting their votes.
     func testWhoLeadsAsksForNoMoreVotes() {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             let old = try await cluster.checkOneLeader()
@@ -169,7 +170,7 @@ final class LostMessageTests: LabTestCase {
             try cluster.expectRPCs(
                 cluster.callsMade(by: leader) - calls, within: 0...100,
                 to: "let S\(leader) lead for two seconds while two servers are cut off", since: traffic,
-                question: "The election is over: who still asks those two for their votes, and until when?")
+                question: "Does the server keep retrying RequestVote after it has won the election?")
         }
     }
 }

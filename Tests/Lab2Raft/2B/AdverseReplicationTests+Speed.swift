@@ -3,8 +3,10 @@ import Lab2RaftSolution
 
 // How soon commands are committed, whatever else is under way.
 extension AdverseReplicationTests {
-    /// Commands arrive faster than a message travels, so there is always one that no follower has yet. The others are
-    /// committed all the same, also by the leader and one follower, which never have the same last entry.
+    /// Commands arrive faster than a message travels. The leader must commit earlier commands while later ones are in
+    /// flight.
+    ///
+    /// With odd seeds one follower is disconnected, so the majority never has the same last entry.
     func testSteadyStream() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             cluster.conditions.latency = .uniform(.milliseconds(20) ... .milliseconds(30))
@@ -18,9 +20,10 @@ extension AdverseReplicationTests {
         }
     }
 
-    /// New commands are on their way as soon as the leader has them. Sent with the heartbeats, fifteen rounds take 1.5
-    /// s. That goes for who leads again, too, though it was cut off in the middle of something; and for the
-    /// rest of more commands than one request may carry.
+    /// A leader must send new commands at once, and send the batches of a large burst without waiting for heartbeats.
+    ///
+    /// Fifteen rounds of commands take 1.5 s if they wait for heartbeats. The check is repeated for leaders that were
+    /// disconnected with a request in flight and elected again.
     func testCommandsDoNotWaitForHeartbeats() {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             for term in 0..<6 {
@@ -39,9 +42,10 @@ extension AdverseReplicationTests {
         }
     }
 
-    /// One follower's answers take three seconds. Commands are committed with the other as fast as ever; and with the
-    /// first one, as soon as it answers in time again, though its late answers are still on their way. These take back
-    /// nothing that was known since: nobody is sent anything again.
+    /// One follower's replies take three seconds. They must not delay commits, or make the leader send entries again.
+    ///
+    /// As soon as that follower replies promptly again, the leader must use it, although its late replies are still in
+    /// flight.
     func testLateAnswersHoldUpNoCommands() {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             let leader = try await cluster.checkOneLeader()
@@ -50,7 +54,7 @@ extension AdverseReplicationTests {
             cluster.setLatency(.seconds(3), from: first, to: leader)
             try await cluster.sleep(for: .milliseconds(600))
             try await cluster.expectCommits(
-                ofRounds: 15, by: leader, within: .milliseconds(700), while: "the answers of S\(first) take 3 s")
+                ofRounds: 15, by: leader, within: .milliseconds(700), while: "the replies of S\(first) take 3 s")
 
             cluster.setLatency(nil, from: first, to: leader)
             try await cluster.sleep(for: .milliseconds(700))
@@ -58,7 +62,7 @@ extension AdverseReplicationTests {
             try await cluster.sleep(for: .milliseconds(150))
             try await cluster.expectCommits(
                 ofRounds: 15, by: leader, within: .milliseconds(700),
-                while: "the answers of S\(second) take 3 s, and those of S\(first) did until 0.8 s ago")
+                while: "the replies of S\(second) take 3 s, and those of S\(first) did until 0.8 s ago")
 
             _ = cluster.submit(cluster.randomCommand(length: 100_000), to: leader)
             try await cluster.sleep(for: .milliseconds(150))
@@ -68,7 +72,7 @@ extension AdverseReplicationTests {
             let before = cluster.bytesSent
             try await cluster.sleep(for: .seconds(3))
             try cluster.expectBytes(
-                cluster.bytesSent - before, within: 0...50_000, to: "stay idle while answers arrive that are 3 s late")
+                cluster.bytesSent - before, within: 0...50_000, to: "stay idle while replies arrive that are 3 s late")
             try await cluster.hearLateOfRefusals()
         }
     }
@@ -97,6 +101,6 @@ extension RaftCluster {
         try await sleep(for: .milliseconds(500))
         try expectBytes(
             bytesSent - before, within: 0...50_000,
-            to: "stay idle while refusals arrive that S\(behind) had sent before it got all that it lacked")
+            to: "stay idle while rejections arrive that S\(behind) had sent before it caught up")
     }
 }

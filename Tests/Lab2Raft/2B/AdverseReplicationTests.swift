@@ -1,11 +1,10 @@
 import Lab2RaftGrading
 import Lab2RaftSolution
 
-/// Lab 2B under conditions that MIT's tests don't create: repeated and late messages, one-way cuts, elections that only
-/// one server can win.
+/// Lab 2B with faults that MIT's tests lack: duplicated and late messages, one-way link failures, and elections that
+/// only one server can win.
 final class AdverseReplicationTests: LabTestCase {
-    /// Messages arrive many at a time, so that a server is in the middle of several things whenever it awaits
-    /// something. Leaders change all the time, and what a deposed one has sent still arrives.
+    /// Messages arrive in bursts while leaders change, so handlers interleave at every `await`. The log must stay safe.
     func testMessagesArriveTogether() {
         raft(Raft.self, servers: 5, points: 5, stage: .replication) { cluster in
             cluster.conditions.arrivalInterval = .milliseconds(20)
@@ -24,8 +23,8 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// A follower that can't answer refuses its leader's requests, since it has entries of its own where the leader
-    /// begins. It hears its leader all the same, and so has no reason for an election.
+    /// A follower with a conflicting log rejects its leader's requests, and its replies are lost. It must not start an
+    /// election.
     func testAMuteFollowerThatRefusesStaysQuiet() {
         raft(Raft.self, servers: 5, points: 3, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
@@ -47,9 +46,10 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// Services that take half a second for each entry hold up nobody: entries are committed as fast as messages
-    /// travel, and the leader leads on. If it is the leader's that takes long, the others apply them all the same.
-    /// At last the leader fails while the others' services are busy, and they elect the next.
+    /// Slow calls of `apply` must not delay commits, other servers or elections.
+    ///
+    /// First the followers' services are slow, and then the leader's. Finally the leader fails while the followers'
+    /// services are busy.
     func testSlowServicesHoldUpNobody() {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: true)
@@ -78,7 +78,7 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// Each answer takes 60 ms, which a call's time-out must allow for.
+    /// Commands must be committed when every round trip takes 60 ms.
     func testASlowNetwork() {
         raft(Raft.self, servers: 3, points: 2, stage: .replication) { cluster in
             cluster.world.setLatency(.milliseconds(30) ... .milliseconds(30))
@@ -87,13 +87,15 @@ final class AdverseReplicationTests: LabTestCase {
             } catch let failure as LabFailure where failure.kind == .noAgreement {
                 throw LabFailure(
                     .noAgreement, nodes: failure.nodes, section: "5.3", message: failure.message,
-                    question: "Here each answer takes 60 ms: if your calls have time-outs, are they 100 ms or longer?")
+                    question: """
+                        If your calls have timeouts, are they 100 ms or longer? In this test a round trip takes 60 ms.
+                        """)
             }
         }
     }
 
-    /// Only one of five servers that can talk has all committed entries. The other four ask for votes again and again,
-    /// in vain, and must not keep it from asking.
+    /// Only one of five connected servers has all committed entries. The other four candidates must not keep it from
+    /// being elected.
     func testOutdatedServersDoNotHoldUpElections() {
         raft(Raft.self, servers: 9, points: 5, stage: .replication) { cluster in
             for round in 0..<6 {
@@ -114,7 +116,8 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// Requests arrive twice, late and in any order, and so do replies; nothing is lost.
+    /// Requests and replies arrive twice, late and in any order. No entry may be lost, and no commit index may
+    /// decrease.
     func testRepeatedAndReorderedMessages() {
         raft(Raft.self, servers: 5, points: 5, stage: .replication) { cluster in
             cluster.conditions.duplication = 0.5
@@ -126,8 +129,8 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// Leaders are cut off with entries of their own and come back among others who have gone on, while late and
-    /// repeated requests of earlier terms still arrive. The first who comes back has nothing but a wrong first entry.
+    /// Deposed leaders return with uncommitted entries while old requests still arrive. Those entries must be replaced,
+    /// even at index 1.
     func testLeadersReturnWithEntriesOfTheirOwn() {
         raft(Raft.self, servers: 5, points: 5, stage: .replication) { cluster in
             cluster.conditions.duplication = 0.3
@@ -156,8 +159,8 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// A reply that was fifteen seconds on its way reaches a leader that has been deposed and elected again since. What
-    /// it confirms is not in the follower's log any more.
+    /// A reply from an earlier term reaches a re-elected leader after 15 seconds. The leader must not count it towards
+    /// a majority.
     func testAReplyOfAnEarlierTerm() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
@@ -217,8 +220,8 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// A server that comes back with a long log of its own is brought up to date in few round trips, not in one for
-    /// each entry, also where a round trip takes 50 ms.
+    /// A server returns with 150 conflicting entries. It must catch up within 5 seconds, although a round trip takes 50
+    /// ms.
     func testALongConflictIsResolvedQuickly() {
         raft(Raft.self, servers: 3, points: 5, stage: .replication) { cluster in
             cluster.conditions.latency = .uniform(.milliseconds(20) ... .milliseconds(30))
@@ -240,7 +243,7 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// A leader that hears no replies commits nothing, and what it appended gives way to the entries of those who can.
+    /// A leader that receives no replies must not commit anything.
     func testALeaderThatHearsNothing() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
@@ -250,11 +253,11 @@ final class AdverseReplicationTests: LabTestCase {
             try await cluster.sleep(for: cluster.electionTimeout)
             // If it steps down, its successor may commit the command together with a no-op.
             guard cluster.commitCount <= index else { return }
-            try cluster.expectNothingCommitted(at: index, because: "its leader heard no follower confirm it")
+            try cluster.expectNothingCommitted(at: index, because: "its leader received no reply from any follower")
         }
     }
 
-    /// Half of four servers are no majority: two elect no leader and commit nothing.
+    /// Two of four servers are not a majority, so they must neither elect a leader nor commit an entry.
     func testEvenCluster() {
         raft(Raft.self, servers: 4, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 4, retry: true)
@@ -264,12 +267,12 @@ final class AdverseReplicationTests: LabTestCase {
             cluster.partition([[leader, others[0]], otherHalf])
             let index = try cluster.acceptedIndex(of: "with half", by: leader, expecting: 2...2)
             try await cluster.sleep(for: cluster.electionTimeout * 3)
-            try cluster.expectNothingCommitted(at: index, because: "two of four servers are no majority")
+            try cluster.expectNothingCommitted(at: index, because: "two of four servers are not a majority")
             try cluster.checkNoLeader(among: otherHalf)
         }
     }
 
-    /// A cluster of one is a majority of itself, also for over a thousand commands at once.
+    /// A single server must elect itself, and commit and apply commands, including a burst of 1,100.
     func testClusterOfOne() {
         raft(Raft.self, servers: 1, points: 2, stage: .replication) { cluster in
             for number in 1...5 {
@@ -284,8 +287,10 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// A command is the last for a while. The requests that bring it are lost, or it is committed while the service is
-    /// busy with the one before: all servers apply it all the same, though no other command comes.
+    /// All servers must apply the last command although no other follows, even if its requests were lost or the service
+    /// was busy.
+    ///
+    /// A disconnected server must also apply what it knows to be committed.
     func testTheLastCommand() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "the first", servers: 3, retry: true)
@@ -295,13 +300,16 @@ final class AdverseReplicationTests: LabTestCase {
             _ = cluster.submit("lost on its way", to: leader)
             try await cluster.sleep(for: .milliseconds(50))
             cluster.heal()
-            try await cluster.expectAllApplied("the requests that brought it were lost")
+            try await cluster.expectAllApplied("the requests that carried it were lost")
 
             for server in 0..<3 { cluster.setServicePause(.milliseconds(300), of: server) }
             _ = cluster.submit("takes the service long", to: leader)
             try await cluster.sleep(for: .milliseconds(150))
             _ = cluster.submit("committed meanwhile", to: leader)
-            try await cluster.expectAllApplied("the service was busy with the one before when it was committed")
+            try await cluster.expectAllApplied(
+                """
+                the service was busy with the previous command when this one was committed
+                """)
 
             // What a server knows to be committed it applies, also while it stands for election in vain.
             let away = (try await cluster.checkOneLeader() + 1) % 3
@@ -315,8 +323,8 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// Commands come all the time, and now and then what a leader sends to one follower in 120 ms is lost. Entries that
-    /// the others get are no heartbeat for that one, and it has no reason for an election.
+    /// One follower misses 120 ms of requests during a stream of commands. The leader must keep sending to it, so that
+    /// no election starts.
     func testALostMessageAmongMany() {
         raft(Raft.self, servers: 5, points: 3, stage: .replication) { cluster in
             let leader = try await cluster.checkOneLeader()
@@ -337,7 +345,7 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// A command is any bytes: none at all, the same as one before, or very many. The service gets each of them.
+    /// Empty commands, equal commands and a very long command must all be applied.
     func testCommandsOfAnyBytes() {
         raft(Raft.self, servers: 3, points: 2, stage: .replication) { cluster in
             let leader = try await cluster.checkOneLeader()
@@ -351,9 +359,10 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// A new leader finds out with empty or short requests where the others' logs end. It doesn't send them what they
-    /// have, also if one of them can't answer. And one that has a single wrong entry, or lacks one, gets what belongs
-    /// there, and not the whole log.
+    /// A leader must not send a long log to followers that already have it, or that differ only in the last entry.
+    ///
+    /// The test measures an election with one follower that cannot reply, the return of a server with one wrong entry,
+    /// and the return of a server that lacks one entry.
     func testANewLeaderSendsNobodyWhatTheyHave() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             for number in 0..<20 {
@@ -397,16 +406,19 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// One leader follows the other, each for a few round trips: its entries reach some, and it hears some of these.
-    /// What was not heard may come terms later.
+    /// Three servers go through 120 elections with short-lived leaders, which often produces Figure 8. The log must
+    /// stay safe.
+    ///
+    /// Each leader reaches only some servers and receives only some replies. Other messages are lost, or arrive terms
+    /// later.
     func testOneLeaderAfterAnother() {
         raft(Raft.self, servers: 3, points: 5, stage: .replication, timeLimit: .seconds(600)) {
             try await $0.runSuccession(elections: 120, crashes: false)
         }
     }
 
-    /// Servers and links are cut off, slowed down and mended at random, messages lost, repeated and reordered, while
-    /// clients submit.
+    /// The log must stay safe while clients submit commands under random partitions, slow servers, and lost, duplicated
+    /// and reordered messages.
     func testReplicationInChaos() {
         raft(Raft.self, servers: 5, points: 6, stage: .replication) { cluster in
             async let clients: Void = cluster.submitCommands(for: .seconds(12))
@@ -427,12 +439,13 @@ extension RaftCluster {
         throw LabFailure(
             .noAgreement, nodes: connectedServers, index: last, section: "5.3",
             message: """
-                index \(last), the last in the log, was not applied by all servers within 6 s, though all can talk. \
-                \(reason.prefix(1).uppercased() + reason.dropFirst()), and no other command has come since. \(situation)
+                index \(last), the last in the log, was not applied by all servers within 6 s, though all are \
+                connected. \(reason.prefix(1).uppercased() + reason.dropFirst()), and no other command has come since. \
+                \(situation)
                 """,
             question: """
-                Which event makes a leader send an entry again, and a server look whether more is committed? Does \
-                either happen if no other command comes?
+                Does the leader send an entry again even if no other command arrives? After apply returns, does the \
+                server check whether more entries are committed, whatever its role?
                 """)
     }
 }

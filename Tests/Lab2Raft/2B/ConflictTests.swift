@@ -1,10 +1,12 @@
 import Lab2RaftGrading
 import Lab2RaftSolution
 
-/// Lab 2B: logs that differ in ways that chance seldom makes.
+/// Lab 2B with conflicting logs that random faults rarely produce.
 final class ConflictTests: LabTestCase {
-    /// Follower (f) of Figure 7: where the leader has an entry of an older term, it has entries of a newer one, which
-    /// nobody else has. They are no match. Then a candidate with a wrong entry hears from the leader of its own term.
+    /// A follower has entries of a newer term than the leader's at the same indexes, as in Figure 7 (f). They must be
+    /// replaced.
+    ///
+    /// Then a candidate with a wrong entry receives a request from the leader of its own term, and must reject it.
     func testAnEntryOfANewerTermIsNoMatch() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
@@ -31,9 +33,10 @@ final class ConflictTests: LabTestCase {
         }
     }
 
-    /// Of three servers that can talk, one has the longest log, and the others have seen a newer term. Nobody else can
-    /// win, so it must learn of that term and stand in a later one: first as a leader whose time is over, then as a
-    /// follower.
+    /// The only server that can win is in an older term than its voters. It must learn their term and win a later
+    /// election.
+    ///
+    /// That server is first a deposed leader, and then a follower.
     func testTheLongestLogIsInAnOlderTerm() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             for (round, isLeader) in [true, false].enumerated() {
@@ -49,17 +52,17 @@ final class ConflictTests: LabTestCase {
                 try await cluster.expectElection(
                     of: longest, by: voters,
                     question: """
-                        The others ask for votes in vain, and refuse S\(longest) theirs in a term that they have seen. \
-                        Do they say which one that is? And does the election timer run in a server that led until it \
-                        heard of a newer term?
+                        Do the voters put their current term in the reply when they reject S\(longest)? Does the \
+                        election timer run in a leader that has stepped down?
                         """)
                 cluster.heal()
             }
         }
     }
 
-    /// A leader hears of a newer term from a candidate whose log is too short, and refuses it. It has its vote in that
-    /// term still, for another candidate that has all entries.
+    /// A server that rejects an outdated candidate must still vote for another candidate in the same term.
+    ///
+    /// A solution that ignores candidates while a leader is alive (section 6) is exempt.
     func testWhoRefusesKeepsItsVote() {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             for round in 0..<8 {
@@ -86,9 +89,9 @@ final class ConflictTests: LabTestCase {
         }
     }
 
-    /// New leaders bring a follower that was away what it lacks, in requests that arrive again much later. The log has
-    /// gone on since, in a newer term, right after the last entry of the request; or, if the follower lacks more than
-    /// most leaders send at once, in the same term.
+    /// Old requests arrive again after a follower's log has grown. They must not remove the later entries.
+    ///
+    /// The later entries are of a newer term, or of the same term if the follower lacked more than one batch.
     func testALateRequestEndsWhereTheTermChanges() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             for round in 0..<8 {
@@ -120,9 +123,9 @@ final class ConflictTests: LabTestCase {
 }
 
 extension RaftCluster {
-    /// A follower has an entry of a leader that is cut off, and the others commit another in its place. It comes to the
-    /// term of their leader by its own elections, so no message tells it of a newer one. What it knew of the old
-    /// leader's log says nothing of this one's, whose first request it must refuse.
+    /// A follower keeps an entry of a disconnected leader, while the others commit a different one. The follower
+    /// reaches the new leader's term through its own elections, so it never receives a newer term. It must still reject
+    /// that leader's first request.
     fileprivate func bringBackACandidate() async throws {
         let old = try await checkOneLeader()
         let (follower, rest) = ((old + 1) % 5, (2...4).map { (old + $0) % 5 })
@@ -150,8 +153,8 @@ extension RaftCluster {
         try await agree(on: "with the candidate", servers: 5, retry: true)
     }
 
-    /// If a server stands for election in a term, another must vote for it that is free to.
-    /// - Parameter refused: whom the voter has refused in that term.
+    /// Checks that a server with an unused vote grants it to a candidate.
+    /// - Parameter refused: the candidate that the voter has rejected in that term.
     fileprivate func expectVote(of voter: Int, for candidate: Int, in term: Int, after refused: Int) async throws {
         // The voter's own time-out may end first, and then it is in a newer term.
         try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
@@ -164,13 +167,13 @@ extension RaftCluster {
         var failure = LabFailure(
             .voteRefused, nodes: [voter, candidate], term: term, since: world.now, section: "5.2",
             message: """
-                S\(voter) does not vote for S\(candidate) in term \(term), though that has every entry that it has \
-                itself, and it has voted for nobody in that term. Before, it had refused S\(refused), whose log is \
-                shorter. \(situation)
+                S\(voter) does not vote for S\(candidate) in term \(term), though it has not voted in that term and \
+                the candidate's log is up-to-date. Earlier, it rejected S\(refused), whose log is shorter. \
+                \(situation)
                 """,
             question: """
-                Whether a server votes depends on three things: the current term, votedFor, and the two logs (Figure \
-                2). What else does yours look at? It may have come to the term before this candidate asks.
+                Does the vote depend only on the term, votedFor and the two logs (Figure 2)? The server may have \
+                entered the term before this candidate's request arrived.
                 """)
         // A server may ignore candidates while it believes that a leader is alive, itself included (section 6).
         let time = world.now
@@ -205,8 +208,8 @@ extension RaftCluster {
         }
     }
 
-    /// A server must be elected, since it has more entries than the others that can talk to it, and to nobody else.
-    /// They have voted in a newer term than its own, so it has to win one after that.
+    /// Checks that a server is elected by voters that have fewer entries and can reach no other server. They have voted
+    /// in a newer term than its own, so it must win a later one.
     fileprivate func expectElection(of server: Int, by voters: [Int], question: String) async throws {
         let term = voters.compactMap { status(of: $0)?.term }.max() ?? 0
         // The voters were given no command in their newer term.
@@ -224,13 +227,13 @@ extension RaftCluster {
                         S\(server) should have the most up-to-date log, but S\(ahead) had an entry of a newer term, \
                         in which no command reached it. \(situation)
                         """,
-                    question: "Does a new leader append a no-op? These tests count on there being none."))
+                    question: "Does a new leader append a no-op? These tests expect only commands in the log."))
         }
         throw LabFailure(
             .noLeader, nodes: [server] + voters, section: "5.4.1",
             message: """
-                S\(server) has more entries than \(names(voters)), which can talk to it and to nobody else, and was \
-                not elected in 5 seconds. \(situation)
+                S\(server) has more entries than \(names(voters)), which can reach no other server, but it was not \
+                elected within 5 seconds. \(situation)
                 """,
             question: question)
     }

@@ -3,7 +3,7 @@ import Lab2RaftSolution
 
 /// Lab 2B: log replication (sections 5.3 and 5.4 of the Raft paper).
 final class ReplicationTests: LabTestCase {
-    /// Three commands are committed by all servers, at indexes 1, 2 and 3.
+    /// All servers must apply three commands, at indexes 1, 2 and 3.
     func testBasicAgree() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             var agreed = 0
@@ -16,7 +16,7 @@ final class ReplicationTests: LabTestCase {
         }
     }
 
-    /// Each command is sent to each follower just once.
+    /// The leader must send each command to each follower only once.
     func testRPCBytes() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "first", servers: 3, retry: false)
@@ -34,7 +34,8 @@ final class ReplicationTests: LabTestCase {
         }
     }
 
-    /// Agreement goes on while followers fail one by one, until no majority is left.
+    /// Followers are disconnected one by one. Commands must be committed as long as a majority remains, and not
+    /// afterwards.
     func testFollowerFailure() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: false)
@@ -53,7 +54,8 @@ final class ReplicationTests: LabTestCase {
         }
     }
 
-    /// Agreement goes on when the leader fails, until no majority is left.
+    /// Leaders are disconnected one by one. Commands must be committed as long as a majority remains, and not
+    /// afterwards.
     func testLeaderFailure() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: false)
@@ -69,11 +71,11 @@ final class ReplicationTests: LabTestCase {
             let index = max(3, cluster.inspect(second)?.lastIndex ?? 0) + 1
             for server in 0..<cluster.size { _ = cluster.submit("alone", to: server) }
             try await cluster.sleep(for: cluster.electionTimeout * 2)
-            try cluster.expectNothingCommitted(at: index, because: "no two servers could talk to each other")
+            try cluster.expectNothingCommitted(at: index, because: "no two servers could communicate")
         }
     }
 
-    /// A follower that was cut off catches up when it comes back.
+    /// A follower that was disconnected must catch up when it returns.
     func testFailAgree() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: false)
@@ -92,7 +94,7 @@ final class ReplicationTests: LabTestCase {
         }
     }
 
-    /// Nothing is committed while too many followers are cut off.
+    /// Nothing may be committed while three of five servers are disconnected.
     func testFailNoAgree() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: false)
@@ -111,7 +113,7 @@ final class ReplicationTests: LabTestCase {
         }
     }
 
-    /// Commands that come at the same time all get an index of their own and are all committed.
+    /// Concurrent commands must get different indexes, and all must be committed.
     func testConcurrentStarts() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             for attempt in 0..<5 {
@@ -138,14 +140,18 @@ final class ReplicationTests: LabTestCase {
                     found.insert(command)
                 }
                 if cluster.hasTermOther(than: first.term) { continue }
-                try cluster.expectAll(commands, in: found, seenBy: "S\(leader) took it at one of \(indexes.sorted())")
+                try cluster.expectAll(
+                    commands, in: found,
+                    seenBy: """
+                        S\(leader) accepted it at one of \(indexes.sorted())
+                        """)
                 return
             }
             throw cluster.termKeptChanging(attempts: 5)
         }
     }
 
-    /// A leader that was cut off with uncommitted entries gives them up when it rejoins.
+    /// A disconnected leader must discard its uncommitted entries when it rejoins.
     func testRejoin() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: true)
@@ -164,7 +170,7 @@ final class ReplicationTests: LabTestCase {
         }
     }
 
-    /// A leader brings followers into line quickly over long stretches of wrong entries.
+    /// A leader must repair followers whose logs have 50 conflicting entries.
     func testBackup() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
@@ -201,7 +207,7 @@ final class ReplicationTests: LabTestCase {
         }
     }
 
-    /// A cluster sends no more messages than it needs: for an election, for a dozen commands, and when idle.
+    /// The cluster must keep to the limits on RPCs for an election, a dozen commands and an idle second.
     func testCount() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.checkOneLeader()

@@ -1,9 +1,9 @@
 import Lab2RaftGrading
 import Lab2RaftSolution
 
-/// Lab 2C under conditions that MIT's tests don't create: crashes at the moments that hurt most.
+/// Lab 2C with faults that MIT's tests lack: crashes at the most critical moments.
 final class AdversePersistenceTests: LabTestCase {
-    /// Servers crash right after they answered; the answer arrives all the same, and what it said must hold.
+    /// Servers crash right after they reply, and the reply still arrives. Everything that it confirmed must be on disk.
     func testCrashAfterReply() {
         raft(Raft.self, servers: 5, points: 7) { cluster in
             cluster.conditions.repliesOutliveServers = true
@@ -12,7 +12,7 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// All servers crash, and the leader stays down. The others had voted for it, and elect another all the same.
+    /// All servers crash, and the leader stays down. The others must elect a new leader after they restart.
     func testTheLeaderStaysDown() {
         raft(Raft.self, servers: 3, points: 3, stage: .persistence) { cluster in
             for _ in 0..<3 {
@@ -25,7 +25,7 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// Voters crash right after they voted, and restart in the middle of the same election.
+    /// Servers crash right after they vote, and restart during the same election. They must remember their votes.
     func testCrashAfterVote() {
         raft(Raft.self, servers: 5, points: 5) { cluster in
             cluster.conditions.repliesOutliveServers = true
@@ -43,8 +43,9 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// A follower has confirmed entries that are replaced on all others while it is down, on who led then, too. That
-    /// server leads again, and what was confirmed to it before says nothing any more.
+    /// A former leader is elected again, and must not rely on what a follower confirmed in its earlier term.
+    ///
+    /// The entries that the follower confirmed are replaced on all other servers while the follower is down.
     func testALeaderLeadsAgain() {
         raft(Raft.self, servers: 5, points: 4) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
@@ -70,8 +71,7 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// The power fails right after a save, and so between two, if there are two: a server that is about to adopt a
-    /// newer term has not forgotten yet whom it voted for in the old one.
+    /// The power fails right after a save during elections. The saved term and vote must always belong together.
     func testThePowerFailsDuringElections() {
         raft(Raft.self, servers: 5, points: 5) { cluster in
             cluster.nemesis.longestOutage = .milliseconds(20)
@@ -87,7 +87,7 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// A leader that was cut off gives up many entries for one of the others. After a crash they are still gone.
+    /// A former leader replaces its uncommitted entries and restarts. The removed entries must not come back.
     func testWhatWasGivenUpStaysGone() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             for round in 0..<3 {
@@ -103,7 +103,7 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// Commands without bytes, with zeros and line breaks in them, and a long one come back from the disk as they were.
+    /// Empty commands, commands with zero bytes and line breaks, and a long command must survive a restart unchanged.
     func testCommandsOfAnyBytesSurvive() {
         raft(Raft.self, servers: 3, points: 2) { cluster in
             let leader = try await cluster.checkOneLeader()
@@ -116,7 +116,8 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// A follower restarts, and nobody has a new command. Heartbeats tell it how far it may apply its log again.
+    /// A follower restarts while no new commands arrive. It must learn the commit index from heartbeats and apply its
+    /// log again.
     func testAFollowerRestartsInAQuietCluster() {
         raft(Raft.self, servers: 3, points: 2) { cluster in
             for number in 1...3 { try await cluster.agree(on: "number \(number)", servers: 3, retry: true) }
@@ -134,17 +135,17 @@ final class AdversePersistenceTests: LabTestCase {
                 .noAgreement, nodes: [follower, leader], term: term, index: last, section: "5.3",
                 message: """
                     S\(follower) restarted 3 s ago, and has applied \(cluster.lastApplied(on: follower)) of the \
-                    \(last) committed entries since, though S\(leader) leads as before. \(cluster.situation)
+                    \(last) committed entries since, though S\(leader) is still the leader. \(cluster.situation)
                     """,
                 question: """
-                    A server that restarts has forgotten its commit index, and its leader doesn't notice. Does every \
-                    request carry leaderCommit, and does a heartbeat without entries raise the follower's?
+                    Does every request carry leaderCommit? Does a heartbeat without entries raise the follower's \
+                    commitIndex? A restarted server has lost its commit index, and its leader does not notice.
                     """)
         }
     }
 
-    /// A server without others restarts after each command. It sends nothing, and yet all that it has committed is on
-    /// its disk.
+    /// A single server restarts after each command. Everything that it committed must be on its disk, although it sends
+    /// no messages.
     func testAClusterOfOneRestarts() {
         raft(Raft.self, servers: 1, points: 2) { cluster in
             for number in 1...5 {
@@ -155,7 +156,7 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// Leaders crash as soon as they have committed something, and restart at once or after others have gone on.
+    /// Leaders crash as soon as they commit an entry, and restart up to a second later. No committed entry may be lost.
     func testLeadersCrashOnceTheyCommit() {
         raft(Raft.self, servers: 3, points: 5) { cluster in
             cluster.nemesis.crashAfterCommit = 0.3
@@ -164,15 +165,16 @@ final class AdversePersistenceTests: LabTestCase {
         }
     }
 
-    /// One leader follows the other, each for a few round trips, and between two of them some servers restart, or all.
+    /// Five servers go through 70 elections with short-lived leaders, and some or all restart in between. No committed
+    /// entry may be lost.
     func testRestartsBetweenLeaders() {
         raft(Raft.self, servers: 5, points: 5, timeLimit: .seconds(400)) {
             try await $0.runSuccession(elections: 70, crashes: true)
         }
     }
 
-    /// Everything at once: crashes, also between two saves, cuts, partitions, slow servers, and messages lost, repeated
-    /// and reordered.
+    /// The log must stay safe under random crashes, power failures, partitions, slow servers, and lost, duplicated and
+    /// reordered messages.
     func testPersistenceInChaos() {
         raft(Raft.self, servers: 5, points: 8) { cluster in
             cluster.conditions.repliesOutliveServers = true

@@ -3,7 +3,7 @@ import Lab2RaftSolution
 
 /// Lab 2C: persistence (Figure 2, "persistent state", and section 5.4 of the Raft paper).
 final class PersistenceTests: LabTestCase {
-    /// Servers that crash and restart go on where they were: all at once, the leader alone, a follower alone.
+    /// The cluster must keep committing after restarts of all servers, of the leader, and of a follower.
     func testPersist1() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
             try await cluster.agree(on: "before", servers: 3, retry: true)
@@ -30,7 +30,7 @@ final class PersistenceTests: LabTestCase {
         }
     }
 
-    /// Majorities that overlap in one restarted server carry the log on, round after round.
+    /// Committed entries must survive when consecutive majorities overlap in only one restarted server.
     func testPersist2() {
         raft(Raft.self, servers: 5, points: 3) { cluster in
             for round in 0..<5 {
@@ -58,7 +58,7 @@ final class PersistenceTests: LabTestCase {
         }
     }
 
-    /// A leader and a follower crash, one restarts with a server that was cut off, then the other.
+    /// A leader and a follower crash. The restarted leader must continue with a server that missed a committed entry.
     func testPersist3() {
         raft(Raft.self, servers: 3, points: 4) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: true)
@@ -77,7 +77,8 @@ final class PersistenceTests: LabTestCase {
         }
     }
 
-    /// Leaders crash again and again, often just after taking a command, as in Figure 8 of the paper.
+    /// Leaders crash in 1,000 rounds, often just after they accept a command, as in Figure 8. The logs must agree at
+    /// the end.
     func testFigure8() {
         raft(Raft.self, servers: 5, points: 5) { cluster in
             try await cluster.agree(on: "the first", servers: 1, retry: true)
@@ -99,7 +100,7 @@ final class PersistenceTests: LabTestCase {
         }
     }
 
-    /// Many clients at once, with one message in ten lost in each direction.
+    /// Five concurrent clients must get 246 commands committed while one message in ten is lost.
     func testUnreliableAgree() {
         raft(Raft.self, servers: 5, isUnreliable: true, points: 5) { cluster in
             try await withThrowingTaskGroup(of: Void.self) { group in
@@ -118,8 +119,10 @@ final class PersistenceTests: LabTestCase {
         }
     }
 
-    /// Figure 8 with leaders cut off instead of crashed, messages lost, and from iteration 200 on replies that arrive
-    /// seconds late and out of order; the last agreement must come about all the same.
+    /// Leaders are disconnected in 1,000 rounds while messages are lost and replies arrive seconds late. A final
+    /// command must still be committed.
+    ///
+    /// Replies are delayed and reordered from round 200 on.
     func testFigure8Unreliable() {
         raft(Raft.self, servers: 5, isUnreliable: true, points: 5) { cluster in
             try await cluster.agree(on: "the first", servers: 1, retry: true)
@@ -139,12 +142,13 @@ final class PersistenceTests: LabTestCase {
         }
     }
 
-    /// Clients submit while servers crash, restart and lose their connection; what a client saw applied must stay.
+    /// Clients submit commands while servers crash, restart and disconnect. No applied command may be lost.
     func testReliableChurn() {
         raft(Raft.self, servers: 5, points: 5) { cluster in try await cluster.churn() }
     }
 
-    /// The same with one message in ten lost in each direction.
+    /// Clients submit commands while servers crash, restart and disconnect, and one message in ten is lost. No applied
+    /// command may be lost.
     func testUnreliableChurn() {
         raft(Raft.self, servers: 5, isUnreliable: true, points: 5) { cluster in try await cluster.churn() }
     }

@@ -23,7 +23,7 @@ final class AgreementCheckTests: XCTestCase {
             says: [
                 "'abc' was not applied at index 1 by 3 servers within 2 s", "connected: S0, S1 and S2.",
                 "No server applied anything there", "S0: leader in term 1, log up to 1, committed up to 0",
-                "commits it once a majority has it",
+                "was not applied",
             ]
         ) { cluster in
             try await cluster.agree(on: "abc", servers: 3, retry: false)
@@ -113,7 +113,7 @@ final class AgreementCheckTests: XCTestCase {
     func testAgreementAtTheWrongIndex() {
         assertFails(
             SkipsIndexOne.self, "extraEntry", index: 2,
-            says: ["'abc' was agreed on at index 2 and should be at 1", "The first index is 1"]
+            says: ["'abc' was committed at index 2, but should be at index 1", "Is the first index 1"]
         ) { cluster in
             let agreed = try await cluster.agree(on: "abc", servers: 3, retry: false)
             try cluster.expect("abc", at: 1, got: agreed)
@@ -155,7 +155,7 @@ final class AgreementCheckTests: XCTestCase {
     func testWaitingInVainForACommit() {
         assertFails(
             NeverApplies.self, "noAgreement", index: 1,
-            says: ["index 1 was applied by no server within 30 s, though it should be by 2", "S2: follower"]
+            says: ["index 1 was applied by no server within 30 s, but 2 should have applied it", "S2: follower"]
         ) { cluster in
             _ = cluster.submit("abc", to: 0)
             _ = try await cluster.waitForCommit(at: 1, servers: 2)

@@ -11,7 +11,9 @@ final class AppliedLogTests: XCTestCase {
     func testAppliedTwice() {
         assertFails(
             AppliesTwice.self, "applyOrder", nodes: [1], term: 1, index: 1,
-            says: ["S1 applied index 1 after everything up to 1, so 2 was next", "raised before the next await"]
+            says: [
+                "S1 applied index 1 after everything up to 1, so 2 was next", "raise lastApplied before the next await",
+            ]
         ) { try await $0.agree(on: "abc", servers: 3, retry: false) }
     }
 
@@ -26,7 +28,7 @@ final class AppliedLogTests: XCTestCase {
         XCTAssertGreaterThan(failures.count, 2)
         for failure in failures {
             XCTAssertEqual(failure.kind, .applyOrder)
-            XCTAssert(failure.message.contains("while the service was still busy with the entry before"))
+            XCTAssert(failure.message.contains("while the service was still busy with the previous entry"))
             XCTAssertEqual(failure.question?.contains("each call of apply awaited before the next"), true)
         }
     }
@@ -34,7 +36,10 @@ final class AppliedLogTests: XCTestCase {
     func testAGap() {
         assertFails(
             LeavesAGap.self, "applyOrder", nodes: [2], term: 1, index: 2,
-            says: ["S2 applied index 2 before anything else since it started, so 1 was next", "where did the others"]
+            says: [
+                "S2 applied index 2 before anything else since it started, so 1 was next",
+                "every entry from lastApplied + 1",
+            ]
         ) { try await $0.agree(on: "abc", servers: 3, retry: false) }
     }
 
@@ -51,7 +56,7 @@ final class AppliedLogTests: XCTestCase {
             let words =
                 "S\(second) applied 'mine, S\(second)' at index 1, where S\(first) had applied 'mine, S\(first)'"
             XCTAssert(failure.message.hasPrefix(words), failure.message)
-            XCTAssert(failure.message.contains("State Machine Safety (Figure 3"), failure.message)
+            XCTAssert(failure.message.contains("lacks a committed entry"), failure.message)
         }
     }
 

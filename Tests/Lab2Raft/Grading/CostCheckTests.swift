@@ -48,7 +48,7 @@ final class CostCheckTests: XCTestCase {
     func testTooManyBytes() {
         assertFails(
             Good.self, "tooManyBytes",
-            says: ["bytes of traffic to replicate 10 commands, 50000 are allowed", "only once", "nextIndex"]
+            says: ["bytes of traffic to replicate 10 commands, but only 50000 are allowed", "sent again", "nextIndex"]
         ) { cluster in
             // The whole log again and again.
             for _ in 0..<10 {

@@ -22,7 +22,7 @@ final class ElectionCheckTests: XCTestCase {
     func testTwoLeadersInOneTerm() {
         assertFails(
             TwoLeaders.self, "twoLeaders", nodes: [1, 2], term: 3,
-            says: ["S1 and S2 both lead term 3", "Election Safety: at most one leader a term.", "Who voted for both"]
+            says: ["S1 and S2 both lead term 3", "both lead term", "vote for two candidates"]
         ) { cluster in
             try await cluster.checkOneLeader()
         }
@@ -40,7 +40,7 @@ final class ElectionCheckTests: XCTestCase {
             NoLeader.self, "noLeader",
             says: [
                 "no leader among S0, S1 and S2 after 5 seconds", "S1: follower in term 0",
-                "must start an election after a randomised time-out",
+                "after 5 seconds",
             ]
         ) { cluster in
             try await cluster.checkOneLeader()
@@ -60,7 +60,7 @@ final class ElectionCheckTests: XCTestCase {
     func testALeaderWithoutAMajority() {
         assertFails(
             Good.self, "unexpectedLeader", nodes: [0], term: 1,
-            says: ["S0 claims to lead term 1", "no majority of the 3 servers", "Whose votes did it count"]
+            says: ["S0 claims to lead term 1", "no majority of the 3 servers", "a majority of all servers"]
         ) { cluster in
             cluster.disconnect(1)
             cluster.disconnect(2)
@@ -72,7 +72,7 @@ final class ElectionCheckTests: XCTestCase {
     func testTermsDisagree() {
         assertFails(
             TermsOfTheirOwn.self, "termsDisagree", nodes: [0, 1], term: 11,
-            says: ["S0 is in term 10, S1 in term 11", "sees a newer term adopts it"]
+            says: ["S0 is in term 10, S1 in term 11", "adopt a newer one"]
         ) { cluster in
             try cluster.checkTerms()
         }
@@ -89,7 +89,7 @@ final class ElectionCheckTests: XCTestCase {
 
     func testTermsBeginAtOne() {
         assertFails(
-            NoLeader.self, "termsDisagree", nodes: [2], term: 0, says: ["S2 leads term 0", "terms begin at 1"]
+            NoLeader.self, "termsDisagree", nodes: [2], term: 0, says: ["S2 leads term 0", "must be in term 1"]
         ) { cluster in
             try cluster.expectFirstTerm(cluster.checkTerms(), of: 2)
         }
@@ -98,7 +98,7 @@ final class ElectionCheckTests: XCTestCase {
     func testTheTermChangesThoughNothingFailed() {
         assertFails(
             RestlessTerm.self, "unstableTerm", term: 3,
-            says: ["the term changed from 1 to 3 though nothing failed", "heartbeats", "restart the timer"]
+            says: ["the term changed from 1 to 3 though nothing failed", "heartbeats", "reset the election timer"]
         ) { cluster in
             let term = try cluster.checkTerms()
             try await cluster.sleep(for: .milliseconds(2500))

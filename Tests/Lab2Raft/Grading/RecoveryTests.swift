@@ -15,12 +15,12 @@ final class RecoveryTests: XCTestCase {
         XCTAssertEqual(failure.section, "5.2")
         XCTAssertEqual(failure.since?.seconds, 0, "the wait began when the scenario was over")
         for words in [
-            "all faults of the scenario have ended", "in 5 seconds no leader was elected",
+            "all faults have ended", "no leader was elected within 5 seconds",
             "No server was ever a candidate: no election timer fired.",
         ] {
             XCTAssert(failure.message.contains(words), failure.message)
         }
-        XCTAssert(failure.question?.contains("whose timer stands still") == true)
+        XCTAssert(failure.question?.contains("Does the election timer run") == true)
     }
 
     func testEverybodyVotesForItself() throws {
@@ -35,14 +35,14 @@ final class RecoveryTests: XCTestCase {
         let failure = try XCTUnwrap(
             runOnce(VotesForItself.self, stage: .election) { try $0.expectSameTerm(0, as: 1) }.failure)
         XCTAssertEqual(failure.since?.seconds, 0)
-        XCTAssert(failure.message.contains("S0 began the next one at 0.000000 s."), failure.message)
+        XCTAssert(failure.message.contains("S0 started the next term at 0.000000 s."), failure.message)
     }
 
     func testAVoteThatWasRefused() throws {
         let failure = try XCTUnwrap(runOnce(OnlyS0Asks.self, stage: .persistence) { $0.restart(2) }.failure)
         XCTAssert(
             failure.message.contains(
-                "In term 1 S0 asked for votes: S1 did not vote; S2 did not, its log is more up-to-date."),
+                "In term 1 S0 asked for votes: S1 did not vote; S2 did not vote, because its log is more up-to-date."),
             failure.message)
     }
 
@@ -51,8 +51,9 @@ final class RecoveryTests: XCTestCase {
         let failure = try XCTUnwrap(result.failure)
         XCTAssertEqual(failure.kind, .notRecovered)
         XCTAssertEqual(failure.term, 1)
-        XCTAssert(failure.message.contains("in 10 seconds no new command was applied by all of them"), failure.message)
-        XCTAssert(failure.question?.contains("All logs are the same, and yet S0 does not commit") == true)
+        XCTAssert(
+            failure.message.contains("no new command was applied by all of them within 10 seconds"), failure.message)
+        XCTAssert(failure.question?.contains("All logs are the same, but S0 does not commit") == true)
     }
 
     func testALeaderIsEnoughBefore2B() {

@@ -17,8 +17,7 @@ final class StateOutsideDiskTests: XCTestCase {
         let failure = try XCTUnwrap(result.failure)
         XCTAssertEqual(failure.kind, .stateOutsideDisk)
         XCTAssertEqual(failure.nodes, [1])
-        for words in ["S1 crashed", "on an empty disk", "begins in term 1 with no vote", "makes it a server in term 0"]
-        {
+        for words in ["S1 crashed", "on an empty disk", "starts in term 1 with no vote", "should start in term 0"] {
             XCTAssert(failure.message.contains(words), "'\(words)' is not in: \(failure.message)")
         }
     }
@@ -42,7 +41,7 @@ final class StateOutsideDiskTests: XCTestCase {
             try outside.check(0, RaftStates.follower(term: 3), service: "", against: earlier))
         assertViolates(
             .stateOutsideDisk, nodes: [0], term: 4, section: "Figure 2",
-            says: ["its disk as it was earlier", "begins in term 4", "makes it a server in term 3", "static or global"]
+            says: ["its disk as it was earlier", "starts in term 4", "should start in term 3", "static or global"]
         ) { try outside.check(0, RaftStates.follower(term: 4), service: "", against: earlier) }
     }
 

@@ -20,7 +20,7 @@ final class SubmissionCheckTests: XCTestCase {
         assertFails(
             Good.self, "commandRefused", nodes: [1], term: 1,
             says: [
-                "S1 was just seen to lead and should take 'abc' at index 1 or 2",
+                "S1 was the leader a moment ago and should accept 'abc' at index 1 or 2",
                 "start() answered that it is not the leader", "S1: follower in term 1",
             ]
         ) { cluster in
@@ -39,7 +39,7 @@ final class SubmissionCheckTests: XCTestCase {
     func testALeaderThatAnswersWithTheWrongIndex() {
         assertFails(
             CountsFromZero.self, "wrongSubmission", nodes: [0], term: 1, index: 0,
-            says: ["should take 'abc' at index 1, but start() answered index 0"]
+            says: ["should accept 'abc' at index 1, but start() returned index 0"]
         ) { cluster in
             try cluster.expectAccepted("abc", by: 0, at: 1...1)
         }
@@ -48,7 +48,7 @@ final class SubmissionCheckTests: XCTestCase {
     func testAnIndexThatIsNotTheNext() {
         assertFails(
             CountsFromZero.self, "wrongSubmission", nodes: [0], term: 1, index: 1,
-            says: ["S0 answered start() number 3 in a row with index 1", "index 5 for the first, it must be 7"]
+            says: ["S0's start() returned index 1 for command 3 of a series", "got index 5, so this one must get 7"]
         ) { cluster in
             _ = cluster.submit("first", to: 0)
             let next = try XCTUnwrap(cluster.submit("next", to: 0))

@@ -2,9 +2,9 @@ import Harness
 import LabRPC
 import Simulation
 
-/// What chaos may do to a cluster, besides cutting servers and links off and mending them.
+/// The kinds of random fault that a scenario can add to disconnections, partitions and slow servers.
 public struct Chaos: OptionSet, Sendable {
-    /// The sum of what is in it.
+    /// The bits of the selected kinds.
     public let rawValue: Int
 
     /// - Parameter rawValue: a sum of the values below.
@@ -12,16 +12,16 @@ public struct Chaos: OptionSet, Sendable {
 
     /// Servers crash and restart.
     public static let crashes = Chaos(rawValue: 1)
-    /// Messages are lost, repeated, overtake each other by far, and arrive many at a time.
+    /// Messages are lost, duplicated, reordered, and delivered in bursts.
     public static let messages = Chaos(rawValue: 2)
 }
 
 extension RaftCluster {
-    /// Does one thing after the other to the cluster, by the seed's choice, and lets at most half a second pass between
-    /// two of them. What it did stays as it is at the end: every test recovers its cluster when its scenario is over.
+    /// Injects random faults, at most half a second apart. The last faults remain in effect until the test heals the
+    /// cluster at the end of its scenario.
     /// - Parameters:
-    ///   - duration: for how long.
-    ///   - chaos: what it may do.
+    ///   - duration: how long to continue.
+    ///   - chaos: the additional kinds of fault.
     public func run(_ chaos: Chaos, for duration: Duration) async throws {
         let end = world.now + duration
         while world.now < end {
@@ -58,9 +58,9 @@ extension RaftCluster {
         conditions.arrivalInterval = chance(0.3) ? .milliseconds(20) : .zero
     }
 
-    /// Submits a command to every server from time to time, as clients do that don't know who leads.
+    /// Submits a command to every server at random intervals, like a client that does not know the leader.
     /// - Parameters:
-    ///   - duration: for how long.
+    ///   - duration: how long to continue.
     ///   - pause: the longest time between two commands.
     public func submitCommands(for duration: Duration, pause: Duration = .milliseconds(100)) async throws {
         let end = world.now + duration

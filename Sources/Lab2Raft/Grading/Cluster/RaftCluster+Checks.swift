@@ -9,15 +9,14 @@ import Simulation
 extension RaftCluster {
     // MARK: - Leaders and terms
 
-    /// Waits until a connected server says it leads, and returns the leader of the newest term.
+    /// Waits until a connected server reports that it leads, and returns the leader of the newest term.
     ///
-    /// Like MIT's: up to ten looks, the first after about half a second, each about half a second after the last.
-    /// Several connected servers may say they lead, if each leads another term: an old leader may not have heard of the
-    /// new one.
-    /// - Parameter servers: among whom to look; nil for all that are connected.
+    /// Like MIT's tester, it polls up to ten times, about every half second. Several connected servers may claim to
+    /// lead different terms, because an old leader may not yet know of the new one.
+    /// - Parameter servers: the servers to poll; nil for all connected servers.
     /// - Returns: the leader of the newest term that one of them leads.
-    /// - Throws: `twoLeaders` if two connected servers lead one term; `noLeader` if no look found a leader, after about
-    ///   5 seconds.
+    /// - Throws: `twoLeaders` if two connected servers lead one term; `noLeader` if there is no leader after about 5
+    ///   seconds.
     @discardableResult
     public func checkOneLeader(among servers: [Int]? = nil) async throws -> Int {
         world.enforces(.seconds(5), .noLeader)
@@ -31,8 +30,7 @@ extension RaftCluster {
             .noLeader, nodes: servers ?? connectedServers, since: start, section: "5.2",
             message: """
                 no leader among \(names(servers ?? connectedServers)) after 5 seconds, though they are connected and a \
-                majority of \(size). \(situation) \(obstacles) A follower that hears from no leader must start an \
-                election after a randomised time-out.
+                majority of \(size). \(situation) \(obstacles)
                 """,
             question: electionQuestion(among: servers ?? connectedServers))
     }
@@ -46,11 +44,11 @@ extension RaftCluster {
             if let other = leaders[status.term] {
                 throw LabFailure(
                     .twoLeaders, nodes: [other, server], term: status.term, section: "5.2",
-                    message: """
-                        S\(other) and S\(server) both lead term \(status.term). Election Safety: at most one leader a \
-                        term.
-                        """,
-                    question: "Who voted for both, or who counted a vote of another term?")
+                    message: "S\(other) and S\(server) both lead term \(status.term).",
+                    question: """
+                        Can a server vote for two candidates in one term? Does a candidate count a vote from another \
+                        term?
+                        """)
             }
             leaders[status.term] = server
         }
@@ -67,12 +65,12 @@ extension RaftCluster {
             throw LabFailure(
                 .termsDisagree, nodes: [first.0, other.0], term: max(first.1, other.1), section: "5.1",
                 message: """
-                    S\(first.0) is in term \(first.1), S\(other.0) in term \(other.1), though a leader has had time to \
-                    reach both.
+                    S\(first.0) is in term \(first.1) and S\(other.0) is in term \(other.1), though a leader has had \
+                    time to reach both.
                     """,
                 question: """
-                    A server that sees a newer term adopts it: does it look at the term of every request, and of every \
-                    reply?
+                    Does a server compare the term of every request and every reply with its own, and adopt a newer \
+                    one?
                     """)
         }
         return first.1
@@ -86,7 +84,7 @@ extension RaftCluster {
         return terms.max() ?? 0
     }
 
-    /// Waits, looking often, until one of some servers says that it leads.
+    /// Polls until one of the given servers reports that it leads.
     /// - Returns: the server; nil if there was none in time.
     public func waitForLeader(
         among servers: [Int], within limit: Duration, lookingEvery pause: Duration = .milliseconds(20)
@@ -99,14 +97,15 @@ extension RaftCluster {
         return leader
     }
 
-    /// How long a server that is cut off waits before each of its elections. One that asks first whether it could win
-    /// (PreVote, section 9.6 of Ongaro's thesis) begins no term that it can't lead; then its questions count. It may
-    /// ask several times before a wait is over, so there must be many more of them.
+    /// Measures how long a disconnected server waits before each of its elections.
+    ///
+    /// A server that uses PreVote (section 9.6 of Ongaro's thesis) does not raise its term, so its rounds of requests
+    /// are timed instead. It may send several rounds in one timeout, so many more rounds are collected.
     /// - Parameters:
     ///   - server: the server.
-    ///   - count: how many waits are enough.
+    ///   - count: how many intervals to measure.
     ///   - limit: the longest time to watch.
-    /// - Returns: the times.
+    /// - Returns: the intervals.
     public func waitsBeforeElections(
         of server: Int, count: Int, within limit: Duration
     ) async throws -> [Duration] {
@@ -129,7 +128,7 @@ extension RaftCluster {
         return zip(elections.dropFirst(), elections).map { $0 - $1 }
     }
 
-    /// Waits, for at most a second, until a server begins to handle another's next request.
+    /// Waits up to one second until `receiver` starts to handle the next request from `sender`.
     public func waitForRequest(from sender: Int, to receiver: Int) async throws {
         let last = rules.lastHeard(by: receiver, from: sender)
         try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
@@ -138,7 +137,7 @@ extension RaftCluster {
     }
 
     /// Checks that no connected server claims to lead.
-    /// - Parameter servers: among whom to look; nil for all that are connected.
+    /// - Parameter servers: the servers to poll; nil for all connected servers.
     public func checkNoLeader(among servers: [Int]? = nil) throws {
         for server in servers ?? connectedServers {
             guard let status = status(of: server), status.isLeader else { continue }
@@ -148,8 +147,8 @@ extension RaftCluster {
                     LabFailure(
                         .staleLeader, nodes: [server], term: status.term, section: "5.1",
                         message: """
-                            S\(server) still claims to lead term \(status.term), although another server led after \
-                            it, and it cannot reach a majority now. \(situation)
+                            S\(server) still claims to lead term \(status.term), although another server was elected \
+                            after it and it cannot reach a majority. \(situation)
                             """,
                         question: "Does a leader step down as soon as a request or a reply brings a newer term?"))
                 continue
@@ -157,22 +156,25 @@ extension RaftCluster {
             throw LabFailure(
                 .unexpectedLeader, nodes: [server], term: status.term, section: "5.2",
                 message: """
-                    S\(server) claims to lead term \(status.term), but no majority of the \(size) servers can talk to \
-                    each other.
+                    S\(server) claims to lead term \(status.term), but no majority of the \(size) servers can \
+                    communicate.
                     """,
-                question: "Whose votes did it count?")
+                question: """
+                    Does a candidate need the votes of a majority of all servers, including those that it cannot \
+                    reach?
+                    """)
         }
     }
 
     // MARK: - Agreement
 
-    /// Has a command committed: finds a leader, submits, and waits until `servers` servers have applied it.
+    /// Finds a leader, submits a command, and waits until the given number of servers have applied it.
     ///
-    /// Like MIT's `one`: 2 seconds for each attempt.
+    /// Like MIT's `one`, it allows 2 seconds for each attempt.
     /// - Parameters:
-    ///   - command: the command; unique within the scenario.
+    ///   - command: the command, which must be unique within the scenario.
     ///   - servers: how many servers must apply it.
-    ///   - retry: whether to submit again, as a client would, when it wasn't applied in 2 seconds.
+    ///   - retry: whether to submit again, as a client would, if the command is not applied within 2 seconds.
     ///   - limit: the virtual time for all attempts together (MIT: 10 s).
     /// - Returns: the index at which it was applied.
     /// - Throws: `noAgreement`.
@@ -229,14 +231,13 @@ extension RaftCluster {
             message: """
                 \(oneLine(bytes: Array(command.utf8))) was not applied\(place) by \(serverCount(servers)) within \
                 \(limit.inSeconds) s; connected: \(names(connectedServers)).\(progress) \(situation) \
-                \(leader == nil ? "None of them leads. \(obstacles)" : "") A leader appends the command, replicates \
-                it, commits it once a majority has it, and tells the followers.
+                \(leader == nil ? "None of them leads. \(obstacles)" : "")
                 """,
             question: leader.map(stuckQuestion) ?? electionQuestion(among: connectedServers))
     }
 
-    /// Waits until so many servers have applied an index, for up to about 30 seconds.
-    /// - Parameter term: give up when some server has gone beyond this term, nil to go on.
+    /// Waits up to about 30 seconds until the given number of servers have applied an index.
+    /// - Parameter term: the wait ends if a server moves past this term; nil to wait regardless.
     /// - Returns: the command; nil if a newer term began.
     /// - Throws: `noAgreement` if too few applied it.
     public func waitForCommit(at index: Int, servers: Int, term: Int? = nil) async throws -> String? {
@@ -254,12 +255,12 @@ extension RaftCluster {
         throw LabFailure(
             .noAgreement, nodes: connectedServers, index: index, since: start, section: "5.3",
             message: """
-                index \(index) was applied by \(serverCount(committedCount(at: index))) within 30 s, though it should \
-                be by \(servers); connected: \(names(connectedServers)). \(situation)
+                index \(index) was applied by \(serverCount(committedCount(at: index))) within 30 s, but \(servers) \
+                should have applied it; connected: \(names(connectedServers)). \(situation)
                 """,
             question: """
-                A new leader brings every follower that it can reach up to date: which of them doesn't get on, and \
-                what does it answer?
+                Does a new leader bring every reachable follower up to date? Find the follower that makes no progress, \
+                and read its replies in the timeline.
                 """)
     }
 
@@ -282,14 +283,14 @@ extension RaftCluster {
             throw LabFailure(
                 .notRecovered, nodes: connectedServers, term: status(of: leader)?.term, since: start, section: "5.3",
                 message: """
-                    all faults of the scenario have ended, all servers run and are connected, but in 10 seconds no new \
-                    command was applied by all of them. \(situation) \(obstacles)
+                    all faults have ended and all servers are running and connected, but no new command was applied by \
+                    all of them within 10 seconds. \(situation) \(obstacles)
                     """,
                 question: stuckQuestion(leader))
         }
     }
 
-    /// Ends every fault; starts and connects all servers.
+    /// Ends every fault, and starts and connects all servers.
     public func endFaults() {
         world.endFaults(among: group.numbers)
         for server in 0..<size { setServicePause(nil, of: server) }
@@ -308,13 +309,12 @@ extension RaftCluster {
         throw LabFailure(
             .notRecovered, nodes: connectedServers, section: "5.2",
             message: """
-                all faults of the scenario have ended, all servers run and are connected, but in \
-                \(limit.inSeconds) seconds no leader was elected. \(situation) \(obstacles)
+                all faults have ended and all servers are running and connected, but no leader was elected within \
+                \(limit.inSeconds) seconds. \(situation) \(obstacles)
                 """,
             question: """
-                A follower that hears from no leader for a randomised time becomes a candidate, and so does a \
-                candidate that neither won nor lost: whose timer stands still, or who refuses its vote without a \
-                reason?
+                Does the election timer run in every follower and candidate, including a former leader? Does a server \
+                reject a candidate that it is free to vote for?
                 """)
     }
 

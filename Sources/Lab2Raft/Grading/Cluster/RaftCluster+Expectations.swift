@@ -5,7 +5,7 @@ import LabRPC
 // Small checks that scenarios share, each with the words that explain its failure.
 
 extension RaftCluster {
-    /// A command that agreement placed must be at the expected index, and be that command.
+    /// Checks that a command was applied at the index that `agree` returned, and that this is the expected index.
     public func expect(_ command: String, at index: Int, got agreed: Int) throws {
         let found = self.command(at: agreed)
         let name = oneLine(bytes: Array(command.utf8))
@@ -14,20 +14,20 @@ extension RaftCluster {
             throw LabFailure(
                 .wrongSubmission, nodes: connectedServers, index: agreed, section: "5.3",
                 message: "\(name) was promised index \(agreed), but \(other) was applied there.",
-                question: "Which index does start() answer with, and what is put in the log in the command's place?")
+                question: "Does start() return the index of the entry that it appended? Can that entry be replaced?")
         }
         guard agreed != index else { return }
         try world.report(
             LabFailure(
                 agreed > index ? .extraEntry : .wrongSubmission, nodes: connectedServers, index: agreed, section: "5.3",
-                message: """
-                    \(name) was agreed on at index \(agreed) and should be at \(index). The first index is 1, every \
-                    command takes the next, and nothing else is put in the log.
-                    """,
-                question: "Which index does start() answer with, and what else is put in the log before the command?"))
+                message: "\(name) was committed at index \(agreed), but should be at index \(index).",
+                question: """
+                    Is the first index 1, and does start() return the index of the new entry? Does the log hold \
+                    anything but commands?
+                    """))
     }
 
-    /// Nobody may have applied anything at an index.
+    /// Checks that no server has applied an index.
     /// - Parameter reason: why it can't be committed, to end the sentence "it can't be committed, because …".
     public func expectNothingCommitted(at index: Int, because reason: String) throws {
         let count = committedCount(at: index)
@@ -38,12 +38,12 @@ extension RaftCluster {
                 \(serverCount(count)) applied index \(index), but it can't be committed, because \(reason).
                 """,
             question: """
-                An entry is committed once a majority of all \(size) servers stores it, reachable or not: what does \
-                the leader count, and of how many?
+                Does the leader commit an entry only when a majority of all \(size) servers stores it, including those \
+                that it cannot reach?
                 """)
     }
 
-    /// A server must take a command as leader, at an index in the range.
+    /// Checks that a server accepts a command as the leader, at an index in the range.
     public func expectAccepted(_ command: String, by server: Int, at indexes: ClosedRange<Int>) throws {
         _ = try acceptedIndex(of: command, by: server, expecting: indexes)
     }
@@ -63,53 +63,53 @@ extension RaftCluster {
             submission.isLeader ? wrongIndex : .commandRefused, nodes: [server], term: submission.term,
             index: submission.isLeader ? submission.index : nil,
             message: """
-                S\(server) was just seen to lead and should take '\(command)' at \(expected), but start() answered \
-                \(answer). \(situation)
+                S\(server) was the leader a moment ago and should accept '\(command)' at \(expected), but start() \
+                returned \(answer). \(situation)
                 """,
-            question: "What does start() look at, what does it change, and what could come in between?")
+            question: "Does start() accept every command on a leader, append it at once, and return its index?")
         guard failure.kind == .extraEntry else { throw failure }
         try world.report(failure)
         return submission.index
     }
 
-    /// The index that a leader gives a command must be the next free one.
+    /// Checks that a leader gave a command the next free index.
     /// - Parameters:
-    ///   - submission: what `start` answered.
-    ///   - first: what it answered to the first of a row of commands.
+    ///   - submission: the result of `start`.
+    ///   - first: the result for the first command of the series.
     ///   - number: how many commands after the first this one came.
     public func expectNext(_ submission: Submission, after first: Submission, number: Int, from server: Int) throws {
         guard submission.index != first.index + number else { return }
         throw LabFailure(
             .wrongSubmission, nodes: [server], term: first.term, index: submission.index,
             message: """
-                S\(server) answered start() number \(number + 1) in a row with index \(submission.index); after index \
-                \(first.index) for the first, it must be \(first.index + number).
+                S\(server)'s start() returned index \(submission.index) for command \(number + 1) of a series. The \
+                first command got index \(first.index), so this one must get \(first.index + number).
                 """,
-            question: "Is the command in the log when start() returns, or is it put there later?")
+            question: "Is the command already in the log when start() returns?")
     }
 
-    /// Commands that were accepted or seen applied must be in the log.
+    /// Checks that the log contains commands that were accepted or applied earlier.
     /// - Parameters:
     ///   - commands: the commands.
-    ///   - log: all that was applied.
+    ///   - log: all applied commands.
     ///   - reason: why each of them must be there, to follow "though".
     public func expectAll(_ commands: [String], in log: Set<String>, seenBy reason: String) throws {
         guard let lost = commands.first(where: { !log.contains($0) }) else { return }
         throw LabFailure(
             .lostCommand, nodes: connectedServers, section: "5.4",
-            message: """
-                '\(lost)' is not in the log, though \(reason). A committed entry is in the log of every later leader \
-                (Leader Completeness), and each start() takes the next free index.
-                """,
-            question: "What did a server forget when it crashed, or what came between choosing the index and appending?"
+            message: "'\(lost)' is not in the log, though \(reason).",
+            question: """
+                Can a server lose entries in a crash? Does start() choose the index and append the entry with no await \
+                in between?
+                """
         )
     }
 
-    /// So many commands must be applied by now.
+    /// Checks that enough commands have been applied by now.
     /// - Parameters:
-    ///   - bound: how many at least.
+    ///   - bound: the least number that must have been applied.
     ///   - count: how many were submitted.
-    ///   - duration: in which time.
+    ///   - duration: the time over which they were submitted.
     public func expectProgress(to bound: Int, of count: Int, in duration: Duration) throws {
         world.enforces(duration, .tooSlow)
         guard lastApplied < bound else { return }
@@ -117,30 +117,30 @@ extension RaftCluster {
             LabFailure(
                 .tooSlow, nodes: connectedServers, index: lastApplied, section: "5.3",
                 message: """
-                    of \(count) commands that were submitted in \(duration.inSeconds) s, \(lastApplied) were \
-                    applied; \(bound) should be. \(situation)
+                    of \(count) commands that were submitted in \(duration.inSeconds) s, \(lastApplied) were applied, \
+                    but at least \(bound) should have been. \(situation)
                     """,
                 question: """
-                    The leader commits what a majority has, whatever else is still on the way: what does it wait for, \
-                    and can more commands follow before the last ones are answered? Does a follower answer before it \
-                    applies, and does a leader tell it what is committed, or what its own service has taken?
+                    Does the leader commit what a majority stores, even while later entries are in flight? Does a \
+                    follower reply without waiting for apply? Is leaderCommit the leader's commitIndex, and not its \
+                    lastApplied?
                     """))
     }
 
-    /// Every server must soon have applied what some server already has.
-    /// - Throws: `tooSlow` after the limit, and `noAgreement` if 30 seconds more do not help.
+    /// Checks that every server soon applies an index that some server has already applied.
+    /// - Throws: `tooSlow` after the limit, and `noAgreement` after another 30 seconds.
     public func expectAppliedEverywhere(upTo index: Int, within limit: Duration) async throws {
         func failure(_ kind: LabFailure.Kind, after time: Duration) -> LabFailure {
             LabFailure(
                 kind, nodes: connectedServers, index: index, section: "5.3",
                 message: """
                     \(serverCount(committedCount(at: index))) of \(size) applied index \(index) within \
-                    \(time.inSeconds) s after all could talk again. \(situation)
+                    \(time.inSeconds) s after the network healed. \(situation)
                     """,
                 question: """
-                    How many round trips does a leader take to find where its log and a follower's part? One for each \
-                    entry is too many: a follower that refuses can tell the term that conflicts and its first index \
-                    (the last paragraphs of the section).
+                    Does the leader step back one entry per round trip? A follower that rejects a request can return \
+                    the conflicting term and its first index, so that the leader skips the whole term (end of section \
+                    5.3).
                     """)
         }
         let grace = Duration.seconds(30)
@@ -156,7 +156,7 @@ extension RaftCluster {
 
     // MARK: - Terms
 
-    /// A server must have stepped down, because another leads a newer term and could tell it.
+    /// Checks that a server has stepped down, because the leader of a newer term can reach it.
     public func expectFollower(_ server: Int, of leader: Int) throws {
         world.enforces(electionTimeout, .staleLeader)
         guard let status = status(of: server), status.isLeader else { return }
@@ -165,13 +165,12 @@ extension RaftCluster {
                 LabFailure(
                     .staleLeader, nodes: [leader, server], term: status.term, section: "5.2",
                     message: """
-                        S\(leader) was elected a second ago, and no request of it has reached S\(server) in the last \
-                        half of that, though S\(server) can hear everybody; it can't answer. So S\(server) still takes \
-                        itself for the leader of term \(status.term). \(situation)
+                        S\(leader) was elected a second ago, but none of its requests has reached S\(server) in the \
+                        last 500 ms. S\(server) can receive messages but cannot reply, and still claims to lead term \
+                        \(status.term). \(situation)
                         """,
                     question: """
-                        Does a leader send heartbeats to every follower for as long as it leads, also to one that has \
-                        not answered the last?
+                        Does a leader keep sending heartbeats to every follower, including one that has not replied?
                         """))
         }
         try world.report(
@@ -184,7 +183,7 @@ extension RaftCluster {
                 question: "Does a leader that receives a request of a newer term become a follower?"))
     }
 
-    /// Only certain servers can have won the election.
+    /// Checks that the leader is one of the servers that could win the election.
     /// - Parameter reason: ends the sentence "only S1 could be elected, because …".
     public func expect(_ leader: Int, isOneOf candidates: [Int], because reason: String) throws {
         guard !candidates.contains(leader) else { return }
@@ -206,34 +205,34 @@ extension RaftCluster {
             question: "Which server voted for a candidate whose log is less up-to-date than its own?")
     }
 
-    /// Servers that have just been started for the first time are in term 0; the first election makes term 1.
+    /// Checks that all new servers start in term 0.
     public func expectFirstBoot() throws {
         for server in 0..<size {
             guard let status = status(of: server), status.term != 0 else { continue }
             try world.report(
                 LabFailure(
                     .termSkipped, nodes: [server], term: status.term, section: "Figure 2",
-                    message: "S\(server), a new server on a new disk, begins in term \(status.term).",
-                    question: "currentTerm is initialised to 0 on first boot (Figure 2, persistent state): is it?"))
+                    message: "S\(server), a new server on a new disk, starts in term \(status.term).",
+                    question: "Is currentTerm initialised to 0 on first boot (Figure 2, persistent state)?"))
         }
     }
 
-    /// A leader's term is at least 1.
+    /// Checks that a leader's term is at least 1.
     public func expectFirstTerm(_ term: Int, of leader: Int) throws {
         guard term < 1 else { return }
         throw LabFailure(
             .termsDisagree, nodes: [leader], term: term, section: "Figure 2",
-            message: "S\(leader) leads term \(term); terms begin at 1 with the first election.",
-            question: "In which term does a new server begin, and what does an election do with it?")
+            message: "S\(leader) leads term \(term), but the first election must be in term 1.",
+            question: "Does a server increment currentTerm when it starts an election?")
     }
 
-    /// The term may not change while nothing fails.
+    /// Checks that the term has not changed, in a scenario that gives no reason for an election.
     /// - Parameters:
-    ///   - fault: what failed all the same, to end the sentence "though nothing failed".
-    ///   - question: what a tutor would ask.
+    ///   - fault: the harmless fault, if any, to end the sentence "though nothing failed".
+    ///   - question: what the student should check.
     public func expectSameTerm(
         _ term: Int, as later: Int, though fault: String = "",
-        question: String = "Are heartbeats sent often enough, and does each one restart the timer?"
+        question: String = "Are heartbeats sent often enough, and does each one reset the election timer?"
     ) throws {
         guard later != term else { return }
         try world.report(
@@ -241,38 +240,40 @@ extension RaftCluster {
                 .unstableTerm, nodes: connectedServers, term: later, since: end(ofTerm: term), section: "5.2",
                 message: """
                     the term changed from \(term) to \(later) though nothing \
-                    failed\(fault.isEmpty ? "" : " " + fault). \(prelude(toTermAfter: term)) A follower starts an \
-                    election only if it heard from no leader for its whole time-out.
+                    failed\(fault.isEmpty ? "" : " " + fault). \(prelude(toTermAfter: term))
                     """,
                 question: question))
     }
 
-    /// A leader that can reach everybody must lead on, whatever a candidate of its own term sends too late.
+    /// Checks that a leader still leads its term, despite late messages from a candidate of the same term.
     public func expectStillLeading(_ leader: Int, inTerm term: Int, despite rival: Int) throws {
         guard let status = status(of: leader), !status.isLeader || status.term != term else { return }
         try world.report(
             LabFailure(
                 .unstableTerm, nodes: [leader, rival], term: status.term, since: end(ofTerm: term), section: "5.2",
                 message: """
-                    S\(leader) was elected in term \(term) and does not lead it any more, though nothing failed since \
-                    then but that S\(rival), whose messages take a second, was a candidate too. \(situation)
+                    S\(leader) was elected in term \(term) and no longer leads it. The only fault was that messages \
+                    from S\(rival), another candidate, took a second. \(situation)
                     """,
                 question: """
-                    What does a candidate do with a request from the leader of its own term, and what does anybody do \
-                    with a late request or reply of that term?
+                    Does a candidate become a follower on a request from the leader of its own term? Do late requests \
+                    and replies of that term leave the leader unchanged?
                     """))
     }
 
-    /// The times that a server waited before its elections can't all be the same.
-    /// - Parameter waits: the times.
+    /// Checks that the intervals between a server's elections are not all the same.
+    /// - Parameter waits: the intervals.
     public func expectDifferent(_ waits: [Duration], of server: Int) throws {
         world.enforces(.seconds(12), .noLeader)
         world.enforces(.milliseconds(5), .unsuitableTimeout)
         guard let shortest = waits.min(), let longest = waits.max() else {
             throw LabFailure(
                 .noLeader, nodes: [server], section: "5.2",
-                message: "S\(server), cut off from all others, started less than two elections in 12 seconds.",
-                question: "Does a candidate that neither wins nor loses start another election when its time is over?")
+                message: "S\(server), cut off from all others, started fewer than two elections in 12 seconds.",
+                question: """
+                    Does a candidate that neither wins nor loses start another election when its election timeout \
+                    elapses?
+                    """)
         }
         guard longest - shortest < .milliseconds(5) else { return }
         try world.report(
@@ -283,13 +284,12 @@ extension RaftCluster {
                     \(shortest.inMilliseconds) ms.
                     """,
                 question: """
-                    Two candidates that split the votes once, and wait as long again, split them again: when is the \
-                    election time-out drawn?
+                    Is a new random timeout drawn each time the election timer is reset? With equal timeouts, two \
+                    candidates split the vote again and again.
                     """))
     }
 
-    /// A server that neither wins nor loses can't wait so long that two elections without a winner leave the cluster
-    /// without a leader for five seconds.
+    /// Checks that a candidate's timeouts are short enough to elect a leader within five seconds after two split votes.
     /// - Parameter waits: the times that it waited before its elections.
     public func expectShort(_ waits: [Duration], of server: Int) throws {
         let limit = Duration.milliseconds(2500)
@@ -300,17 +300,17 @@ extension RaftCluster {
                 .unsuitableTimeout, nodes: [server], section: "5.2",
                 message: """
                     S\(server), cut off from all others, waited \(longest.inMilliseconds) ms before one of its \
-                    elections, and \(shortest.inMilliseconds) ms before another. A leader must stand within five \
-                    seconds, even if several elections end without a winner.
+                    elections, and \(shortest.inMilliseconds) ms before another. That is too long to elect a leader \
+                    within five seconds after several split votes.
                     """,
-                question: "Does a candidate wait longer after each defeat? It must not."))
+                question: "Is the election timeout at most 2.5 s? It must not grow after a defeat."))
     }
 
-    /// A server waits no longer after a defeat than before its first election. Time-outs are drawn at random, so this
-    /// tells only of a difference that is no chance: each wait is longer, and on average nearly twice as long.
+    /// Checks that a server waits no longer after a defeat than before its first election. Timeouts are random, so the
+    /// check fails only if every later wait is longer, and the mean is nearly twice as long.
     /// - Parameters:
     ///   - later: the times that a server waited after its defeats.
-    ///   - first: the times that followers waited after they had last heard their leader.
+    ///   - first: the times that followers waited after the last request from their leader.
     public func expect(_ later: [Duration], of server: Int, toBeLike first: [Duration]) throws {
         func mean(_ waits: [Duration]) -> Duration { waits.reduce(.zero, +) / waits.count }
         let factor = 1.75
@@ -322,17 +322,17 @@ extension RaftCluster {
             LabFailure(
                 .unsuitableTimeout, nodes: [server], section: "5.2",
                 message: """
-                    followers that were cut off began an election after \(mean(first).inMilliseconds) ms on average, \
+                    followers that were cut off started an election after \(mean(first).inMilliseconds) ms on average, \
                     and never later than \(longest.inMilliseconds) ms. After its defeats S\(server) waited \
                     \(mean(later).inMilliseconds) ms on average, and never less than \(shortest.inMilliseconds) ms.
                     """,
                 question: """
-                    Does a candidate wait longer after a defeat? It must not: its next election is due one time-out \
-                    after the last one began, drawn from the same range as ever.
+                    Does a candidate draw its timeout from the same range as a follower? Does it measure the timeout \
+                    from the start of its last election?
                     """))
     }
 
-    /// What to throw when every attempt of a scenario met a new term.
+    /// The failure to throw if the term changed in every attempt of a scenario.
     public func termKeptChanging(attempts: Int) -> LabFailure {
         LabFailure(
             .noAgreement, nodes: connectedServers, since: end(ofTerm: newestTerm - 1),
@@ -340,16 +340,19 @@ extension RaftCluster {
                 the leader or its term changed in each of \(attempts) attempts to submit a few commands, though \
                 nothing failed. \(situation)
                 """,
-            question: "Do requests with entries restart the followers' timers, and are heartbeats sent beside them?")
+            question: """
+                Do requests with entries reset a follower's election timer? Does the leader keep sending heartbeats \
+                while it replicates?
+                """)
     }
 
     // MARK: - Costs
 
-    /// The cluster may send only so many messages for a purpose, and must send some.
+    /// Checks that the number of RPCs used for a purpose is within bounds.
     /// - Parameters:
     ///   - purpose: ends the sentence "the cluster used 99 RPCs to …".
-    ///   - before: the traffic when the cluster began with it; nil for the beginning of the run.
-    ///   - question: what to think about if there are too many.
+    ///   - before: the traffic before the measured period; nil for the start of the run.
+    ///   - question: what the student should check if there are too many.
     public func expectRPCs(
         _ count: Int, within bounds: ClosedRange<Int>, to purpose: String, since before: Traffic? = nil,
         question: String? = nil
@@ -360,25 +363,27 @@ extension RaftCluster {
                 LabFailure(
                     .tooManyRPCs, nodes: connectedServers,
                     message: """
-                        the cluster used \(count) RPCs to \(purpose), \(bounds.upperBound) are allowed. \
-                        \(world.traffic(since: before ?? Traffic())) A leader sends at most ten heartbeats a second to \
-                        each follower, and entries that wait together travel together.
+                        the cluster used \(count) RPCs to \(purpose), but only \(bounds.upperBound) are allowed. \
+                        \(world.traffic(since: before ?? Traffic()))
                         """,
-                    question: question))
+                    question: question ?? """
+                        Does the leader send each follower at most ten heartbeats a second? Does it send all waiting \
+                        entries in one request?
+                        """))
         }
         if count < bounds.lowerBound {
             try world.report(
                 LabFailure(
                     .tooFewRPCs, nodes: connectedServers,
                     message: """
-                        the cluster used \(count) RPCs to \(purpose), which can't be done with fewer than \
-                        \(bounds.lowerBound): servers may learn of each other only through messages.
+                        the cluster used \(count) RPCs to \(purpose), but that takes at least \(bounds.lowerBound). \
+                        Servers may communicate only through messages.
                         """,
                     question: "Do servers share a static variable?"))
         }
     }
 
-    /// The cluster may send only so many bytes for a purpose, and must send some.
+    /// Checks that the number of bytes sent for a purpose is within bounds.
     /// - Parameters:
     ///   - bounds: the fewest and the most that may be sent.
     ///   - purpose: ends the sentence "the cluster used 99 bytes of traffic to …".
@@ -390,27 +395,21 @@ extension RaftCluster {
                 LabFailure(
                     .tooFewBytes, nodes: connectedServers, section: "5.3",
                     message: """
-                        the cluster used \(count) bytes of traffic to \(purpose), which can't be done with fewer than \
-                        \(bounds.lowerBound): each command must reach each follower in a message.
+                        the cluster used \(count) bytes of traffic to \(purpose), but that takes at least \
+                        \(bounds.lowerBound). Each command must reach each follower in a message.
                         """,
-                    question: """
-                        Servers are machines of their own: what one knows, another learns from messages only. Do they \
-                        share a static variable, or does a message carry less than the command itself?
-                        """))
+                    question: "Do servers share a static variable? Does AppendEntries carry the whole command?"))
         }
         let bound = bounds.upperBound
         guard count > bound else { return }
         try world.report(
             LabFailure(
                 .tooManyBytes, nodes: connectedServers, section: "5.3",
-                message: """
-                    the cluster used \(count) bytes of traffic to \(purpose), \(bound) are allowed: a leader should \
-                    send a command to each follower only once.
-                    """,
+                message: "the cluster used \(count) bytes of traffic to \(purpose), but only \(bound) are allowed.",
                 question: """
-                    Does nextIndex move on after a success, and no further back than it must after a refusal? Is the \
-                    same entry sent again while its first copy is still on the way? Is what was learned from a reply \
-                    kept, or overwritten by a copy from before an await?
+                    Does nextIndex advance after a success, and go back only as far as needed after a rejection? Is an \
+                    entry sent again while its first copy is in flight? Can a late reply, or a copy made before an \
+                    await, overwrite newer progress?
                     """))
     }
 
@@ -421,6 +420,6 @@ extension RaftCluster {
         (0..<size).contains { server in status(of: server).map { $0.term != term } ?? false }
     }
 
-    /// A random command of so many letters and digits.
+    /// A command that consists of `length` random letters and digits.
     public func randomCommand(length: Int) -> String { world.randomWord(length: length) }
 }

@@ -57,7 +57,7 @@ extension RaftCluster: MeasuredCluster {
             // Long enough that what a message says besides hardly counts.
             let command = "command \(number) at \(start) " + String(repeating: "x", count: 70)
             guard let submission = submit(command, to: leader), submission.isLeader else {
-                throw given(up: "S\(leader) led no longer, though nothing had failed")
+                throw given(up: "S\(leader) was no longer the leader, though nothing had failed")
             }
             last = submission.index
         }

@@ -5,7 +5,7 @@ import Simulation
 // Who may talk to whom, and what becomes of messages.
 
 extension RaftCluster {
-    /// Cuts a server off from all others, itself included, in both directions.
+    /// Disconnects a server from all servers, including itself, in both directions.
     public func disconnect(_ server: Int) {
         guard !isLeftOut(server) else { return }
         if isConnected(server) {
@@ -16,7 +16,7 @@ extension RaftCluster {
         updateLinks()
     }
 
-    /// Connects a server with all others that are connected.
+    /// Connects a server to all other connected servers.
     public func connect(_ server: Int) {
         guard !isLeftOut(server) else { return }
         if !isConnected(server) { world.simulator.trace.record(.connected, subject: server) }
@@ -24,7 +24,7 @@ extension RaftCluster {
         updateLinks()
     }
 
-    /// Whether a server is connected (and so running, unless a scenario says otherwise).
+    /// Whether a server is running and connected.
     public func isConnected(_ server: Int) -> Bool { isRunning(server) && connected[server] }
 
     /// The servers that are connected.
@@ -33,8 +33,8 @@ extension RaftCluster {
     /// How many servers are connected.
     public var connectedCount: Int { connectedServers.count }
 
-    /// Lets servers talk only within a side until `heal()`, whatever crashes, restarts or is connected meanwhile. A
-    /// server on no side is alone; one on two sides is a bridge between them.
+    /// Partitions the network until `heal()`, regardless of later crashes, restarts and connections. A server on no
+    /// side is isolated, and a server on two sides can communicate with both.
     public func partition(_ sides: [[Int]]) {
         let parts = sides.map { names($0) }.joined(separator: " | ")
         recordLinks("partition \(parts)")
@@ -42,20 +42,20 @@ extension RaftCluster {
         updateLinks()
     }
 
-    /// Cuts or mends a link in one direction only, until `heal()`.
+    /// Cuts or restores a link in one direction, until `heal()`.
     public func setLink(from: Int, to: Int, isUp: Bool) {
         recordLinks("the link from S\(from) to S\(to) is \(isUp ? "up" : "down")")
         if isUp { cutLinks.remove(Link(from: from, to: to)) } else { cutLinks.insert(Link(from: from, to: to)) }
         updateLinks()
     }
 
-    /// Makes every message that is sent in one direction from now on take so long; nil for the network's own latency.
+    /// Sets the latency of new messages in one direction; nil restores the network's own latency.
     public func setLatency(_ latency: Duration?, from: Int, to: Int) {
         recordLinks("messages from S\(from) to S\(to) take \(latency.map { "\($0)" } ?? "as long as all others")")
         world.network.setLatency(latency.map { .constant($0) }, from: from, to: to)
     }
 
-    /// Ends a partition and mends all single links; servers that are disconnected stay so.
+    /// Ends a partition and restores all links. Disconnected servers stay disconnected.
     public func heal() {
         recordLinks("no partition, and every link is up")
         sides = nil
@@ -79,19 +79,19 @@ extension RaftCluster {
         return sides?.contains { $0.contains(from) && $0.contains(to) } ?? true
     }
 
-    /// What the network does to messages.
+    /// The network's delays, losses and duplication.
     public var conditions: Conditions {
         get { world.network.conditions }
         set { world.network.conditions = newValue }
     }
 
-    /// Requests that reached the servers since each one's start.
+    /// The number of requests that the servers have received since each last started.
     public var requestsReceived: Int { world.network.traffic.totalRequestsReceived }
 
-    /// The calls that a server made since its start.
+    /// The number of calls that a server has made since it last started.
     public func callsMade(by server: Int) -> Int { world.network.traffic.callsMade[server] }
 
-    /// All that was sent so far, to be compared with what is sent later.
+    /// The traffic so far, for comparison with a later value.
     public var traffic: Traffic { world.network.traffic }
 
     /// The bytes that crossed the network so far.

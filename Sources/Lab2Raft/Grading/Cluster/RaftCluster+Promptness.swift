@@ -1,7 +1,7 @@
 import Harness
 
 extension RaftCluster {
-    /// All of some servers must hear from the one among them that wins the next election as soon as it has.
+    /// Checks that the next leader among these servers sends its first heartbeats to the others at once.
     /// - Throws: `tooSlow`.
     public func expectHeartbeatsAtOnce(among servers: [Int]) async throws {
         let look = Duration.milliseconds(1)
@@ -21,17 +21,19 @@ extension RaftCluster {
             LabFailure(
                 .tooSlow, nodes: [leader, deaf], term: term, section: "Figure 2",
                 message: """
-                    S\(leader) won the election of term \(term), and no request of it has reached S\(deaf) in the \
-                    \(limit.inMilliseconds) ms since then, though a message takes a few. Each other server whose \
-                    time-out ends meanwhile begins another election.
+                    S\(leader) won the election of term \(term), but none of its requests reached S\(deaf) in the next \
+                    \(limit.inMilliseconds) ms. A message takes only a few milliseconds.
                     """,
                 question:
-                    "A leader sends heartbeats upon its election, and then regularly: when does the first one leave?"))
+                    """
+                    Does a new leader send its first heartbeats before it sleeps? Otherwise another server may time \
+                    out and start an election.
+                    """))
     }
 
-    /// A leader must commit some rounds of commands, one after the other, in a certain time. A round is one, two or
-    /// three commands at the same instant. If the leader leads no more, nothing is asked.
-    /// - Parameter fault: what is wrong meanwhile with one follower's answers, to follow "meanwhile"; nil if nothing.
+    /// Checks that a leader commits consecutive rounds of commands within a time limit. A round is one, two or three
+    /// commands at the same instant. The check ends if the leader steps down.
+    /// - Parameter fault: the fault that affects one follower's replies, to follow "meanwhile"; nil if there is none.
     /// - Throws: `tooSlow`.
     public func expectCommits(
         ofRounds count: Int, by leader: Int, within limit: Duration, while fault: String? = nil
@@ -50,8 +52,8 @@ extension RaftCluster {
         }
     }
 
-    /// A leader must commit many commands that come at once without resting in between. How long they take is its own
-    /// affair: it may send a few at a time. If it leads no more, nothing is asked.
+    /// Checks that a leader commits a burst of commands without stalling. It may send them in batches of any size. The
+    /// check ends if the leader steps down.
     /// - Throws: `tooSlow`.
     public func expectNoRests(inBurstOf count: Int, to leader: Int) async throws {
         guard let last = (0..<count).map({ submit("burst, \($0)", to: leader) }).last ?? nil, last.isLeader else {
@@ -71,13 +73,13 @@ extension RaftCluster {
                 LabFailure(
                     .tooSlow, nodes: [leader], term: last.term, index: before.commitIndex + 1, section: "5.3",
                     message: """
-                        S\(leader) was given \(count) commands at once. Three times it has committed none of them for \
-                        80 ms, though a message takes a few, and \(last.index - before.commitIndex) are left. \
-                        \(situation)
+                        S\(leader) was given \(count) commands at once. Its commit index has stalled three times for \
+                        80 ms, with \(last.index - before.commitIndex) commands left. A message takes only a few \
+                        milliseconds. \(situation)
                         """,
                     question: """
-                        If a request carries only a part of what a follower lacks: when does the next part leave, with \
-                        the answer or with the next heartbeat?
+                        If a request carries only some of the missing entries, does the leader send the next batch as \
+                        soon as the reply arrives?
                         """))
         }
     }
@@ -88,23 +90,23 @@ extension RaftCluster {
         let question =
             if fault == nil {
                 """
-                When does a new command leave for the followers: at once, or with the next heartbeat? And one that was \
-                submitted together with others? When is the answer counted? And if it has led before: for which old \
-                answer does it still wait?
+                Does the leader send new commands at once, including those submitted while a request is in flight? \
+                Does it update commitIndex as soon as a reply arrives? Does a re-elected leader still wait for a reply \
+                from its earlier term?
                 """
             } else {
                 """
-                A call may take seconds to return. What waits for it: entries for another follower? Or entries for the \
-                same one, though it has answered a later request?
+                Does one slow call delay the entries for another follower? Does it delay the entries for the same \
+                follower, even after that follower has replied to a later request?
                 """
             }
-        let circumstance = fault.map { "Meanwhile \($0), but the leader and the other are a majority. " } ?? ""
+        let circumstance = fault.map { "Meanwhile \($0), but the leader and the other follower are a majority. " } ?? ""
         return LabFailure(
             .tooSlow, nodes: [leader], term: status(of: leader)?.term, section: "5.3",
             message: """
-                S\(leader) was given one, two or three commands at once, and the next when those were committed. It \
-                has committed \(round) of \(count) such rounds in \(limit.inSeconds) s, though a message takes a few \
-                milliseconds. \(circumstance)\(situation)
+                S\(leader) was given rounds of one to three commands, each after the previous round was committed. It \
+                has committed \(round) of \(count) such rounds in \(limit.inSeconds) s, though a message takes only a \
+                few milliseconds. \(circumstance)\(situation)
                 """,
             question: question)
     }

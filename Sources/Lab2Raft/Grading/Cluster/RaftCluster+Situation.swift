@@ -6,7 +6,7 @@ import Simulation
 // What a failure tells of the cluster: what its servers are doing, why there is no progress, and what to ask then.
 
 extension RaftCluster {
-    /// Server numbers as people read them: `S0, S2 and S3`.
+    /// Formats server IDs as a list, such as `S0, S2 and S3`.
     public func names(_ servers: [Int]) -> String {
         let names = servers.map { "S\($0)" }
         guard let last = names.last else { return "no server" }
@@ -18,7 +18,7 @@ extension RaftCluster {
         count == 0 ? "no server" : count == 1 ? "1 server" : "\(count) servers"
     }
 
-    /// What every server is doing, in one sentence each.
+    /// The state of every server, in one sentence each.
     public var situation: String {
         (0..<size).map { server in
             guard let state = inspect(server) else { return "S\(server) is down." }
@@ -39,13 +39,14 @@ extension RaftCluster {
         }
         guard hasSameLogs, let state = inspect(leader), state.commitIndex < state.lastIndex else {
             return """
-                A leader retries AppendEntries until every follower has its log, stepping back where they conflict: \
-                which follower does not get on, and what does it answer?
+                Does the leader retry AppendEntries, and step back after a rejection, until every follower has its \
+                log? Do followers learn the commit index and apply up to it? In the timeline, read the replies of a \
+                follower that makes no progress.
                 """
         }
         return """
-            All logs are the same, and yet S\(leader) does not commit what is in them: what does it take from a \
-            successful reply, and for which N does it raise commitIndex (Figure 2, rules for leaders)?
+            All logs are the same, but S\(leader) does not commit them. Does it update matchIndex after a successful \
+            reply? Does it then raise commitIndex (Figure 2, rules for leaders)?
             """
     }
 
@@ -80,7 +81,7 @@ extension RaftCluster {
     /// Who didn't vote for whom in the last election, a sentence for each candidate.
     private func refusals(_ cluster: ClusterView) -> [String] {
         if rules.monitor?.keepsVotes == true {
-            return ["A server kept its votedFor when it entered a newer term, and so had no vote to give in that term."]
+            return ["A server kept its votedFor when it entered a newer term, so it could not vote in that term."]
         }
         guard let term = cluster.candidates.keys.max(), let candidates = cluster.candidates[term] else { return [] }
         return candidates.keys.sorted().compactMap { candidate in
@@ -95,16 +96,16 @@ extension RaftCluster {
         let candidacies = servers.compactMap { rules.monitor?.cluster.servers[$0].lastCandidacy }
         guard let last = candidacies.max() else {
             return """
-                Does the election timer fire when nothing is heard, and does the server then raise its term and ask \
-                all others for their votes?
+                Does the election timer fire when no leader sends requests? Does the server then increment its term, \
+                become a candidate and request votes? Does inspect() report the role?
                 """
         }
         guard world.now - last < .seconds(3) else {
-            return "What does a candidate do that neither wins nor loses: when does it begin the next election?"
+            return "Does a candidate that neither wins nor loses start another election after a new timeout?"
         }
         return """
-            Elections are held, but not won: are all others asked at once, does a candidate vote for itself, and when \
-            does it look whether it has the votes of \(size / 2 + 1) of \(size)?
+            Elections start, but no candidate wins. Does a candidate vote for itself and ask all other servers in \
+            parallel? Does it become leader as soon as it has \(size / 2 + 1) of \(size) votes?
             """
     }
 
@@ -113,7 +114,7 @@ extension RaftCluster {
         if let other = cluster.votes[term]?[voter] { return other == candidate ? nil : "S\(voter) voted for S\(other)" }
         let state = cluster.servers[voter].state
         let isBehind = end.term != state.lastTerm ? end.term < state.lastTerm : end.index < state.lastIndex
-        return isBehind ? "S\(voter) did not, its log is more up-to-date" : "S\(voter) did not vote"
+        return isBehind ? "S\(voter) did not vote, because its log is more up-to-date" : "S\(voter) did not vote"
     }
 
     // MARK: - Terms
@@ -138,11 +139,11 @@ extension RaftCluster {
             $0.time <= time && $0.kind.code == TraceKind.requestArrived.code && $0.subject == number
         }
         guard let heard, let request = heard.message else {
-            return "S\(server) began the next one at \(time)."
+            return "S\(server) started the next term at \(time)."
         }
         return """
-            S\(server) began the next one at \(time), \((time - heard.time).inMilliseconds) ms after the last request \
-            that had reached it, \(world.names[request.sender])'s \(request.method.name).
+            S\(server) started the next term at \(time), \((time - heard.time).inMilliseconds) ms after the last \
+            request that it received, \(world.names[request.sender])'s \(request.method.name).
             """
     }
 }

@@ -1,13 +1,13 @@
 import Harness
 import LabKit
 
-/// What happens to a server while others go on, so that it needs a snapshot afterwards.
+/// The fault that makes a server fall behind, so that it needs a snapshot.
 public enum SnapshotVictims: Sendable {
-    /// Nothing.
+    /// No server falls behind.
     case none
-    /// It is cut off.
+    /// The server is disconnected.
     case disconnected
-    /// It crashes.
+    /// The server crashes.
     case crashed
 }
 
@@ -15,10 +15,10 @@ extension RaftCluster {
     /// MIT's MAXLOGSIZE.
     private static var logBound: Int { 2000 }
 
-    /// MIT's snapshot scenario: thirty rounds of commands, while a service takes a snapshot after every tenth entry. In
-    /// each round a server may be away, in every third the leader.
+    /// Runs MIT's snapshot scenario: rounds of commands, with a snapshot after every tenth entry. In each round one
+    /// server may fail, and in every third round that server is the leader.
     /// - Parameters:
-    ///   - victims: what happens to it.
+    ///   - victims: how that server fails.
     ///   - rounds: how many rounds (MIT: 30).
     public func runWithSnapshots(victims: SnapshotVictims, rounds: Int = 30) async throws {
         snapshotInterval = 10
@@ -70,10 +70,10 @@ extension RaftCluster {
             })
     }
 
-    /// No server's saved Raft state may take more bytes.
+    /// Checks that no server's saved Raft state is larger than a bound.
     /// - Parameters:
-    ///   - bound: how many it may take.
-    ///   - question: what a tutor asks first if it does.
+    ///   - bound: the limit in bytes.
+    ///   - question: what the student should check first if it is exceeded.
     /// - Throws: `stateTooLarge`.
     public func expectLogs(atMost bound: Int, question: String = "") throws {
         for server in 0..<size {
@@ -83,12 +83,12 @@ extension RaftCluster {
                 LabFailure(
                     .stateTooLarge, nodes: [server], term: status(of: server)?.term, section: "7",
                     message: """
-                        S\(server)'s Raft state takes \(count) bytes on its disk; \(bound) are allowed, since the \
-                        service takes snapshots. \(situation)
+                        S\(server)'s Raft state takes \(count) bytes on its disk, but only \(bound) are allowed, since \
+                        the service takes snapshots. \(situation)
                         """,
                     question: question + """
-                        A snapshot stands for all entries up to its index: are they removed from the log, and is the \
-                        shorter log saved together with the snapshot?
+                        Does Raft remove the entries that a snapshot covers? Is the shorter log saved together with \
+                        the snapshot?
                         """))
         }
     }
@@ -147,7 +147,7 @@ extension RaftCluster {
         if try await !world.wait(within: patience - limit, until: isDone) { throw failure(.noAgreement, patience) }
     }
 
-    /// A server's service must have everything up to an index in time, though nobody asks for anything new.
+    /// Checks that a server applies everything up to an index in time, without any new command.
     /// - Parameter event: ends the sentence "within 4 s after".
     public func expectApplied(upTo index: Int, on server: Int, within limit: Duration, after event: String) async throws
     {
@@ -161,22 +161,22 @@ extension RaftCluster {
         LabFailure(
             kind, nodes: [server], index: index, section: "7",
             message: """
-                S\(server)'s service has what was committed up to index \(lastApplied(on: server)) only, and not up to \
-                \(index), \(limit.inSeconds) s after \(event). \(situation)
+                S\(server)'s service has reached only index \(lastApplied(on: server)), and not \(index), \
+                \(limit.inSeconds) s after \(event). \(situation)
                 """,
             question: """
-                Does the leader send its snapshot to a follower that lacks compacted entries, and go on from there? \
-                Is a snapshot that arrives handed to the service at once: what wakes the task that applies?
+                Does the leader send its snapshot to a follower that needs discarded entries, and then continue from \
+                there? Does installing a snapshot wake the task that applies?
                 """)
     }
 
-    /// A command must come after another in the log.
+    /// Checks that a command has a higher index than an earlier command.
     public func expect(_ index: Int, isAfter earlier: Int) throws {
         guard index <= earlier else { return }
         throw LabFailure(
             .wrongSubmission, nodes: connectedServers, index: index, section: "7",
-            message: "a command was agreed on at index \(index), although index \(earlier) was taken before it.",
-            question: "Do indexes go on where they were, when a server restarts from a snapshot?")
+            message: "a command was committed at index \(index), although an earlier command has index \(earlier).",
+            question: "Does a server that restarts from a snapshot continue with the same indexes?")
     }
 }
 

@@ -37,10 +37,12 @@ extension RaftCluster {
         return LabFailure(
             LabFailure.Kind(rawValue: SimulationFailure.Kind.timeLimit.rawValue), nodes: connectedServers,
             since: wait.since,
-            message: "the time of the test is up, and it has waited since \(wait.since) for \(goal). \(situation)",
+            message: """
+                the test reached its time limit, and has been waiting since \(wait.since) for \(goal). \(situation)
+                """,
             question: """
-                No single wait has run out, but together they took too long: does each election need several rounds, \
-                or each command several heartbeats?
+                No single wait timed out, but together they took too long. Does each election need several rounds, or \
+                each command several heartbeats?
                 """)
     }
 }

@@ -4,7 +4,7 @@ import LabRPC
 import RunRecord
 import Simulation
 
-/// A cluster of Raft servers under test: what a scenario does to it, and what it can see of it.
+/// A cluster of Raft servers under test. A scenario uses it to inject faults and to inspect the servers.
 ///
 /// ```swift
 /// func testLeaderSurvives() {
@@ -36,10 +36,10 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     /// How a server is created on its node, and what takes its entries.
     package typealias Maker = (Node, [Peer], _ me: Int, @escaping Apply) -> Server
 
-    /// The time within which the paper's and MIT's clusters elect a leader: scenarios measure their pauses by it.
+    /// The time that MIT's tests allow for one election. Scenarios use it as the unit of their pauses.
     public let electionTimeout = Duration.seconds(1)
 
-    /// The run: its network, its time, its randomness.
+    /// The simulated run, with its network, clock and randomness.
     public let world: World
     /// The servers' lives and disks.
     package let group: ReplicaGroup<Server>
@@ -107,7 +107,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     /// How many servers the cluster has, running or not.
     public var size: Int { group.size }
 
-    /// Crashes servers at the worst moments, if a scenario wants it.
+    /// Crashes servers at critical moments, if a scenario enables that.
     public var nemesis: Nemesis { world.nemesis }
 
     /// Starts a server from its disk, if it isn't running, and connects it.
@@ -128,27 +128,26 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         for server in 0..<size { start(server) }
     }
 
-    /// Crashes a server: what it was doing stops, what it had saved stays. Does nothing if it isn't running.
+    /// Crashes a server, if it is running. Its tasks stop, and its disk keeps its contents.
     public func crash(_ server: Int) {
         if isRunning(server), !world.leavesOut("faults") { group.crash(server) }
     }
 
-    /// Gives a server that is down a new disk: it will know nothing of its earlier lives. To the others it is still the
-    /// same, so it must have left the cluster before (Lab 7).
+    /// Gives a server that is down an empty disk. The server keeps its ID, so it must have left the cluster first (Lab
+    /// 7).
     public func replaceDisk(of server: Int) { group.replaceDisk(of: server) }
 
-    /// Lets a server stand still for a while, in the middle of whatever it does: none of its code runs, its clock does,
-    /// and what is sent to it is there when it goes on.
+    /// Pauses a server. None of its code runs, but its clock advances, and messages wait until it resumes.
     public func pause(_ server: Int, for duration: Duration) { group.pause(server, for: duration) }
 
-    /// Makes a server's clock run at another rate from now on, also after a restart, until the scenario is over.
-    /// - Parameter rate: 1 is true time, 1.01 gains 1 %.
+    /// Changes the rate of a server's clock until the scenario ends. The rate survives a restart.
+    /// - Parameter rate: 1 is exact, and 1.01 is 1 % fast.
     public func setClockRate(_ rate: Double, of server: Int) { group.setClockRate(rate, of: server) }
 
-    /// The servers that run.
+    /// The servers that are running.
     public var runningServers: [Int] { group.runningServers }
 
-    /// Whether a server runs.
+    /// Whether a server is running.
     public func isRunning(_ server: Int) -> Bool { !isLeftOut(server) && group.isRunning(server) }
 
     /// Whether a test names a server that it would have, if its run had not been made smaller: as if that were down.
@@ -171,7 +170,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         try? await platform.pause(for: .nanoseconds(serviceChoices.nanoseconds(in: .zero...longest)))
     }
 
-    /// After how many entries the service takes a snapshot (Lab 3B); nil if it takes none.
+    /// The number of entries between two snapshots of the service (Lab 3B); nil if it takes none.
     public var snapshotInterval: Int? {
         didSet {
             applied.hasSnapshots = snapshotInterval != nil
@@ -186,7 +185,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         await running.replica.raft.snapshot(upTo: index, state: applied.state(at: index))
     }
 
-    /// Makes the service above a server take so long for each entry; nil for as long as the seed says.
+    /// Sets how long a server's service takes for each entry; nil lets the seed decide.
     public func setServicePause(_ pause: Duration?, of server: Int) {
         servicePauses[server] = pause
     }
@@ -202,12 +201,9 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
                     .applyOrder, nodes: [server], section: "5.3",
                     message: """
                         S\(server) called apply with \(AppliedDetail(message).describe(.applied)) while the service \
-                        was still busy with the entry before.
+                        was still busy with the previous entry.
                         """,
-                    question: """
-                        Commands are applied one after the other: is each call of apply awaited before the next, and \
-                        does only one task call it?
-                        """)
+                    question: "Is each call of apply awaited before the next? Does only one task call apply?")
             }
             try applied.apply(message, on: server)
             if case .command(let index, let term, let bytes) = message {
@@ -220,8 +216,8 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     // MARK: - Asking servers
 
-    /// Hands a command to a server's `start`.
-    /// - Returns: its answer; nil if the server isn't running.
+    /// Passes a command to a server's `start`.
+    /// - Returns: the result; nil if the server isn't running.
     public func submit(_ command: String, to server: Int) -> Submission? {
         world.leavesOut("commands") ? nil : hand(command, to: server)
     }
@@ -257,12 +253,12 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
                 message: """
                     S\(server)'s status() says that it \(status.isLeader ? "leads" : "does not lead") and is in term \
                     \(status.term), but its inspect() reports a \(state.role.rawValue) in term \(state.term). The \
-                    checks rest on inspect(): let it report the server's own variables (HANDOUT.md, Lab 2).
+                    graders rely on inspect(), so it must report the server's own variables.
                     """,
-                question: "Are status() and inspect() answered from the same variables, as they are now?"))
+                question: "Do status() and inspect() read the current values of the same variables?"))
     }
 
-    /// A look inside a server; nil if it isn't running.
+    /// The result of a server's `inspect()`; nil if it isn't running.
     public func inspect(_ server: Int) -> RaftState? {
         rules.probes[server]?.state()
     }
@@ -283,13 +279,13 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     /// How many servers have applied an index, running or not.
     public func committedCount(at index: Int) -> Int { applied.count(at: index) }
 
-    /// The last index that a server has handed to its service since it started; what a snapshot stands for counts.
+    /// The last index that a server has applied since it started, as a command or as part of a snapshot.
     public func lastApplied(on server: Int) -> Int { applied.lastIndex(on: server) }
 
     /// The highest index that any server applied.
     public var lastApplied: Int { applied.lastIndex }
 
-    /// How many entries are known to be committed, by what the servers report.
+    /// How many entries are known to be committed, according to the servers' reports.
     public var commitCount: Int { rules.commitCount }
 
     /// Lets virtual time pass.
@@ -297,10 +293,10 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         try await world.sleep(for: duration)
     }
 
-    /// A number from 0 up to, but not including, `bound`, from the test's own sequence.
+    /// A number from 0 up to, but not including, `bound`, drawn from the test's own random sequence.
     public func random(below bound: Int) -> Int { world.random(below: bound) }
 
-    /// True with the given probability, from 0 (never) to 1 (always), by the test's own randomness.
+    /// True with the given probability, from 0 (never) to 1 (always), drawn from the test's own random sequence.
     public func chance(_ probability: Double) -> Bool {
         world.random.chance(probability)
     }
@@ -319,8 +315,8 @@ extension RaftCluster: LifeObserver {
         guard group.disks.allSatisfy(\.isNew), terms.max() ?? 1 > 0 else { return }
         world.hint(
             """
-            when S\(server) crashed, no server had saved anything on its disk yet: what must survive a crash \
-            (Figure 2, persistent state) goes there with node.disk.save, before anybody hears of it (Lab 2C).
+            when S\(server) crashed, no server had saved anything on its disk yet. Save the persistent state of Figure \
+            2 with node.disk.save before you send any message that depends on it (Lab 2C).
             """)
     }
 }

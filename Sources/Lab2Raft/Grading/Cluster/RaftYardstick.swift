@@ -35,35 +35,35 @@ enum Raft5 {
             section: "5.3", file: "Sources/Lab2Raft/Reference/Raft.swift"),
         .init(
             [crowd, crowdRequests], and: [catchUp, recovery, bytes],
-            "Each entry takes a round trip of its own: let a request carry all entries that the follower lacks.",
+            "Each entry takes its own round trip: send all entries that the follower lacks in one request.",
             section: "5.3", file: core),
         .init(
             [crowdRequests], and: [requests, bytes],
-            "Each command sends requests of its own: let those that come while an answer is awaited go together.",
+            "Each command causes its own requests: batch the commands that arrive while a request is in flight.",
             section: "5.3", file: "Sources/Lab2Raft/Reference/PeerProgress.swift"),
         .init(
             [bytes], and: [catchUp],
-            "Entries are sent again that the follower has already: after a success, go on behind what it confirmed "
+            "The leader sends entries that the follower already has: after a success, advance past what it confirmed "
                 + "(nextIndex).",
             section: "5.3", file: "Sources/Lab2Raft/Reference/PeerProgress.swift"),
         .init(
             [elect2], and: [elect, recovery],
-            "Followers wait long before they start an election: a time-out of a few heartbeats is enough, if it is "
+            "Followers wait too long before an election: a timeout of a few heartbeat intervals is enough, if it is "
                 + "drawn anew each time.",
             section: "5.2", file: "Sources/Lab2Raft/Reference/Timing.swift"),
         .init(
             [elect], and: [recovery],
-            "The first election fails or begins late: draw the time-outs from a wide range, so that candidates rarely "
-                + "meet.",
+            "The first election fails or starts late: draw the timeouts from a wide range, so that candidates rarely "
+                + "collide.",
             section: "5.2", file: "Sources/Lab2Raft/Reference/Timing.swift"),
         .init(
             [requests],
-            "More requests are sent than a command needs: one to each follower, and no separate one to say that it is "
+            "A command causes too many requests: send one to each follower, and no separate one to announce that it is "
                 + "committed.",
             section: "5.3", file: core),
         .init(
             [crowd], and: [catchUp],
-            "The leader commits what came first before it goes on: let more entries follow while answers are awaited.",
+            "The leader commits earlier entries before it sends more: send new entries while replies are outstanding.",
             section: "5.3", file: core),
         .init(
             [saved],
@@ -72,17 +72,20 @@ enum Raft5 {
             section: "5.1", file: "Sources/Lab2Raft/Reference/DurableCore.swift"),
         .init(
             [catchUp],
-            "nextIndex goes back one entry for each refusal: let the follower tell where its log ends, or the "
+            """
+            nextIndex goes back one entry for each rejection: let the follower report where its log ends, or where the \
+
+            """
                 + "conflicting term begins.",
             section: "5.3", file: core),
         .init(
             [recovery],
-            "After a restart something is waited for besides the election: read the saved state in init, and commit "
+            "After a restart the server waits for more than the election: read the saved state in init, and commit "
                 + "with the first new entry.",
             section: "5.4.2", file: "Sources/Lab2Raft/Reference/DurableCore.swift"),
         .init(
             [Measured.memory],
-            "More is kept than the log: do tasks end when a request is answered, or when the server no longer leads?",
+            "Memory grows beyond the log: do tasks end when their request is answered, or when the server steps down?",
             section: "5.3", file: "Sources/Lab2Raft/Reference/Raft.swift"),
     ]
 }

@@ -236,10 +236,10 @@ package final class Succession: @unchecked Sendable {
 }
 
 extension RaftCluster {
-    /// Lets one leader follow the other, each for a few round trips in which it takes some commands. The seed chooses
-    /// who stands next, who hears it, whom it hears, and which messages come terms later.
+    /// Runs leader churn: a series of leaders that each last a few round trips and receive some commands. The seed
+    /// chooses the next candidate, which of its requests and replies arrive, and which messages arrive terms later.
     /// - Parameters:
-    ///   - elections: how many there are; each takes up to 5 s of the test's time.
+    ///   - elections: the number of elections. Each takes up to 5 s of the test's time.
     ///   - crashes: whether servers restart now and then.
     public func runSuccession(elections: Int, crashes: Bool) async throws {
         var number = 0
@@ -254,6 +254,6 @@ extension RaftCluster {
         }
     }
 
-    /// A succession among these servers, for who has other work for them than commands.
+    /// Leader churn among these servers, for a caller that has other work for them than commands.
     package func succession(crashes: Bool) -> Succession { Succession(of: group, watchedBy: rules, crashes: crashes) }
 }

@@ -45,7 +45,7 @@ final class ElectionRulesTests: XCTestCase {
             } else {
                 assertViolates(
                     .twoLeaders, nodes: [0, 2], term: 4, section: "5.2",
-                    says: ["S0 and S2 were both elected leader of term 4", "who voted for both"]
+                    says: ["S0 and S2 were both elected leader of term 4", "vote for two candidates"]
                 ) { try safety.didChange(change, in: view) }
             }
         }
@@ -56,7 +56,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(1, term: 0)
         assertViolates(
             .unelectedLeader, nodes: [1], term: 1, section: "5.2",
-            says: ["with the votes of nobody", "does inspect() report votedFor"]
+            says: ["with the votes of nobody", "Does inspect() report votedFor"]
         ) { try story.step(1, .leader, term: 1) }
     }
 
@@ -65,7 +65,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(2, term: 4, vote: 0)
         assertViolates(
             .votedTwice, nodes: [2, 0, 1], term: 4, section: "5.2",
-            says: ["S2 voted twice in term 4: first for S0, then for S1", "What must be on disk before a vote leaves"]
+            says: ["S2 voted twice in term 4: first for S0, then for S1", "if votedFor names another one"]
         ) { try story.step(2, term: 4, vote: 1) }
     }
 
@@ -74,7 +74,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(2, .candidate, term: 4, vote: 2)
         assertViolates(
             .votedTwice, nodes: [2], term: 4, section: "5.2",
-            says: ["S2 forgot in term 4 that it had voted for S2", "Only a new term makes a server free"]
+            says: ["S2 forgot in term 4 that it had voted for S2", "only when the term increases"]
         ) { try story.step(2, .follower, term: 4) }
     }
 
@@ -116,7 +116,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(1, term: 5)
         assertViolates(
             .termWentBack, nodes: [1], term: 3, section: "5.1",
-            says: ["S1 went from term 5 back to term 3", "only if it is newer"]
+            says: ["S1 went from term 5 back to term 3", "only if it is greater"]
         ) { try story.step(1, term: 3) }
     }
 
@@ -129,7 +129,7 @@ final class ElectionRulesTests: XCTestCase {
             says: [
                 "S1 voted for S0 in term 3, though its own log ends with index 2 of term 2 and S0's with index 3 "
                     + "of term 1",
-                "later term",
+                "terms of the last entries first",
             ]
         ) { try story.step(1, term: 3, vote: 0, log: [1, 2]) }
     }
@@ -138,7 +138,7 @@ final class ElectionRulesTests: XCTestCase {
         var story = Story()
         try story.step(0, .candidate, term: 3, vote: 0, log: [1])
         try story.step(1, term: 2, log: [1, 1])
-        assertViolates(.votedForOutdated, nodes: [1, 0], term: 3, section: "5.4.1", says: ["the longer one"]) {
+        assertViolates(.votedForOutdated, nodes: [1, 0], term: 3, section: "5.4.1", says: ["the lengths only if"]) {
             try story.step(1, term: 3, vote: 0, log: [1, 1])
         }
     }

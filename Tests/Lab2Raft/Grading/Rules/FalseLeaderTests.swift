@@ -33,7 +33,10 @@ final class FalseLeaderTests: XCTestCase {
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
         assertViolates(
             .falseLeader, nodes: [0, 2], term: 2, section: "5.2",
-            says: ["S0 sent Heartbeat in term 2, which it has never led", "S2 took term 2", "before the task begins"]
+            says: [
+                "S0 sent Heartbeat in term 2, but was never the leader of that term", "S2 took term 2",
+                "before you start the task",
+            ]
         ) { try story.step(2, term: 2, handling: .heartbeat(from: 0, term: 2)) }
     }
 
@@ -43,7 +46,7 @@ final class FalseLeaderTests: XCTestCase {
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
         assertViolates(
             .falseLeader, nodes: [0, 1], term: 2, section: "5.2",
-            says: ["S0 sent Heartbeat in term 2", "S1 was a candidate and gave up for"]
+            says: ["S0 sent Heartbeat in term 2", "S1 was a candidate and became a follower because of"]
         ) { try story.step(1, term: 2, vote: 1, handling: .heartbeat(from: 0, term: 2)) }
     }
 

@@ -38,7 +38,7 @@ final class LogRulesTests: XCTestCase {
         try story.step(0, .leader, term: 1, vote: 0, log: [1, 1, 1])
         assertViolates(
             .leaderRewroteLog, nodes: [0], term: 1, index: 2, section: "5.3",
-            says: ["S0, the leader of term 1, removed or replaced the entry at index 2", "never the other way round"]
+            says: ["S0, the leader of term 1, removed or replaced the entry at index 2", "without stepping down"]
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1]) }
     }
 
@@ -47,7 +47,7 @@ final class LogRulesTests: XCTestCase {
         try story.elect(0, voters: [1], term: 3, log: [1])
         assertViolates(
             .leaderRewroteLog, nodes: [0], term: 3, index: 2, section: "5.3",
-            says: ["appended an entry of term 2 at index 2", "the term in which its leader received it"]
+            says: ["appended an entry of term 2 at index 2", "the leader's current term"]
         ) { try story.step(0, .leader, term: 3, vote: 0, log: [1, 2]) }
     }
 
@@ -71,13 +71,15 @@ final class LogRulesTests: XCTestCase {
         var story = Story()
         assertViolates(
             .termWentBack, nodes: [2], term: 3, index: 2, section: "5.3",
-            says: ["has an entry of term 1 at index 2, after one of term 2", "along a log terms never shrink"]
+            says: ["has an entry of term 1 at index 2, after one of term 2", "must never decrease"]
         ) { try story.step(2, term: 3, log: [2, 1]) }
     }
 
     func testAnEntryNewerThanItsServer() throws {
         var story = Story()
-        assertViolates(.termWentBack, nodes: [2], term: 1, index: 1, section: "5.3", says: ["none is newer"]) {
+        assertViolates(
+            .termWentBack, nodes: [2], term: 1, index: 1, section: "5.3", says: ["exceed the server's own term"]
+        ) {
             try story.step(2, term: 1, log: [2])
         }
     }
@@ -92,7 +94,7 @@ final class LogRulesTests: XCTestCase {
             .incompleteLeader, nodes: [2], term: 2, index: 1, section: "5.4",
             says: [
                 "S2 leads term 2, but its log has nothing at index 1, where an entry of term 1 was committed in term 1",
-                "which server in both",
+                "less up-to-date than its own",
             ]
         ) { try story.step(2, .leader, term: 2, vote: 2) }
     }
@@ -121,7 +123,7 @@ final class LogRulesTests: XCTestCase {
         assertViolates(
             .commitMismatch, nodes: [0, 2], term: 3, index: 2, section: "5.3",
             says: [
-                "S2 counts its entry of term 3 at index 2 as committed, but there S0 had committed an entry of term 1",
+                "S2 counts its entry of term 3 at index 2 as committed, but S0 had committed an entry of term 1",
                 "index of last new entry",
             ]
         ) { try story.step(2, term: 3, vote: 2, log: [1, 3], commit: 2) }
@@ -131,7 +133,7 @@ final class LogRulesTests: XCTestCase {
         var story = try committedPair()
         assertViolates(
             .commitIndexDecreased, nodes: [0], term: 1, index: 1, section: "5.3",
-            says: ["commit index went from 2 back to 1", "only if leaderCommit is greater"]
+            says: ["commit index went from 2 back to 1", "only if the new value is greater"]
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1, 1], commit: 1) }
     }
 
@@ -149,7 +151,7 @@ final class LogRulesTests: XCTestCase {
         try story.step(1, term: 1, log: [1])
         assertViolates(
             .commitWentBack, nodes: [1], term: 1, index: 4, section: "5.3",
-            says: ["S1's commit index is 4", "has just restarted", "does init take all of it over"]
+            says: ["S1's commit index is 4", "has just restarted", "Does init restore exactly what was saved"]
         ) { try story.step(1, term: 1, log: [1], commit: 4, isRestart: true) }
     }
 
@@ -198,7 +200,7 @@ final class LogRulesTests: XCTestCase {
         try story.apply("a", on: 1, index: 2, term: 1)
         assertViolates(
             .appliedUncommitted, nodes: [1], term: 1, index: 2, section: "5.3",
-            says: ["S1 applied index 2, but its own commit index is 1", "Only committed entries"]
+            says: ["S1 applied index 2, but its own commit index is 1", "stop at commitIndex"]
         ) { try story.step(1, term: 1, vote: 0, log: [1, 1], commit: 1) }
     }
 

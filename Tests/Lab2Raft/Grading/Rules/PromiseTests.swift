@@ -48,7 +48,7 @@ final class PromiseTests: XCTestCase {
         var story = Story()
         assertViolates(
             .extraEntry, nodes: [0], term: 1, index: 1, section: "5.3",
-            says: ["S0 applied 'x' at index 1 of term 1, but no start() ever promised that place", "but commands"]
+            says: ["S0 applied 'x' at index 1 of term 1, but no start() ever promised that index", "but commands"]
         ) { try story.apply("x", on: 0, index: 1, term: 1) }
     }
 
@@ -57,7 +57,7 @@ final class PromiseTests: XCTestCase {
         try story.submit("a", to: 0, index: 1, term: 1)
         assertViolates(
             .wrongSubmission, nodes: [2], term: 1, index: 1, section: "5.3",
-            says: ["S2 applied 'x' at index 1 of term 1, but start() had promised that place to 'a'"]
+            says: ["S2 applied 'x' at index 1 of term 1, but start() had promised that index to 'a'"]
         ) { try story.apply("x", on: 2, index: 1, term: 1) }
     }
 
@@ -73,7 +73,7 @@ final class PromiseTests: XCTestCase {
             .notDurable, nodes: [1], term: 4, section: "Figure 2",
             says: [
                 "If S1 crashed right now, after it sent a message in term 4, it would restart from its disk in term 3",
-                "currentTerm must be on disk",
+                "every change of currentTerm saved",
             ]
         ) { try story.trial(1, term: 3) }
         assertViolates(
@@ -116,7 +116,7 @@ final class PromiseTests: XCTestCase {
         try story.trial(1, term: 2, log: [1, 1, 2, 2])
         assertViolates(
             .notDurable, nodes: [1], term: 2, index: 3, section: "Figure 2",
-            says: ["with nothing at index 3, but it had confirmed the entry of term 2 there", "one of a majority"]
+            says: ["with nothing at index 3, but it had confirmed the entry of term 2 there", "Are new entries saved"]
         ) { try story.trial(1, term: 2, log: [1, 1]) }
         assertViolates(.notDurable, nodes: [1], term: 2, index: 2, section: "Figure 2", says: ["an entry of term 2"]) {
             try story.trial(1, term: 2, log: [1, 2, 2])

@@ -26,7 +26,7 @@ final class RoleRulesTests: XCTestCase {
         story.answer(from: 1, term: 1, to: 0)
         assertViolates(
             .leaderSteppedDown, nodes: [0], term: 1, section: "5.1",
-            says: ["S0 led term 1", "became a follower in the same term", "Only a newer term"]
+            says: ["S0 led term 1", "became a follower in the same term", "only for a newer term"]
         ) { try story.step(0, .follower, term: 1, vote: 0) }
     }
 
@@ -64,7 +64,7 @@ final class RoleRulesTests: XCTestCase {
         story.pace = .milliseconds(20)
         assertViolates(
             .candidacyGivenUp, nodes: [0], term: 1, section: "5.2",
-            says: ["for 20 ms only", "nobody leads that term", "one server refuses"]
+            says: ["for 20 ms only", "that term has no leader", "after one rejection"]
         ) { try story.step(0, .follower, term: 1, vote: 0) }
     }
 
@@ -77,7 +77,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(2, term: 1)
         assertViolates(
             .voteNotAskedFor, nodes: [2, 0], term: 2, section: "5.2",
-            says: ["S2 voted in term 2 for S0", "not been a candidate of that term", "RequestVote step 1"]
+            says: ["S2 voted in term 2 for S0", "was not a candidate in that term", "RequestVote step 1"]
         ) { try story.step(2, term: 2, vote: 0) }
     }
 
@@ -92,7 +92,7 @@ final class RoleRulesTests: XCTestCase {
         // A time-out after its start, but not after its vote.
         assertViolates(
             .electionTooSoon, nodes: [1], term: 2, section: "5.2",
-            says: ["S1 started an election for term 2 only 60 ms after it gave its vote", "does not restart the timer"]
+            says: ["S1 started an election for term 2 only 60 ms after it granted its vote", "Is the timer reset"]
         ) { try story.step(1, .candidate, term: 2, vote: 1) }
         try story.step(2, term: 2)
         assertViolates(
@@ -127,7 +127,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(1, term: 1, vote: 0, log: [1])
         assertViolates(
             .foreignEntry, nodes: [1, 0], term: 1, index: 2, section: "5.3",
-            says: ["S1, in term 1, took an entry at index 2 that S0", "Does start() ask"]
+            says: ["S1, in term 1, accepted an entry at index 2 that S0", "Does start() check"]
         ) { try story.step(1, term: 1, vote: 0, log: [1, 1]) }
     }
 
@@ -136,7 +136,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(0, .candidate, term: 1, vote: 0)
         assertViolates(
             .foreignEntry, nodes: [0], term: 1, index: 1, section: "5.3",
-            says: ["changed its log at index 1 as a candidate, though nobody has led that term"]
+            says: ["changed its log at index 1 as a candidate, though that term has had no leader"]
         ) { try story.step(0, .candidate, term: 1, vote: 0, log: [1]) }
     }
 
@@ -147,7 +147,7 @@ final class RoleRulesTests: XCTestCase {
         try story.elect(1, voters: [2], term: 2)
         assertViolates(
             .foreignEntry, nodes: [2, 1], term: 2, index: 1, section: "5.3",
-            says: ["S1, the leader of that term, does not have", "does anything await"]
+            says: ["S1, the leader of that term, does not have", "Is there an await"]
         ) { try story.step(2, term: 2, vote: 1, log: [1]) }
     }
 
@@ -166,7 +166,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(1, term: 1, vote: 0, log: [1, 1, 1])
         assertViolates(
             .logMismatch, nodes: [1, 0], term: 1, index: 2, section: "5.3",
-            says: ["S1, in term 1, removed its entry at index 2", "A late request brings fewer entries"]
+            says: ["S1, in term 1, removed its entry at index 2", "A late request with fewer entries"]
         ) { try story.step(1, term: 1, vote: 0, log: [1]) }
     }
 

@@ -33,7 +33,10 @@ final class SnapshotRuleTests: XCTestCase {
         try look(monitor, log: [1, 1, 1], commit: 1, snapshot: 0)
         assertViolates(
             .wrongSnapshot, nodes: [0], term: 1, index: 2, section: "7",
-            says: ["forgot its entries up to index 2", "committed only up to 1", "which index did it belong to"]
+            says: [
+                "replaced its entries up to index 2", "committed only up to 1",
+                "the index that the snapshot was made at",
+            ]
         ) { try look(monitor, log: [1, 1, 1], commit: 1, snapshot: 2, time: .second + .seconds(1)) }
     }
 
@@ -43,7 +46,7 @@ final class SnapshotRuleTests: XCTestCase {
         try look(monitor, log: [1, 1, 1], commit: 3, snapshot: 3, time: .second + .seconds(1))
         assertViolates(
             .wrongSnapshot, nodes: [0], term: 1, index: 2, section: "7",
-            says: ["from a snapshot up to index 3 back to one up to 2", "older snapshot ignored"]
+            says: ["from a snapshot up to index 3 back to one up to 2", "older than its own"]
         ) { try look(monitor, log: [1, 1, 1], commit: 3, snapshot: 2, time: .second + .seconds(2)) }
     }
 
@@ -90,7 +93,7 @@ final class SnapshotRuleTests: XCTestCase {
     func testSnapshotsThatAreWrong() throws {
         let log = try appliedLog()
         assertRefused(
-            .applyOrder, says: "already: its state goes back in time", log,
+            .applyOrder, says: "its state goes back in time", log,
             .snapshot(index: 2, term: 1, bytes: log.state(at: 2)), on: 0)
         assertRefused(
             .wrongSnapshot, says: "but the service made it at index 3", log,

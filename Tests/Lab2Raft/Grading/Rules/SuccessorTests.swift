@@ -37,7 +37,7 @@ final class SuccessorTests: XCTestCase {
         story.reply(1)
         assertViolates(
             .electionTooSoon, nodes: [1], term: 2, section: "5.2",
-            says: ["only 30 ms after it heard from the leader of its term"]
+            says: ["only 30 ms after it received a request from the leader of its term"]
         ) { try story.step(1, .candidate, term: 2, vote: 1) }
     }
 

@@ -6,7 +6,8 @@
 //
 // The environment decides what is built:
 //   * LAB_SOLUTION picks the directory whose code the graders import.
-//   * LAB_ONLY leaves out the graders of other labs, and the labs that only they need.
+//   * LAB_ONLY leaves out the graders of other labs, and the labs that only they need. It can also name a
+//     folder of Tests/Kit.
 //   * LAB_TOOL replaces the graders with one program of the command line. The launcher, `labs`, sets it.
 //   * LAB_GUEST adds the program that holds a lab's servers, for `labs grade --isolate`.
 //   * LAB_SERVE replaces the graders with the program that runs one real server of a lab, for `labs serve`.
@@ -45,6 +46,14 @@ func everything(in directory: String, but kept: [String]) -> [String] {
             ? contents(of: "\(directory)/\(name)").map { "\(name)/\($0)" } : [name]
     }
     .filter { !kept.contains($0) }
+}
+
+/// The identifiers and keywords of those files that are Swift sources, in order.
+func words(in files: [String]) -> [String] {
+    files.filter { $0.hasSuffix(".swift") }.flatMap { file -> [String] in
+        let text = try? String(contentsOf: root.appendingPathComponent(file), encoding: .utf8)
+        return (text ?? "").components(separatedBy: CharacterSet.alphanumerics.inverted).filter { !$0.isEmpty }
+    }
 }
 
 /// The value of a variable. A checkout that SwiftPM made for another package ignores them all.
@@ -134,20 +143,16 @@ let graders: [(name: String, path: String, lab: String)] = allGraders.filter { i
 /// A folder of Tests/Hidden, or the files that lie directly in it.
 struct HiddenTests {
     let name: String
-    /// The identifiers and keywords of its sources, in order.
-    let words: [String]
+    let code: [String]
 
     init(_ name: String, files: [String]) {
         self.name = name
-        words = files.filter { $0.hasSuffix(".swift") }.flatMap { file -> [String] in
-            let text = try? String(contentsOf: root.appendingPathComponent("Tests/Hidden/\(file)"), encoding: .utf8)
-            return (text ?? "").components(separatedBy: CharacterSet.alphanumerics.inverted).filter { !$0.isEmpty }
-        }
+        code = words(in: files.map { "Tests/Hidden/\($0)" })
     }
 
     /// A hidden test belongs to the lab that its folder's or its class's name begins with.
-    var isWanted: Bool { isAsked(name) || zip(words, words.dropFirst()).contains { $0 == "class" && isAsked($1) } }
-    var importedLabs: [String] { allLabs.map(\.name).filter { lab in words.contains { $0.hasPrefix(lab) } } }
+    var isWanted: Bool { isAsked(name) || zip(code, code.dropFirst()).contains { $0 == "class" && isAsked($1) } }
+    var importedLabs: [String] { allLabs.map(\.name).filter { lab in code.contains { $0.hasPrefix(lab) } } }
 }
 
 let hiddenFolders: [String] = subdirectories(of: "Tests/Hidden")
@@ -169,7 +174,8 @@ let complaint: String? =
             + "this package. Unset it to grade Labs/, or name a directory here that holds one or more of "
             + allLabs.map(\.name).joined(separator: ", ") + "."
     } else if let name = only.first(where: { name in
-        !allLabs.isEmpty && !(graders.map(\.name) + hiddenTests.map(\.name)).contains { $0.hasPrefix(name) }
+        !allLabs.isEmpty && !isDirectory("Tests/Kit/\(name)")
+            && !(graders.map(\.name) + hiddenTests.map(\.name)).contains { $0.hasPrefix(name) }
     }) {
         "LAB_ONLY=\(name) names no lab: unset it for all labs, or write Lab2 and so on, or a part such as Lab2A."
     } else {
@@ -337,13 +343,10 @@ let hiddenTargets: [Target] = hiddenTests.map {
         swiftSettings: strictly)
 }
 
-/// Tests of the kit, of each lab's checks and of its reference's internals. Their names don't begin with the lab's,
+/// Tests of each lab's checks and of its reference's internals. Their names don't begin with the lab's,
 /// so that `--filter Lab2` selects graders only.
 let projectTests: [Target] =
-    subdirectories(of: "Tests/Kit").map {
-        tests("\($0)Tests", path: "Tests/Kit/\($0)", imports: kitTargets.map(\.name))
-    }
-    + labs.flatMap { lab in
+    labs.flatMap { lab in
         ["Grading", "Reference"].filter { isDirectory("Tests/\(lab)/\($0)") }.map { kind in
             tests(
                 "\(kind)\(lab.drop { !$0.isNumber }.drop { $0.isNumber })Tests", path: "Tests/\(lab)/\(kind)",
@@ -353,34 +356,54 @@ let projectTests: [Target] =
 
 // MARK: - The command line
 
-/// A program made of some folders of Sources/labs. Each folder's name is a compilation condition.
-func program(_ name: String, of folders: [String], imports: [String]) -> Target {
-    .executableTarget(
+/// A module made of some folders of Sources/labs.
+func commandTarget(_ name: String, of folders: [String], imports: [String]) -> Target {
+    .target(
         name: name, dependencies: dependencies(imports), path: "Sources/labs",
-        exclude: everything(in: "Sources/labs", but: folders), sources: folders,
-        swiftSettings: everywhere + folders.map { .define($0) })
+        exclude: everything(in: "Sources/labs", but: folders), sources: folders, swiftSettings: everywhere)
 }
 
-let runImports: [String] = ["Experiments", "RunRecord"]
-let serveImports: [String] = ["CSpawn", "Linearizability", "LiveClients", "LiveSupport"]
-/// What `labs` builds on first use, so that nobody compiles commands that they never type. `all` is for installation.
-let tools: [String: (folders: [String], imports: [String])] = [
-    "student": (["Graders", "Student"], runImports),
-    "check": (["Check"], ["Linearizability"]),
-    "serve": (["Check", "Serve"], serveImports),
-    "instructor": (["Instructor"], ["Grading"]),
-    "maintainer": (["Graders", "Student", "Maintainer"], runImports),
-    "all": (
-        ["Graders", "Student", "Check", "Serve", "Instructor", "Maintainer"], runImports + serveImports + ["Grading"]
-    ),
-    "bench": (["Graders", "Bench"], ["LabHarness", "Linearizability"] + labs),
+let commandTargets: [Target] = [
+    commandTarget("CommandCore", of: ["Commands", "Common"], imports: ["GradePolicy"]),
+    commandTarget("CommandSupport", of: ["Shared"], imports: ["CommandCore"]),
+    commandTarget("GraderProcesses", of: ["Graders"], imports: ["CommandSupport", "RunRecord"]),
+    commandTarget("StudentCommands", of: ["Student"], imports: ["Experiments", "GraderProcesses"]),
+    commandTarget("CheckCommands", of: ["Check"], imports: ["CommandSupport", "Linearizability"]),
+    commandTarget("ServeCommands", of: ["Serve"], imports: ["CheckCommands", "CSpawn", "LiveClients", "LiveSupport"]),
+    commandTarget("InstructorCommands", of: ["Instructor"], imports: ["CommandSupport", "Grading"]),
+    commandTarget("MaintainerCommands", of: ["Maintainer"], imports: ["StudentCommands"]),
 ]
 
-let launcher: Target = program("labs", of: ["Common", "Launcher"], imports: ["BuildLayout", "CBuildSettings"])
+let benchTarget: Target = commandTarget(
+    "BenchCommands", of: ["Bench"], imports: ["GraderProcesses", "LabHarness", "Linearizability"] + labs)
+
+/// What `labs` builds on first use, so that nobody compiles commands that they never type. `all` is for installation.
+let tools: [String: [String]] = [
+    "student": ["StudentCommands"], "check": ["CheckCommands"], "serve": ["ServeCommands"],
+    "instructor": ["InstructorCommands"], "maintainer": ["MaintainerCommands"], "bench": ["BenchCommands"],
+    "all": commandTargets.map(\.name).filter { $0.hasSuffix("Commands") },
+]
+
+/// Each module's name is a compilation condition.
+func program(_ name: String, in folder: String, imports: [String]) -> Target {
+    .executableTarget(
+        name: name, dependencies: dependencies(imports), path: "Sources/labs/\(folder)",
+        swiftSettings: everywhere + imports.map { .define($0) })
+}
+
+let launcher: Target = program("labs", in: "Launcher", imports: ["BuildLayout", "CBuildSettings", "CommandCore"])
 
 // MARK: - The package
 
-let testTargets: [Target] = graderTargets + hiddenTargets + (isProject ? projectTests : [])
+/// A target for each folder of Tests/Kit. One that `LAB_ONLY` names is built with only the modules that it mentions.
+let kitTests: [Target] = subdirectories(of: "Tests/Kit").filter { isProject || only.contains($0) }.map { folder in
+    let path = "Tests/Kit/\(folder)"
+    let mentioned = isProject ? [] : words(in: descendants(of: path).map { "\(path)/\($0)" })
+    let modules = (kitTargets + commandTargets).map(\.name).filter { isProject || mentioned.contains($0) }
+    return tests("\(folder)Tests", path: path, imports: modules)
+}
+
+let testTargets: [Target] = graderTargets + hiddenTargets + kitTests + (isProject ? projectTests : [])
 
 /// Hands a text to C as a list of bytes, which needs no quoting under any build system.
 func define(_ name: String, as text: String) -> CSetting {
@@ -402,8 +425,8 @@ let libraries: [String: [String]] = [
 
 /// What must be built. Of all other targets, the package holds only those that these import.
 let wanted: [Target] =
-    if let tool = tools[toolName] {
-        [program("labs-\(toolName)", of: ["Common", "Shared"] + tool.folders, imports: ["GradePolicy"] + tool.imports)]
+    if let modules = tools[toolName] {
+        [program("labs-\(toolName)", in: "Main", imports: modules)]
     } else if !servedLab.isEmpty {
         [serverTarget]
     } else if allLabs.isEmpty {
@@ -417,7 +440,8 @@ let wanted: [Target] =
     let imported = targets.flatMap(\.dependencies).compactMap { dependency -> String? in
         if case .byNameItem(let name, _) = dependency { name } else { nil }
     }
-    let missing = (kitTargets + gradingTargets + solutionTargets + settingsTargets).filter { target in
+    let available = kitTargets + gradingTargets + solutionTargets + settingsTargets + commandTargets + [benchTarget]
+    let missing = available.filter { target in
         imported.contains(target.name) && !targets.contains { $0.name == target.name }
     }
     return missing.isEmpty ? targets : withImports(targets + missing)

@@ -4,7 +4,7 @@ import Linearizability
 /// `labs check`: whether the histories in files are linearizable.
 /// - Returns: the status to exit with: 0 if all are, 1 if one is not, 2 if a file can't be understood, 4 if the budget
 ///   ran out; 2 comes before 1, and 1 before 4.
-func check(_ arguments: inout Arguments) throws -> Int32 {
+package func check(_ arguments: inout Arguments) throws -> Int32 {
     let options = try CheckOptions(&arguments)
     let results = options.files.map { file in
         let result = CheckedFile(file, options)
@@ -12,6 +12,11 @@ func check(_ arguments: inout Arguments) throws -> Int32 {
         return result
     }
     return [2, 1, 4].first { status in results.contains { $0.status == status } } ?? 0
+}
+
+/// Checks one file for the sake of its page, and prints nothing.
+package func checkSilently(_ file: String, _ arguments: inout Arguments) throws {
+    _ = CheckedFile(file, try CheckOptions(&arguments))
 }
 
 /// How `labs check` was called.

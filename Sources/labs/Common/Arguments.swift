@@ -1,20 +1,20 @@
 /// The words after the command's name.
-struct Arguments {
+package struct Arguments {
     /// The words that have not been taken yet.
-    private(set) var words: [String]
+    package private(set) var words: [String]
 
-    init(_ words: some Sequence<String>) {
+    package init(_ words: some Sequence<String>) {
         self.words = Array(words)
     }
 
     /// Takes the next word.
-    mutating func next() -> String? {
+    package mutating func next() -> String? {
         words.isEmpty ? nil : words.removeFirst()
     }
 
-    /// Takes `--name VALUE`, wherever it stands.
+    /// Takes `--name VALUE`, from any position.
     /// - Throws: if the value is missing.
-    mutating func option(_ name: String) throws -> String? {
+    package mutating func option(_ name: String) throws -> String? {
         guard let index = words.firstIndex(of: name) else { return nil }
         guard index + 1 < words.count else { throw CommandError("\(name) needs a value.", status: 2) }
         let value = words[index + 1]
@@ -24,7 +24,7 @@ struct Arguments {
 
     /// Takes `--name VALUE`, where the value is one of a few.
     /// - Throws: if it is another.
-    mutating func choice<Choice: RawRepresentable<String> & CaseIterable>(
+    package mutating func choice<Choice: RawRepresentable<String> & CaseIterable>(
         _ name: String
     ) throws -> Choice? {
         guard let text = try option(name) else { return nil }
@@ -33,9 +33,21 @@ struct Arguments {
         throw CommandError("\(name) \(text) is not known; write \(choices).", status: 2)
     }
 
-    /// Takes `--name`, wherever it stands.
+    /// Takes `--name N`.
+    /// - Throws: if it is not a number within the bounds.
+    package mutating func number(_ name: String, in bounds: ClosedRange<Int>) throws -> Int? {
+        guard let text = try option(name) else { return nil }
+        guard let number = Int(text), bounds.contains(number) else {
+            throw CommandError(
+                "\(name) \(text) is not understood; write a number from \(bounds.lowerBound) to \(bounds.upperBound).",
+                status: 2)
+        }
+        return number
+    }
+
+    /// Takes `--name`, from any position.
     /// - Returns: whether it was there.
-    mutating func flag(_ name: String) -> Bool {
+    package mutating func flag(_ name: String) -> Bool {
         guard let index = words.firstIndex(of: name) else { return false }
         words.remove(at: index)
         return true
@@ -43,9 +55,9 @@ struct Arguments {
 
     /// Takes all that is left, when all options were taken.
     /// - Throws: if one of them looks like an option.
-    mutating func rest() throws -> [String] {
+    package mutating func rest() throws -> [String] {
         if let word = words.first(where: { $0.hasPrefix("--") }) {
-            throw CommandError("'\(word)' is not understood here; labs --help says how.", status: 2)
+            throw CommandError("'\(word)' is not expected here. Run labs help COMMAND.", status: 2)
         }
         defer { words = [] }
         return words
@@ -53,9 +65,9 @@ struct Arguments {
 
     /// To be called when all options were taken.
     /// - Throws: if a word is left.
-    func finish() throws {
+    package func finish() throws {
         if let word = words.first {
-            throw CommandError("'\(word)' is not understood here; labs --help says how.", status: 2)
+            throw CommandError("'\(word)' is not expected here. Run labs help COMMAND.", status: 2)
         }
     }
 }

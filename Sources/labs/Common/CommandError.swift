@@ -1,19 +1,19 @@
 import Foundation
 
 /// What stops a command, for people: one sentence, and the status to exit with.
-struct CommandError: Error {
-    let message: String
+package struct CommandError: Error {
+    package let message: String
     /// 1: it ran and something was wrong; 2: it was called wrongly.
-    let status: Int32
+    package let status: Int32
 
-    init(_ message: String, status: Int32 = 1) {
+    package init(_ message: String, status: Int32 = 1) {
         self.message = message
         self.status = status
     }
 }
 
 /// Runs a command and ends the process with its status. An error becomes one line on the standard error stream.
-func exit(after command: () throws -> Int32) -> Never {
+package func exit(after command: () throws -> Int32) -> Never {
     do {
         exit(try command())
     } catch is Interruption.Notice {
@@ -28,6 +28,6 @@ func exit(after command: () throws -> Int32) -> Never {
 }
 
 /// Prints something that is not a result, on the standard error stream.
-func note(_ text: String) {
+package func note(_ text: String) {
     FileHandle.standardError.write(Data((text + "\n").utf8))
 }

@@ -1,5 +1,5 @@
 /// The environment variables through which the launcher informs a tool.
-enum LaunchVariable: String {
+package enum LaunchVariable: String {
     /// The kit's top folder, as an absolute path.
     case kit = "QUORUM_KIT"
     /// The scratch path of the launcher, if the native build system built it in that kit. The graders are then built

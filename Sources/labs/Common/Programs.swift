@@ -1,7 +1,7 @@
 import Foundation
 
 /// The outside programs that commands run.
-enum Programs {
+package enum Programs {
     /// The Debian or Ubuntu package of each program, where it has another name.
     private static let packages: [String: String] = [
         "prlimit": "util-linux", "setpriv": "util-linux", "unshare": "util-linux", "ldd": "libc-bin",
@@ -9,13 +9,13 @@ enum Programs {
     ]
 
     /// Whether a program is in PATH.
-    static func has(_ name: String) -> Bool {
+    package static func has(_ name: String) -> Bool {
         let folders = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin").split(separator: ":")
         return folders.contains { FileManager.default.isExecutableFile(atPath: "\($0)/\(name)") }
     }
 
     /// - Throws: `CommandError` that names each program that is missing, and where to get it.
-    static func require(_ names: [String]) throws {
+    package static func require(_ names: [String]) throws {
         let missing = names.filter { !has($0) }.map { "\($0) (\(source(of: $0)))" }
         guard !missing.isEmpty else { return }
         throw CommandError(

@@ -1,10 +1,10 @@
 import Foundation
 
 /// Shows what is taking so long, on the standard error stream. On a terminal that is one line that changes.
-final class ProgressNote: @unchecked Sendable {
+package final class ProgressNote: @unchecked Sendable {
     // @unchecked: the lock guards all of it.
 
-    static let isOnTerminal: Bool = isatty(STDERR_FILENO) == 1
+    package static let isOnTerminal: Bool = isatty(STDERR_FILENO) == 1
     /// The seconds between two lines in a log.
     private static let logInterval: Double = 15
 
@@ -15,9 +15,11 @@ final class ProgressNote: @unchecked Sendable {
     private var isShown: Bool = false
     private var timer: DispatchSourceTimer?
 
+    package init() {}
+
     /// Shows a text on a terminal, once a second has passed.
     /// - Parameter text: what is being done now.
-    func say(_ text: String) {
+    package func say(_ text: String) {
         lock.withLock {
             self.text = text
             guard timer == nil, Self.isOnTerminal else { return }
@@ -33,7 +35,7 @@ final class ProgressNote: @unchecked Sendable {
     /// - Parameters:
     ///   - subject: what is being built.
     ///   - output: what `swift build` has printed so far, or the end of that.
-    func sayBuilding(_ subject: String, output: String) {
+    package func sayBuilding(_ subject: String, output: String) {
         // A step looks like `[12/40] Compiling Wire Kept.swift`. The total grows during the build, so it is left out.
         let steps = output.split(separator: "\n").filter { $0.hasPrefix("[") && $0.contains("] ") }
         let step = steps.last.map { $0.split(separator: " ").dropFirst().prefix(4).filter { !$0.contains(".swift") } }
@@ -55,7 +57,7 @@ final class ProgressNote: @unchecked Sendable {
     }
 
     /// The work is done, and the line goes away.
-    func end() {
+    package func end() {
         lock.withLock {
             timer?.cancel()
             timer = nil

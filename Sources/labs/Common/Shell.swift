@@ -1,12 +1,12 @@
 import Foundation
 
 /// Programs of others.
-enum Shell {
+package enum Shell {
     /// Runs a program, and waits for it.
     /// - Parameter watch: gets the end of the output now and then, while the program runs.
     /// - Returns: its status, and what it said.
     /// - Throws: `Interruption.Notice` if it was given up, `CommandError` if there is no such program.
-    static func run(
+    package static func run(
         _ words: [String], in directory: String = ".", environment: [String: String] = [:],
         watch: ((_ output: String) -> Void)? = nil
     ) throws -> (status: Int32, output: String) {

@@ -1,24 +1,32 @@
 import Foundation
 
 /// One call of `swift build`. It always asks for the native build system, whose products the commands know how to find.
-struct SwiftBuild {
+package struct SwiftBuild {
     /// What is built, for the progress line.
-    let subject: String
-    let package: String
+    package let subject: String
+    package let package: String
     /// The value of `--scratch-path`.
-    let scratch: String
-    var isRelease: Bool = false
-    var options: [String] = ["--build-tests"]
+    package let scratch: String
+    package var isRelease: Bool
+    package var options: [String]
     /// Variables to add.
-    var environment: [String: String] = [:]
+    package var environment: [String: String]
+
+    package init(
+        subject: String, package: String, scratch: String, isRelease: Bool = false,
+        options: [String] = ["--build-tests"], environment: [String: String] = [:]
+    ) {
+        (self.subject, self.package, self.scratch) = (subject, package, scratch)
+        (self.isRelease, self.options, self.environment) = (isRelease, options, environment)
+    }
 
     /// The folder in which the programs are afterwards.
-    var products: String { "\(scratch)/\(isRelease ? "release" : "debug")" }
+    package var products: String { "\(scratch)/\(isRelease ? "release" : "debug")" }
     /// The test program.
-    var graders: String { "\(products)/QuorumPackageTests.xctest" }
+    package var graders: String { "\(products)/QuorumPackageTests.xctest" }
 
     /// - Throws: `Interruption.Notice` if it was given up.
-    func run(_ note: ProgressNote = ProgressNote()) throws -> Outcome {
+    package func run(_ note: ProgressNote = ProgressNote()) throws -> Outcome {
         defer { note.end() }
         // Release builds of tests need the flag to see what @testable imports.
         let testing = options.contains("--build-tests") ? ["-Xswiftc", "-enable-testing"] : []
@@ -29,13 +37,13 @@ struct SwiftBuild {
         return Outcome(isBuilt: built.status == 0, lines: built.output.components(separatedBy: "\n"))
     }
 
-    struct Outcome {
-        let isBuilt: Bool
+    package struct Outcome {
+        package let isBuilt: Bool
         /// What SwiftPM printed.
-        let lines: [String]
+        package let lines: [String]
 
         /// Why it failed: the first errors, or else the end of the output.
-        var errors: [String] {
+        package var errors: [String] {
             let errors = lines.filter { $0.contains("error:") }.prefix(20)
             return Array(errors.isEmpty ? lines.suffix(20) : errors)
         }

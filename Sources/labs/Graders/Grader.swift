@@ -3,11 +3,15 @@ import GradePolicy
 import RunRecord
 
 /// The built test bundle, run as a process of its own.
-struct Grader {
-    let bundle: String
+package struct Grader {
+    package let bundle: String
     /// The lab whose tests are meant, hidden ones included: `Lab2`, `Lab3`, or a part such as `Lab2A`; nil for all
     /// labs.
-    var lab: String?
+    package var lab: String?
+
+    package init(bundle: String, lab: String? = nil) {
+        (self.bundle, self.lab) = (bundle, lab)
+    }
 
     /// Runs the lab's graders, all of which must pass.
     /// - Parameters:
@@ -18,7 +22,7 @@ struct Grader {
     /// - Returns: a result for each (test, seed).
     /// - Throws: `CommandError` if the bundle can't be run or a test fails.
     @discardableResult
-    func run(filter: String? = nil, processes: Int = 3, environment: [String: String]) throws -> [ResultLine] {
+    package func run(filter: String? = nil, processes: Int = 3, environment: [String: String]) throws -> [ResultLine] {
         let runs =
             try filter.map { [try start([$0], environment: environment)] }
             ?? startAll(processes, environment: environment)
@@ -34,12 +38,12 @@ struct Grader {
     }
 
     /// Starts all tests of the lab, whatever comes of it, dealt out to some processes.
-    func startAll(_ processes: Int = 3, environment: [String: String] = [:]) throws -> [Run] {
+    package func startAll(_ processes: Int = 3, environment: [String: String] = [:]) throws -> [Run] {
         try start(tests(), processes: processes, environment: environment)
     }
 
     /// Starts some tests, dealt out to some processes.
-    func start(_ tests: [String], processes: Int, environment: [String: String]) throws -> [Run] {
+    package func start(_ tests: [String], processes: Int, environment: [String: String]) throws -> [Run] {
         try (0..<min(processes, tests.count)).map { share in
             let shared = tests.enumerated().filter { $0.offset % processes == share }.map(\.element)
             return try start(shared, environment: environment)
@@ -47,18 +51,20 @@ struct Grader {
     }
 
     /// What came of runs that were started together.
-    struct Outcome {
+    package struct Outcome {
         /// For each (test, seed), what came of it.
-        var results: [ResultLine] = []
+        package var results: [ResultLine] = []
         /// The processes that ended before they had run all that they should, each in a few words. A crash or a blocked
         /// thread of lab code is no such death: it is a result like any other.
-        var deaths: [String] = []
+        package var deaths: [String] = []
+
+        package init() {}
     }
 
     /// Waits for runs that were started together. Where lab code took a process down, the tests that were to follow run
     /// in another one.
     /// - Throws: `Interruption.Notice` if they were given up.
-    func finish(_ runs: [Run], environment: [String: String] = [:]) throws -> Outcome {
+    package func finish(_ runs: [Run], environment: [String: String] = [:]) throws -> Outcome {
         var outcome = Outcome()
         for var run in runs {
             while true {
@@ -76,44 +82,46 @@ struct Grader {
 
     /// Runs the tests that were to follow when lab code took their process down.
     /// - Returns: nil if there are none.
-    func restart(_ run: Run, after results: [ResultLine], environment: [String: String]) throws -> Run? {
+    package func restart(_ run: Run, after results: [ResultLine], environment: [String: String]) throws -> Run? {
         let missing = run.missing(in: results)
         guard results.last?.endedProcess == true, !missing.isEmpty else { return nil }
         return try start(missing, environment: environment)
     }
 
     /// A run that was started.
-    struct Run {
+    package struct Run {
         fileprivate let process: Process
         fileprivate let file: URL
-        let tests: [String]
+        package let tests: [String]
 
         /// The status it ended with.
-        var status: Int32 { process.terminationStatus }
+        package var status: Int32 { process.terminationStatus }
 
         /// Whether it has ended.
-        var isOver: Bool { !process.isRunning }
+        package var isOver: Bool { !process.isRunning }
 
         /// Whether somebody has asked it to end, and it did.
-        var wasInterrupted: Bool { process.terminationReason == .uncaughtSignal && [SIGTERM, SIGINT].contains(status) }
+        package var wasInterrupted: Bool {
+            process.terminationReason == .uncaughtSignal && [SIGTERM, SIGINT].contains(status)
+        }
 
         /// Waits for its end.
         /// - Returns: what came of each (test, seed).
         /// - Throws: `Interruption.Notice` if it was given up.
-        func finish() throws -> [ResultLine] {
+        package func finish() throws -> [ResultLine] {
             defer { try? FileManager.default.removeItem(at: file) }
             try Interruption.wait(for: process)
             return resultsSoFar
         }
 
         /// What came of each (test, seed) that has run.
-        var resultsSoFar: [ResultLine] {
+        package var resultsSoFar: [ResultLine] {
             var offset = 0
             return results(from: &offset)
         }
 
         /// Those of them that it has written after so many bytes; `offset` moves behind them.
-        func results(from offset: inout Int) -> [ResultLine] {
+        package func results(from offset: inout Int) -> [ResultLine] {
             let (newline, bytes) = (UInt8(ascii: "\n"), (try? Data(contentsOf: file))?.dropFirst(offset) ?? Data())
             // A process that died, or still writes, may have left half a line.
             guard let end = bytes.lastIndex(of: newline) else { return [] }
@@ -124,13 +132,13 @@ struct Grader {
         }
 
         /// Ends it whatever it does, and doesn't wait for that. Nothing is known of it then.
-        func kill() {
+        package func kill() {
             if !isOver { Foundation.kill(process.processIdentifier, SIGKILL) }
             try? FileManager.default.removeItem(at: file)
         }
 
         /// Ends it. Nothing is known of it then.
-        func giveUp() {
+        package func giveUp() {
             process.interrupt()
             process.waitUntilExit()
             try? FileManager.default.removeItem(at: file)
@@ -154,7 +162,7 @@ struct Grader {
     }
 
     /// Starts some tests in one process, which gets no workers: whoever starts it deals out the cores.
-    func start(_ tests: [String], environment: [String: String] = [:]) throws -> Run {
+    package func start(_ tests: [String], environment: [String: String] = [:]) throws -> Run {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
         let process = try process([tests.joined(separator: ",")], output: FileHandle.nullDevice)
         process.environment = ProcessInfo.processInfo.environment
@@ -164,7 +172,7 @@ struct Grader {
     }
 
     /// The names of the lab's tests that the profile has.
-    func tests() throws -> [String] {
+    package func tests() throws -> [String] {
         guard Profile.chosen != .standard else { return try listedTests() }
         let tests = try survey().filter { $0.points[Profile.chosen.rawValue] != nil }.map(\.test)
         guard !tests.isEmpty else {
@@ -174,7 +182,7 @@ struct Grader {
     }
 
     /// What the lab's tests say about themselves, without running.
-    func survey() throws -> [SurveyLine] {
+    package func survey() throws -> [SurveyLine] {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
         defer { try? FileManager.default.removeItem(at: file) }
         _ = try start(listedTests(), environment: [SurveyLine.variable: file.path]).finish()

@@ -4,7 +4,7 @@ import RunRecord
 extension Totals {
     /// The score of some runs, by the profile and the cap that the environment names.
     /// - Parameter seeds: how many runs a test must pass.
-    init(_ results: [ResultLine], seeds: Int) {
+    package init(_ results: [ResultLine], seeds: Int) {
         let items = Dictionary(grouping: results, by: \.test).map { test, runs in
             let isPassed = runs.count >= seeds && runs.allSatisfy(\.passed)
             return Item(

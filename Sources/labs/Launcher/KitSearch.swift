@@ -1,3 +1,4 @@
+import CommandCore
 import Foundation
 
 /// Finds the kit that a command works with: the one that `--kit` names, else the nearest around the current folder,

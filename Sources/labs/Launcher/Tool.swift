@@ -1,24 +1,10 @@
 import BuildLayout
 import CBuildSettings
+import CommandCore
 import Foundation
 
-/// A program that holds some of the commands. `Package.swift` builds it when `LAB_TOOL` names it.
-enum Tool: String, CaseIterable {
-    case student, check, serve, instructor, maintainer, bench
-
-    var commands: [String] {
-        switch self {
-        case .student: ["replay", "why", "shrink", "soak", "compare", "watch"]
-        case .check: ["check"]
-        case .serve: ["serve", "bench-live"]
-        case .instructor: ["grade", "merge", "release", "cheats"]
-        case .maintainer: ["zoo", "mutants", "determinism", "instructions", "requirements"]
-        case .bench: ["bench"]
-        }
-    }
-
-    static func holding(_ command: String) -> Tool? { allCases.first { $0.commands.contains(command) } }
-
+/// Builds and starts the tools.
+extension Tool {
     #if DEBUG
         private static let isRelease: Bool = false
     #else

@@ -1,29 +1,19 @@
-// `labs`: finds the kit, builds the tool that holds the command on first use, and becomes that tool. It imports no
-// module of the kit, so building it takes seconds.
+// `labs`: finds the kit, builds the tool that holds the command on first use, and becomes that tool. It does not import
+// the simulator, so building it takes seconds.
 
+import CommandCore
 import Foundation
 
 exit {
-    var arguments = Arguments(CommandLine.arguments.dropFirst())
-    let kitOption = try arguments.option("--kit")
-    guard let name = arguments.next() else {
-        throw CommandError("a command is missing; labs --help lists them.", status: 2)
-    }
-    if arguments.flag("--help"), !help(for: name).isEmpty {
-        print(help(for: name))
-        return 0
-    }
-    switch name {
-    case "help", "--help", "-h": print(usage)
-    case "--version": print("labs (Quorum) \(version)")
-    case "completion": print(try Completion.answer(&arguments, kit: kitOption))
-    default:
-        guard let tool = Tool.holding(name) else {
-            throw CommandError("there is no command '\(name)'; labs --help lists them.", status: 2)
-        }
-        let kit = try KitSearch(option: kitOption, avoiding: name == "grade" ? submissions(arguments) : []).kit()
-        if name == "grade", kitOption == nil, !KitSearch.isOwn(kit) { note("grading with the kit in \(kit)") }
-        try tool.run([name] + arguments.words, in: try KitSearch.writable(kit))
+    switch try Invocation(CommandLine.arguments.dropFirst()) {
+    case .print(let text): print(text)
+    case .version: print("labs (Quorum) \(version)")
+    case .listLabs(let kit): print(CourseParts.names(in: try KitSearch(option: kit).kit()).joined(separator: "\n"))
+    case .run(let command, let arguments, let option):
+        let isGrading = command.name == "grade"
+        let kit = try KitSearch(option: option, avoiding: isGrading ? submissions(arguments) : []).kit()
+        if isGrading, option == nil, !KitSearch.isOwn(kit) { note("grading with the kit in \(kit)") }
+        try command.tool.run([command.name] + arguments.words, in: try KitSearch.writable(kit))
     }
     return 0
 }

@@ -33,7 +33,7 @@ struct ServeOptions {
             settings.dataDirectory = absolute(try arguments.option("--data") ?? "\(home)-S\(settings.id)")
         } else {
             let servers = try Self.servers(&arguments)
-            let port = try arguments.integer("--port", in: 0...65536 - servers) ?? 7400
+            let port = try arguments.number("--port", in: 0...65536 - servers) ?? 7400
             let restart = try arguments.duration("--restart", in: .zero ... .seconds(3600)) ?? .seconds(10)
             mode = .local(servers: servers, port: port, restart: arguments.flag("--no-restart") ? nil : restart)
             settings.dataDirectory = absolute(try arguments.option("--data") ?? home)
@@ -42,7 +42,7 @@ struct ServeOptions {
     }
 
     private static func servers(_ arguments: inout Arguments) throws -> Int {
-        try arguments.integer("--servers", in: 1...mostServers) ?? 3
+        try arguments.number("--servers", in: 1...mostServers) ?? 3
     }
 
     private static func minutes(_ arguments: inout Arguments) throws -> Duration {
@@ -71,7 +71,7 @@ struct ServeOptions {
                     + "use addresses that every machine can reach.", status: 2)
         }
         settings.addresses = addresses
-        settings.id = try arguments.integer("--id", in: 0...addresses.count - 1) ?? 0
+        settings.id = try arguments.number("--id", in: 0...addresses.count - 1) ?? 0
         settings.cluster = try arguments.option("--cluster") ?? peers
         settings.secret = try arguments.secret("--secret-file") ?? []
         settings.password = try arguments.secret("--password-file")
@@ -88,15 +88,6 @@ struct ServeOptions {
 }
 
 extension Arguments {
-    /// Takes `--name N`.
-    mutating func integer(_ name: String, in range: ClosedRange<Int>) throws -> Int? {
-        guard let text = try option(name) else { return nil }
-        if let number = Int(text), range.contains(number) { return number }
-        throw CommandError(
-            "\(name) \(text) is not understood; write a number from \(range.lowerBound) to \(range.upperBound).",
-            status: 2)
-    }
-
     /// Takes `--name 25ms` or `--name 1.5s`.
     mutating func duration(_ name: String, in range: ClosedRange<Duration>) throws -> Duration? {
         guard let text = try option(name) else { return nil }

@@ -1,7 +1,7 @@
 import Foundation
 
 /// A lab of this repository. `Package.swift` finds them in the same way: a folder of Sources that holds a lab.json.
-struct CourseLab {
+package struct CourseLab {
     private struct File: Decodable {
         let uses: [String]
         let mutantsAreHuntedBy: [String]?
@@ -9,33 +9,33 @@ struct CourseLab {
     }
 
     /// The name of its folders and of its module, such as `Lab2Raft`.
-    let name: String
+    package let name: String
     /// The labs that it builds on, without those that these build on.
-    let uses: [String]
+    package let uses: [String]
     /// Earlier labs to whose reference it adds rules, each with words by which these are known: a file's name, a
     /// function's or a line has one of them.
-    let additions: [String: [String]]
+    package let additions: [String: [String]]
     /// How the tests' names begin that hunt mutants of its reference, if they aren't those of all its parts.
     private let hunters: [String]?
 
     /// What it is called for short, with all that belongs to it: `Lab4` is two labs.
-    var number: String { Self.number(in: name) }
+    package var number: String { Self.number(in: name) }
     /// How the tests' names begin that hunt mutants of its reference.
-    var mutantsAreHuntedBy: [String] { hunters ?? [number] }
+    package var mutantsAreHuntedBy: [String] { hunters ?? [number] }
     /// Its part of the repository.
-    var folder: String { Kit.path("Sources/\(name)") }
+    package var folder: String { Kit.path("Sources/\(name)") }
     /// Its tests and their data.
-    var tests: String { Kit.path("Tests/\(name)") }
+    package var tests: String { Kit.path("Tests/\(name)") }
 
     /// `Lab4` of `Lab4ShardKV` and of `Lab4BTests`.
-    static func number(in name: some StringProtocol) -> String {
+    package static func number(in name: some StringProtocol) -> String {
         let digits = name.drop { !$0.isNumber }.prefix { $0.isNumber }
         return "Lab\(digits)"
     }
 
     /// All labs, by name.
     /// - Throws: `CommandError` if a lab.json is malformed, or there is none.
-    static func all() throws -> [CourseLab] {
+    package static func all() throws -> [CourseLab] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: Kit.path("Sources"))) ?? []
         let labs = try names.sorted().compactMap { name -> CourseLab? in
             let path = Kit.path("Sources/\(name)/lab.json")
@@ -53,7 +53,7 @@ struct CourseLab {
     }
 
     /// These labs and those that they build on.
-    static func closure(of labs: [CourseLab], in all: [CourseLab]) -> [CourseLab] {
+    package static func closure(of labs: [CourseLab], in all: [CourseLab]) -> [CourseLab] {
         let used = all.filter { lab in labs.contains { $0.uses.contains(lab.name) } }
         let more = used.filter { lab in !labs.contains { $0.name == lab.name } }
         return more.isEmpty ? labs : closure(of: labs + more, in: all)
@@ -61,17 +61,17 @@ struct CourseLab {
 
     // MARK: - The reference
 
-    var reference: String { "\(folder)/Reference" }
+    package var reference: String { "\(folder)/Reference" }
 
     /// Whether the reference is here: a release for students has none.
-    static func hasReference() throws -> Bool {
+    package static func hasReference() throws -> Bool {
         try all().contains { FileManager.default.fileExists(atPath: $0.reference) }
     }
 
     /// Puts the references of all labs beside each other, as a solution is, and touches only the files that differ.
     /// - Parameter leftOut: labs that are put there in another way.
     /// - Throws: `CommandError` if there is no reference, as in a release for students.
-    static func copyReference(to solution: String, without leftOut: [CourseLab] = []) throws {
+    package static func copyReference(to solution: String, without leftOut: [CourseLab] = []) throws {
         let labs = try all().filter { FileManager.default.fileExists(atPath: $0.reference) }
         guard !labs.isEmpty else { throw CommandError("there is no reference here: no Sources/<Lab>/Reference.") }
         for lab in labs where !leftOut.contains(where: { $0.name == lab.name }) {
@@ -80,7 +80,7 @@ struct CourseLab {
     }
 
     /// Adds all that graders of this lab depend on, apart from their own tests.
-    func addSources(to fingerprint: inout Fingerprint) throws {
+    package func addSources(to fingerprint: inout Fingerprint) throws {
         for part in ["Contract", "Rules", "Grading", "Solution", "Reference"]
         where FileManager.default.fileExists(atPath: "\(folder)/\(part)") {
             try fingerprint.add(folder: "\(folder)/\(part)")
@@ -88,7 +88,7 @@ struct CourseLab {
     }
 
     /// All that the graders of some labs depend on.
-    static func fingerprint(of labs: [CourseLab]) throws -> Fingerprint {
+    package static func fingerprint(of labs: [CourseLab]) throws -> Fingerprint {
         var fingerprint = Fingerprint()
         fingerprint.add(try Data(contentsOf: URL(fileURLWithPath: Kit.path("Package.swift"))))
         try fingerprint.add(folder: Kit.path("Sources/Kit"))

@@ -1,9 +1,9 @@
 import Foundation
 
 /// Files in folders.
-enum Folder {
+package enum Folder {
     /// Copies the files that differ, so that the others keep their dates and aren't compiled again.
-    static func copyChanged(from old: String, to new: String) throws {
+    package static func copyChanged(from old: String, to new: String) throws {
         let manager = FileManager.default
         try manager.createDirectory(atPath: new, withIntermediateDirectories: true)
         let names = try manager.contentsOfDirectory(atPath: old)
@@ -16,7 +16,7 @@ enum Folder {
         }
     }
 
-    static func isNewer(_ path: String, than other: String) throws -> Bool {
+    package static func isNewer(_ path: String, than other: String) throws -> Bool {
         guard FileManager.default.fileExists(atPath: path) else { return false }
         return try date(path) > date(other)
     }

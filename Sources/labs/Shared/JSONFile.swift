@@ -2,7 +2,7 @@ import Foundation
 
 /// Writes a value to the file that `--json FILE` names, if it was given.
 /// - Throws: `CommandError` if the file can't be written.
-func writeJSON(_ value: some Encodable, to path: String?) throws {
+package func writeJSON(_ value: some Encodable, to path: String?) throws {
     guard let path else { return }
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
@@ -14,7 +14,7 @@ func writeJSON(_ value: some Encodable, to path: String?) throws {
 }
 
 /// The file that a deprecated environment variable names in place of `--json FILE`.
-func jsonFile(namedBy variable: String) -> String? {
+package func jsonFile(namedBy variable: String) -> String? {
     guard let path = ProcessInfo.processInfo.environment[variable], !path.isEmpty else { return nil }
     note("note: \(variable) is deprecated; write JSON=FILE for make, or --json FILE for labs.")
     return path

@@ -1,18 +1,19 @@
 import Foundation
+import GradePolicy
 
 /// The kit that the launcher has found. Paths that a user types are relative to the current folder, not to the kit.
-enum Kit {
+package enum Kit {
     /// Its top folder, as an absolute path.
-    static let root: String = LaunchVariable.kit.value ?? FileManager.default.currentDirectoryPath
+    package static let root: String = LaunchVariable.kit.value ?? FileManager.default.currentDirectoryPath
 
     /// The path of one of its files. It stays relative where it can, because messages show it.
-    static func path(_ path: String) -> String {
+    package static func path(_ path: String) -> String {
         root == FileManager.default.currentDirectoryPath ? path : "\(root)/\(path)"
     }
 
     /// - Parameter hidden: more folders of hidden tests, which may have parts of their own.
     /// - Throws: `CommandError` unless a name is that of a lab or of a part.
-    static func check(lab name: String, hidden: [String] = []) throws {
+    package static func check(lab name: String, hidden: [String] = []) throws {
         let known = CourseParts.names(in: root)
         if known.contains(name) { return }
         let own = (try? FileManager.default.contentsOfDirectory(atPath: path("Tests/Hidden"))) ?? []
@@ -21,11 +22,13 @@ enum Kit {
                 || swiftSources(in: folder).contains { $0.contains("class \(name)") }
         }
         if isHidden, known.contains(where: name.hasPrefix) { return }
-        throw CommandError("there is no lab '\(name)'; write one of \(known.joined(separator: ", ")).", status: 2)
+        throw CommandError(
+            "there is no lab '\(name)'.\(known.suggestion(for: name)) The labs are \(known.joined(separator: ", ")).",
+            status: 2)
     }
 
     /// The text of every Swift file below a folder.
-    static func swiftSources(in folder: String) -> [String] {
+    package static func swiftSources(in folder: String) -> [String] {
         (FileManager.default.subpaths(atPath: folder) ?? []).filter { $0.hasSuffix(".swift") }
             .compactMap { try? String(contentsOfFile: "\(folder)/\($0)", encoding: .utf8) }
     }
@@ -33,10 +36,10 @@ enum Kit {
 
 extension LaunchVariable {
     /// Nil if it is not set, or empty.
-    var value: String? { ProcessInfo.processInfo.environment[rawValue].flatMap { $0.isEmpty ? nil : $0 } }
+    package var value: String? { ProcessInfo.processInfo.environment[rawValue].flatMap { $0.isEmpty ? nil : $0 } }
 }
 
 /// A path that means the same whatever the current directory is.
-func absolute(_ path: String) -> String {
+package func absolute(_ path: String) -> String {
     URL(fileURLWithPath: path).standardizedFileURL.path
 }

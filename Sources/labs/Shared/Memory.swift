@@ -1,11 +1,11 @@
 import Foundation
 
 /// How much memory processes took, as the operating system counts it.
-enum Memory {
-    enum Whose { case this, children }
+package enum Memory {
+    package enum Whose { case this, children }
 
     /// The most that this process, or any child of it that has ended, ever held, in megabytes.
-    static func peakMegabytes(of whose: Whose) -> Double {
+    package static func peakMegabytes(of whose: Whose) -> Double {
         var usage = rusage()
         #if os(Linux)
             let who = whose == .this ? RUSAGE_SELF.rawValue : RUSAGE_CHILDREN.rawValue
@@ -18,7 +18,7 @@ enum Memory {
     }
 
     /// The processor time that this process has taken, or all children of it that have ended.
-    static func processorSeconds(of whose: Whose) -> Double {
+    package static func processorSeconds(of whose: Whose) -> Double {
         var usage = rusage()
         #if os(Linux)
             let who = whose == .this ? RUSAGE_SELF.rawValue : RUSAGE_CHILDREN.rawValue
@@ -32,7 +32,7 @@ enum Memory {
 
     /// Begins a new peak of this process at what it holds now.
     /// - Returns: whether the operating system can do that.
-    static func forgetPeak() -> Bool {
+    package static func forgetPeak() -> Bool {
         #if os(Linux)
             // proc(5): "5" resets the peak resident set size.
             let file = FileHandle(forWritingAtPath: "/proc/self/clear_refs")
@@ -43,10 +43,10 @@ enum Memory {
     }
 
     /// The most bytes that this process held since its peak was forgotten, or ever.
-    static var peak: Int { peak(of: "self") ?? Int(peakMegabytes(of: .this) * 1_048_576) }
+    package static var peak: Int { peak(of: "self") ?? Int(peakMegabytes(of: .this) * 1_048_576) }
 
     /// The most bytes that a process ever held that still runs; nil where the operating system doesn't tell.
-    static func peak(of process: Int32) -> Int? { peak(of: "\(process)") }
+    package static func peak(of process: Int32) -> Int? { peak(of: "\(process)") }
 
     private static func peak(of process: String) -> Int? {
         let status = (try? String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8)) ?? ""

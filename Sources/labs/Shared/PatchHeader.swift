@@ -1,9 +1,9 @@
 import Foundation
 
 /// The first lines of a patch, which say what it is: `Name: text`, up to the first line of the diff.
-enum PatchHeader {
+package enum PatchHeader {
     /// What stands after each name. A line that begins with two spaces goes on with the one before.
-    static func fields(_ names: [String], in text: String) -> [String: String] {
+    package static func fields(_ names: [String], in text: String) -> [String: String] {
         var fields: [String: String] = [:]
         var last: String?
         for line in text.split(whereSeparator: \.isNewline).prefix(while: { !isDiff($0) }) {

@@ -3,13 +3,15 @@ import GradePolicy
 
 extension Profile {
     /// The profile that `--profile` or `LAB_PROFILE` names; nil if neither does.
-    static var named: Profile? { ProcessInfo.processInfo.environment["LAB_PROFILE"].flatMap(Profile.init(rawValue:)) }
+    package static var named: Profile? {
+        ProcessInfo.processInfo.environment["LAB_PROFILE"].flatMap(Profile.init(rawValue:))
+    }
 
-    static var chosen: Profile { named ?? .standard }
+    package static var chosen: Profile { named ?? .standard }
 
     /// Takes `--profile NAME`, and hands it to the graders through the environment.
     /// - Throws: `CommandError` if the option or the variable names no profile.
-    static func choose(from arguments: inout Arguments) throws {
+    package static func choose(from arguments: inout Arguments) throws {
         if let profile: Profile = try arguments.choice("--profile") { setenv("LAB_PROFILE", profile.rawValue, 1) }
         let name = ProcessInfo.processInfo.environment["LAB_PROFILE"] ?? ""
         guard Profile(variable: name) == nil else { return }
@@ -19,7 +21,7 @@ extension Profile {
 
     /// The percentage that `LAB_SAFETY_CAP` names; nil if it is not set.
     /// - Throws: `CommandError` if it is no percentage.
-    static func namedSafetyCap() throws -> Int? {
+    package static func namedSafetyCap() throws -> Int? {
         guard let text = ProcessInfo.processInfo.environment["LAB_SAFETY_CAP"], !text.isEmpty else { return nil }
         if let percent = Int(text), (0...100).contains(percent) { return percent }
         throw CommandError(

@@ -157,17 +157,3 @@ struct GradeOptions {
         }
     }
 }
-
-extension Arguments {
-    /// Takes `--name N`.
-    /// - Throws: if it is no number within the bounds.
-    mutating func number(_ name: String, in bounds: ClosedRange<Int>) throws -> Int? {
-        guard let text = try option(name) else { return nil }
-        guard let number = Int(text), bounds.contains(number) else {
-            throw CommandError(
-                "\(name) \(text) is not understood; write a number from \(bounds.lowerBound) to \(bounds.upperBound).",
-                status: 2)
-        }
-        return number
-    }
-}

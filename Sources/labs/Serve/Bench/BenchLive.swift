@@ -4,8 +4,8 @@ import LiveSupport
 
 /// `labs bench-live`: measures real clusters of the solution.
 func benchLive(_ arguments: inout Arguments) throws -> Int32 {
-    let rounds = try arguments.integer("--rounds", in: 1...99) ?? 3
-    let writes = try arguments.integer("--writes", in: 1000...100_000_000) ?? 1_000_000
+    let rounds = try arguments.number("--rounds", in: 1...99) ?? 3
+    let writes = try arguments.number("--writes", in: 1000...100_000_000) ?? 1_000_000
     let prediction = try arguments.option("--prediction").map(DelayedWorkloads.prediction(in:)) ?? [:]
     let plot = try arguments.option("--svg")
     let all = ["etcd", "steady", "ycsb"]

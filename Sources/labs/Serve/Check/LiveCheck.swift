@@ -30,7 +30,7 @@ struct LiveCheck {
         guard status == 1 else { return status }
         // A page of a long history is large, so only a violation gets one.
         arguments = Arguments([history, "--budget", "1000000000", "--html", page])
-        _ = CheckedFile(history, try CheckOptions(&arguments))
+        try checkSilently(history, &arguments)
         print("The violation as a page: \(page)")
         return status
     }

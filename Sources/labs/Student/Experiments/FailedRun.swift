@@ -3,12 +3,12 @@ import Foundation
 import Simulation
 
 /// A run that failed, and the means to make it again with other choices.
-final class FailedRun {
+package final class FailedRun {
     /// `Target.Class/method`.
     let test: String
     let seed: UInt64
     /// What came of it, with the choices that it made.
-    let original: Outcome
+    package let original: Outcome
     let failure: Outcome.Failure
     private let bundle: String
     private let pool: ExperimentPool
@@ -40,7 +40,7 @@ final class FailedRun {
     ///   - bundle: the built graders.
     /// - Returns: nil if it passes; then that is said.
     /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
-    init?(of test: String, seed: UInt64, in bundle: String, _ note: ProgressNote) throws {
+    package init?(of test: String, seed: UInt64, in bundle: String, _ note: ProgressNote) throws {
         (self.test, self.seed, self.bundle, self.note) = (test, seed, bundle, note)
         note.say("running \(test)")
         pool = ExperimentPool(bundle: bundle, test: test)
@@ -89,7 +89,7 @@ final class FailedRun {
     /// Makes the run smaller.
     /// - Returns: the smallest run that breaks the same rule, and what came of it when it was made once more, with its
     ///   last events.
-    func shrink() throws -> (smallest: Shrinker.Run, outcome: Outcome) {
+    package func shrink() throws -> (smallest: Shrinker.Run, outcome: Outcome) {
         var shrinker = Shrinker(seed: seed, original: original, run: run)
         let smallest = try shrinker.shrink()
         // As whoever replays it will see it.

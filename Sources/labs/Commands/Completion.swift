@@ -2,33 +2,45 @@ import Foundation
 
 /// `labs completion`: scripts that complete commands, options and labs in bash and zsh.
 enum Completion {
+    static let help: String =
+        "To complete commands, options and labs in your shell, add source <(labs completion bash) to its start-up file. "
+        + "For zsh, write zsh instead of bash."
+
     /// - Throws: `CommandError` if the shell is not known.
-    static func answer(_ arguments: inout Arguments, kit: String?) throws -> String {
+    static func script(_ arguments: inout Arguments) throws -> String {
         let shell = arguments.next()
         try arguments.finish()
         switch shell {
         case "bash": return bash
         case "zsh": return zsh
-        // The scripts ask for these each time, because they differ from kit to kit.
-        case "labs": return CourseParts.names(in: try KitSearch(option: kit).kit()).joined(separator: "\n")
         default: throw CommandError("name a shell: labs completion bash, or labs completion zsh.", status: 2)
         }
     }
 
-    private static let commands: [String] = Tool.allCases.flatMap(\.commands)
-    private static let firstWords: String = (commands + ["completion", "help", "--help", "--version", "--kit"])
-        .joined(separator: " ")
+    private static let commands: String = Command.all.map(\.name).joined(separator: " ")
 
-    /// The body of a `case` that sets `choices` for each command, from its help text.
+    /// The body of a `case` that sets `choices` for each command.
     private static var choices: String {
-        let branches = commands.map { command in
-            let words = help(for: command).split { !$0.isLetter && $0 != "-" }.map(String.init)
-            let options = Set(words.filter { $0.hasPrefix("--") } + ["--help", "--kit"]).sorted()
-            let labs = words.contains("LAB") ? " $(labs completion labs 2>/dev/null)" : ""
-            return "        \(command)) choices=\"\(options.joined(separator: " "))\(labs)\" ;;"
+        let branches = Command.all.map { command in
+            let options = (command.options + Command.common).filter { $0.help != nil }.map(\.name).sorted()
+            // The scripts ask for the labs each time, because they differ from kit to kit.
+            let takesLab = (command.forms + command.options.map(\.form)).contains { $0.contains("LAB") }
+            let labs = takesLab ? " $(labs completion labs 2>/dev/null)" : ""
+            return (command.name, options.joined(separator: " ") + labs)
         }
-        return (branches + ["        completion) choices=\"bash zsh\" ;;", "        *) choices=\"\(firstWords)\" ;;"])
-            .joined(separator: "\n")
+        let others = [
+            ("completion", "bash zsh"), ("help", "\(commands) variables"),
+            ("*", "\(commands) completion help --help --version --kit"),
+        ]
+        return (branches + others).map { "        \($0)) choices=\"\($1)\" ;;" }.joined(separator: "\n")
+    }
+
+    /// The pattern of a `case` for the options whose value is a path.
+    private static var pathOptions: String {
+        let options = (Command.all.flatMap(\.options) + Command.common).filter {
+            ["FILE", "DIR", "OUT", "BUNDLE"].contains($0.value)
+        }
+        return Set(options.map(\.name)).sorted().joined(separator: " | ")
     }
 
     private static var bash: String {
@@ -43,7 +55,7 @@ enum Completion {
             esac
             # Without a match, bash offers file names.
             case ${COMP_WORDS[COMP_CWORD - 1]} in
-                --kit | --solution | --class | --hidden | --with | --to) choices= ;;
+                \(pathOptions)) choices= ;;
             esac
             mapfile -t COMPREPLY < <(compgen -W "$choices" -- "${COMP_WORDS[COMP_CWORD]}")
         }

@@ -1,0 +1,63 @@
+extension Command {
+    static let forGrading: [Command] = [grade, merge]
+
+    private static let grade: Command = Command(
+        name: "grade", tool: .instructor, summary: "Grade a submission or a class in a sandbox",
+        forms: ["[LAB...] --solution DIR", "[LAB...] --class DIR --to OUT"],
+        details: """
+            Grades one submission or a whole class. Without LAB, it grades all labs of the course. Submitted code runs \
+            in a sandbox, and a separate process computes the score. Grading a class resumes where it stopped, and \
+            writes OUT/scores.csv and a report for each student in OUT/reports. See Sources/Docs/grading.md.
+            """,
+        options: [
+            Option("--solution DIR", "Grade this submission."),
+            Option("--class DIR", "Grade each submission in this folder."),
+            Option("--to OUT", "Write the class's grades into this folder."),
+            Option("--out FILE", "Write one submission's report here, again after each test."),
+            Option(
+                "--format FORMAT",
+                "text (the default), json, junit, gradescope, classroom50, prairielearn or autolab."),
+            Option("--seeds N", "Run each test with this many new random seeds (default 10)."),
+            Option("--seeds-file FILE", "Use the seeds in this file, which is created if it does not exist."),
+            Option("--hidden DIR", "Also run the hidden tests in this folder. May be repeated."),
+            Option(
+                "--hidden-tells rule|name|points",
+                "Show students the name of a hidden test and what failed (the default), its name, or only points."),
+            Option("--safety-cap PERCENT", "The most that a lab can earn if a run violates safety (default 75)."),
+            Option(
+                "--points-by-rate",
+                """
+                Give partial points. If p of n runs pass, a test worth w earns w * (2p - n) / n, rounded down and at \
+                least 0. The default is then 200 seeds.
+                """),
+            Option("--strict", "Exit with status 1 unless every test passes."),
+            Option("--shard K/N", "Grade the Kth of N shares of the class. Give every machine the same seeds file."),
+            Option("--jobs N", "Run this many processes (default: one for each core)."),
+            Option("--build-seconds N", "The time limit for building a submission (default 300)."),
+            Option("--minutes N", "The time limit for running its tests (default 10, or 60 with --isolate)."),
+            Option("--allow NAME", "Let the static check accept this name; all turns the check off. May be repeated."),
+            Option("--require-sandbox", "Refuse to grade without the full sandbox."),
+            Option(
+                "--isolate",
+                """
+                Give each server its own process, so that no submitted code runs where results are made. This is \
+                slower, and not every lab supports it.
+                """),
+            Option("--home DIR", "Build here (default .build/grade in the kit)."),
+            Option("--allow-untested-compiler", "Accept a Swift version that Quorum was not tested with."),
+        ],
+        statuses: """
+            0 graded, 1 a test failed (with --strict), 2 wrong usage, 3 the submission does not build, 5 it was \
+            refused.
+            """)
+
+    private static let merge: Command = Command(
+        name: "merge", tool: .instructor, summary: "Combine the grades from several machines",
+        forms: ["FOLDER... --to OUT"],
+        details: """
+            Combines the folders that labs grade --shard wrote on several machines.
+            """,
+        options: [
+            Option("--to OUT", "Write the combined grades into this folder.")
+        ])
+}

@@ -1,0 +1,130 @@
+extension Command {
+    static let forMaintainers: [Command] = [
+        zoo, mutants, cheats, requirements, determinism, instructions, bench, benchLive,
+    ]
+
+    private static let zoo: Command = Command(
+        name: "zoo", tool: .maintainer, summary: "Test the graders against bugs and correct alternatives",
+        forms: ["FOLDER..."],
+        details: """
+            Applies each variant in a folder, such as Tests/Lab2Raft/Bugs, to a copy of the reference, and runs its \
+            lab's graders. A bug must be caught, and a correct alternative must pass. Results are kept in .build/zoo \
+            until the variant, the reference or the graders change, so an interrupted run resumes.
+            """,
+        options: [
+            Option("--only NAME", "Take only this variant."),
+            Option("--quick", "Run the test that a bug names, and the others only if that one passes."),
+            Option("--shrink", "Also shrink the run that caught each bug."),
+            Option("--release", "Build in release mode, for many seeds."),
+            Option("--afresh", "Ignore the results that were kept."),
+            Option("--check", "Only check that each variant applies."),
+            Option("--to DIR", "Only write each variant as a solution, into DIR/NAME."),
+            Option("--bugs DIR", nil),
+            .json,
+        ])
+
+    private static let mutants: Command = Command(
+        name: "mutants", tool: .maintainer, summary: "Test the graders against every small change to the reference",
+        forms: ["LAB", "FOLDER --list"],
+        details: """
+            Builds all mutants of a lab's reference into one program, and runs the graders against each with one seed. \
+            It fails if a mutant survives that the lab's MUTANTS.md does not explain. An interrupted run resumes.
+            """,
+        options: [
+            Option("--list", "Only list the mutants."),
+            Option("--only TEXT", "Take only the mutants whose file or change contains this text."),
+            Option("--unexplained", "Leave out the survivors that are explained."),
+            Option("--seeds N", "Run unexplained survivors with this many seeds (default 10)."),
+            Option("--graders LAB", "Run only this lab's tests."),
+            .json,
+        ])
+
+    private static let cheats: Command = Command(
+        name: "cheats", tool: .instructor, summary: "Test the sandbox against hostile submissions",
+        forms: ["FOLDER"],
+        details: """
+            Grades the submissions in a folder such as Tests/Project/Cheats. Each is a patch to the skeleton or the \
+            reference. A hostile one must not earn more than it deserves or leave anything behind, and an honest one \
+            must earn all points.
+            """,
+        options: [
+            Option("--only NAME", "Take only this submission."),
+            Option("--without-screen", "Skip the static check, to test the other layers."),
+            Option(
+                "--isolate",
+                """
+                Give each server its own process, so that no submitted code runs where results are made. This is \
+                slower, and not every lab supports it.
+                """),
+            Option("--home DIR", "Build here (default .build/grade in the kit)."),
+        ])
+
+    private static let requirements: Command = Command(
+        name: "requirements", tool: .maintainer, summary: "Check the requirements, and generate their tables",
+        forms: ["[LAB] --graders BUNDLE"],
+        details: """
+            Checks that every test, kind of failure and bound of a lab belongs to a requirement and the other way \
+            round, that the lab's page shows them, and that no published profile has changed.
+            """,
+        options: [
+            .graders,
+            Option("--write", "Bring the pages' tables up to date. They follow the course file."),
+            Option("--audit FILE", "Take the bounds from a run with LAB_AUDIT=FILE, instead of running the tests."),
+            Option("--publish PROFILE", "Record the tests and points of a profile's new version."),
+        ])
+
+    private static let determinism: Command = Command(
+        name: "determinism", tool: .maintainer, summary: "Check that runs repeat exactly",
+        forms: ["--graders BUNDLE"],
+        details: """
+            Repeats pairs of a test and a seed, each in a new process while the other cores are kept busy, and \
+            compares their digests.
+            """,
+        options: [
+            .graders,
+            Option("--lab LAB", "Take only this lab."),
+            Option("--pairs N", "Repeat this many pairs (default 200)."),
+        ])
+
+    private static let instructions: Command = Command(
+        name: "instructions", tool: .maintainer, summary: "Count the instructions of fixed runs",
+        forms: ["--graders BUNDLE"],
+        details: """
+            Counts the instructions of fixed runs with valgrind. It fails if a run takes over 5 % more than its lab's \
+            instructions.json records.
+            """,
+        options: [
+            .graders,
+            Option("--lab LAB", "Take only this lab."),
+            Option("--write", "Record the new counts."),
+        ])
+
+    private static let bench: Command = Command(
+        name: "bench", tool: .bench, summary: "Measure the simulator",
+        forms: [""],
+        details: """
+            Measures the speed of the simulator and of the linearizability checker, with the solution that labs was \
+            built with. QUORUM_HISTORIES=FOLDER adds real histories.
+            """,
+        options: [
+            Option("--lab LAB", "Run this lab's own benchmark instead."),
+            Option("--floor", "Measure only the least that an RPC can cost."),
+            Option("--html FILE", "Write a page with plots."),
+            .json,
+            Option("--graders BUNDLE", "Also time these built graders."),
+        ])
+
+    private static let benchLive: Command = Command(
+        name: "bench-live", tool: .serve, summary: "Measure real clusters",
+        forms: ["[etcd | steady | ycsb]"],
+        details: """
+            Measures real clusters of the solution: side by side with etcd, for memory and disk use over many writes, \
+            and under YCSB workloads with a delay. Name one part to run only that.
+            """,
+        options: [
+            Option("--rounds N", "Alternate with etcd this many times (default 3)."),
+            Option("--writes N", "The number of writes for steady (default 1000000)."),
+            Option("--prediction FILE", "Show the simulator's figures, from labs bench --json, beside the real ones."),
+            Option("--svg FILE", "Plot the comparison with etcd."),
+        ])
+}

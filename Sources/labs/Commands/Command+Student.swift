@@ -1,0 +1,175 @@
+extension Command {
+    static let forStudents: [Command] = [replay, why, shrink, soak, compare, watch, pack, check, serve]
+
+    private static let replay: Command = Command(
+        name: "replay", tool: .student, summary: "Show one run of a test, as text or as a timeline",
+        forms: ["TEST", "FILE"],
+        details: """
+            Runs one seed of a test and prints the whole run, with a column for each server, whether it passes or \
+            fails. FILE is the record of a run, or a run file that labs shrink or labs soak wrote.
+            """,
+        options: [
+            Option("--seed S", "Run this seed (default 1)."),
+            Option("--html OUT", "Write the run as a timeline for the browser."),
+            Option("--levels L,...", "Print only these kinds of event: faults, roles, messages, log, notes, clients."),
+            Option("--server S0,...", "Print only the events of these servers."),
+            Option("--term N", "Print only the events of this term."),
+            Option("--index N", "Print only the events about this log index."),
+            Option("--text WORDS", "Print only the events that contain this text."),
+            Option("--around TIME", "Print only the quarter of a second around a time, such as 12.3s."),
+            Option("--from TIME", "Start at this time."),
+            Option("--to TIME", "Stop at this time."),
+            Option("--last N", "Print only the last N events."),
+            Option("--trace OUT", "Write the record of the run."),
+            Option("--shiviz OUT", "Write a log for ShiViz."),
+            Option("--perfetto OUT", "Write a trace for Perfetto."),
+            .graders,
+        ],
+        statuses: "0 the run passed, 1 it failed, 2 wrong usage, 3 the code does not build.")
+
+    private static let why: Command = Command(
+        name: "why", tool: .student, summary: "Find the moment at which a failed run went wrong",
+        forms: ["TEST --seed S"],
+        details: """
+            Repeats a failed run up to some moment, and continues it many times with other delays, timeouts and \
+            message losses. It reports the moment after which every continuation fails, and any earlier step that made \
+            the failure much more likely. The mistake is usually at one of the two.
+            """,
+        options: [
+            Option("--seed S", "The seed that fails."),
+            Option("--html OUT", "Write the timeline, with the share of failing continuations plotted above it."),
+            .graders,
+        ],
+        statuses: "0 done, 1 the run passes, 2 wrong usage, 3 the code does not build.")
+
+    private static let shrink: Command = Command(
+        name: "shrink", tool: .student, summary: "Make a failed run as short as possible",
+        forms: ["TEST --seed S"],
+        details: """
+            Searches for the smallest run that fails in the same way, by deleting and lowering the run's random \
+            choices. If an invariant was violated, it also leaves out servers, commands, faults and waits. Replay the \
+            result with LAB_REPLAY=FILE swift test, or with labs replay FILE.
+            """,
+        options: [
+            Option("--seed S", "The seed that fails."),
+            Option("--to FILE", "Write the run here (default .labs/runs/TEST.json)."),
+            .graders,
+        ],
+        statuses: "0 done, 1 the run passes, 2 wrong usage, 3 the code does not build.")
+
+    private static let soak: Command = Command(
+        name: "soak", tool: .student, summary: "Run many seeds to find rare failures",
+        forms: ["[LAB | TEST]"],
+        details: """
+            Runs many seeds of each test on all cores, and reports how often each test failed, with Wilson's 95 % \
+            confidence interval. A test stops after 50 failures. Ctrl-C prints the results so far.
+            The shortest run of each distinct failure is kept in .labs/failures. The next soak tries those runs first, \
+            and labs replay FILE shows one.
+            """,
+        options: [
+            Option("--seeds N", "Run this many seeds (default 2000)."),
+            Option("--lab LAB", nil),
+            .graders,
+        ],
+        statuses: """
+            0 nothing failed, 1 a run failed or memory grew with the seeds, 2 wrong usage, 3 the code does not build.
+            """)
+
+    private static let compare: Command = Command(
+        name: "compare", tool: .student, summary: "Compare your solution with another one",
+        forms: ["LAB", "TEST --seed S"],
+        details: """
+            Runs the same tests and seeds with two solutions, and shows their points, times, messages and bytes side \
+            by side. Where yours takes more than 1.5 times as much and the difference matters, it suggests a cause. \
+            With --seed, it draws both runs of one test in one timeline.
+            """,
+        options: [
+            Option("--with DIR", "Compare with this solution (default: the reference, which a student release lacks)."),
+            Option("--seeds N", "Run this many seeds (default 10)."),
+            Option("--seed S", "Compare the two runs of this seed."),
+            Option("--html OUT", "Write a page (with --seed, the default is compare.html)."),
+            .json,
+            .graders,
+        ],
+        statuses: """
+            0 nothing is much worse, 1 something is or the run failed, 2 wrong usage, 3 the code does not build.
+            """)
+
+    private static let watch: Command = Command(
+        name: "watch", tool: .student, summary: "Build and test again whenever you save a file",
+        forms: ["LAB"],
+        details: """
+            Builds and tests again whenever a file of the solution is saved, starting with the tests that failed. One \
+            screen shows the points and the failures. Ctrl-C ends it.
+            """,
+        options: [
+            Option("--seeds N", "Run this many seeds (default 10)."),
+            .graders,
+        ],
+        statuses: "0 all tests passed at the end, 1 some did not, 2 wrong usage.")
+
+    private static let pack: Command = Command(
+        name: "pack", tool: .instructor, summary: "Make the archive that you hand in",
+        forms: ["[LAB...]"],
+        details: """
+            Packs the Swift files of your labs into an archive, and warns about anything that grading would refuse.
+            """,
+        options: [
+
+        ])
+
+    private static let check: Command = Command(
+        name: "check", tool: .check, summary: "Check whether recorded histories are linearizable",
+        forms: ["FILE..."],
+        details: """
+            Checks whether each history is linearizable, and explains a violation in words or as a timeline. It reads \
+            the history.edn, history.txt and jepsen.log files of Jepsen and Maelstrom, the same events as JSON, and \
+            JSON lines. Sources/Docs/histories.md describes the formats.
+            """,
+        options: [
+            Option("--model cas-register|key-value", "Require this model (default: recognised from the file)."),
+            Option("--keys independent|single", "Read a value [a b] as [key value], or as one value."),
+            Option("--initial VALUE", "What a register holds at first (default nil)."),
+            Option("--nil-reads value|unknown", "With unknown, ignore reads of nil, as Knossos does."),
+            Option("--budget N", "Give up after this many steps (default 10000000)."),
+            Option("--format text|json", "With json, print one object for each file."),
+            Option("--html OUT", "Write a timeline. For several files, OUT is a folder."),
+        ],
+        statuses: """
+            0 all are linearizable, 1 one is not, 2 wrong usage or a malformed file, 4 undecided. With several files, \
+            2 comes before 1, and 1 before 4.
+            """)
+
+    private static let serve: Command = Command(
+        name: "serve", tool: .serve, summary: "Run your solution as a real database",
+        forms: ["LAB", "LAB --id N --peers HOST:PORT,...", "LAB --check"],
+        details: """
+            Builds the solution in release mode and runs it as a database that speaks the Redis protocol. The first \
+            form starts a cluster on loopback until Ctrl-C. The second runs one member of a cluster; off loopback it \
+            needs both secrets, and its traffic is not encrypted. The third kills, pauses and restarts the servers of \
+            a temporary cluster while clients run, and checks that their history is linearizable.
+            Sources/Docs/serving.md lists the labs that can be served and the options that each adds, such as \
+            --max-raft-state BYTES and --reads MODE.
+            """,
+        options: [
+            Option("--servers N", "Start this many servers (default 3)."),
+            Option("--port P", "Start at this port (default 7400; 0 picks free ports)."),
+            Option("--data DIR", "Keep the data here (default: under .labs/serve)."),
+            Option("--restart TIME", "Restart a killed server after this time (default 10s)."),
+            Option("--no-restart", "Leave a killed server down."),
+            Option("--id N", "Run this member, counted from 0."),
+            Option("--peers HOST:PORT,...", "The addresses of all members."),
+            Option("--cluster NAME", "The cluster's name (default: the list of peers)."),
+            Option("--secret-file FILE", "The secret that the members share."),
+            Option("--password-file FILE", "The password that clients must give."),
+            Option("--check", "Test a temporary cluster under faults."),
+            Option("--minutes N", "Test for this long (default 1)."),
+            Option("--delay TIME", "Delay each message."),
+            Option("--timeout TIME", "Fail a command after this time (default 5s)."),
+            Option("--verbose", "Print what the servers write with node.log."),
+        ],
+        statuses: """
+            0 stopped or linearizable, 1 a failure or a violation, 2 wrong usage, 3 the code does not build, 4 \
+            undecided, 5 the solution is unfinished.
+            """, hasLabOptions: true)
+}

@@ -1,0 +1,85 @@
+import GradePolicy
+
+/// The declaration of a command. Help, completion, the reference page and the check of its options all come from it.
+package struct Command: Sendable {
+    /// Runs a command, and returns its exit status.
+    package typealias Body = @Sendable (inout Arguments) throws -> Int32
+
+    /// An option that a command accepts.
+    package struct Option: Sendable {
+        package let name: String
+        /// What its value is called, such as `FILE`, or its choices, such as `text|json`. Nil for a flag.
+        let value: String?
+        /// Nil for a deprecated option, which works but is not shown.
+        let help: String?
+
+        /// - Parameter form: `--name` or `--name VALUE`.
+        init(_ form: String, _ help: String?) {
+            let words = form.split(separator: " ").map(String.init)
+            (name, value, self.help) = (words[0], words.dropFirst().first, help)
+        }
+
+        var form: String { ([name] + (value.map { [$0] } ?? [])).joined(separator: " ") }
+    }
+
+    package let name: String
+    package let tool: Tool
+    /// One short line for `labs help`.
+    let summary: String
+    /// The ways to call it, without `labs NAME` and without the options that are not required.
+    let forms: [String]
+    /// Paragraphs, each on one line.
+    let details: String
+    package let options: [Option]
+    /// What each exit status means.
+    var statuses: String?
+    /// Whether a lab can add options of its own.
+    var hasLabOptions: Bool = false
+
+    package static let all: [Command] = forStudents + forInstructors + forMaintainers
+
+    /// The options that every command accepts.
+    static let common: [Option] = [
+        Option(
+            "--kit DIR",
+            "Use the kit in this folder. The default is the kit around the current folder, or else the one that labs "
+                + "was installed or built with."),
+        Option("--profile mit|standard|strict", "Score by this profile, as LAB_PROFILE does."),
+        Option("--help", "Describe the command."),
+    ]
+
+    /// - Throws: `CommandError` that suggests the nearest command, if none has this name.
+    package static func named(_ name: String) throws -> Command {
+        if let command = all.first(where: { $0.name == name }) { return command }
+        let suggestion = (all.map(\.name) + ["completion", "help", "--version"]).suggestion(for: name)
+        throw CommandError("there is no command '\(name)'.\(suggestion) Run labs help for a list.", status: 2)
+    }
+
+    /// Refuses an option that is not declared, before time goes into building the tool.
+    func check(_ words: [String]) throws {
+        guard !hasLabOptions else { return }
+        let known = options + Self.common
+        var words = words[...]
+        while let word = words.popFirst() {
+            guard word.hasPrefix("--") else { continue }
+            guard let option = known.first(where: { $0.name == word }) else {
+                let spaced = known.first { $0.value != nil && word.hasPrefix("\($0.name)=") }
+                let advice =
+                    spaced.map { " Write '\($0.form)', with a space." } ?? known.map(\.name).suggestion(for: word)
+                throw CommandError(
+                    "'\(word)' is not an option of labs \(name).\(advice) Run labs help \(name) for a list.", status: 2)
+            }
+            if option.value != nil { _ = words.popFirst() }
+        }
+    }
+}
+
+/// A program that holds some of the commands. `Package.swift` builds it when `LAB_TOOL` names it.
+package enum Tool: String, Sendable {
+    case student, check, serve, instructor, maintainer, bench
+}
+
+extension Command.Option {
+    static let graders: Self = Self("--graders BUNDLE", "Use these built graders, such as .build/debug/*.xctest.")
+    static let json: Self = Self("--json FILE", "Also write the results as JSON.")
+}

@@ -1,0 +1,58 @@
+/// What `labs help` prints.
+enum Help {
+    private static let width: Int = 80
+
+    /// - Parameter topic: a command, `variables`, or `--markdown` for the reference page. Nil for the overview.
+    static func text(on topic: String?) throws -> String {
+        switch topic {
+        case nil, "help", "--help": overview
+        case "--markdown": ReferencePage.text
+        case "variables": table(Variable.all.map { ($0.example, $0.help) }, column: 26).joined(separator: "\n")
+        case "completion": "usage: labs completion bash|zsh\n\n" + wrapped(Completion.help).joined(separator: "\n")
+        case let name?: text(of: try Command.named(name))
+        }
+    }
+
+    private static var overview: String {
+        func list(_ commands: [Command]) -> [String] { table(commands.map { ($0.name, $0.summary) }, column: 11) }
+        let maintainers = wrapped("For maintainers: " + Command.forMaintainers.map(\.name).joined(separator: ", "))
+        let lines = [
+            ["usage: labs COMMAND [OPTION...]", "", "For students:"], list(Command.forStudents),
+            ["For instructors:"], list(Command.forInstructors), maintainers,
+            ["", "More: labs help COMMAND, labs help variables, labs help completion"],
+        ]
+        return lines.joined().joined(separator: "\n")
+    }
+
+    private static func text(of command: Command) -> String {
+        let usage = command.forms.enumerated().map { index, form in
+            "\(index == 0 ? "usage:" : "      ") labs \(command.name) \(form)\(form.isEmpty ? "" : " ")[OPTION...]"
+        }
+        let options = (command.options + Command.common).compactMap { option in option.help.map { (option.form, $0) } }
+        let paragraphs =
+            [usage] + command.details.split(separator: "\n").map { wrapped(String($0)) }
+            + [["Options:"] + table(options, column: 24)]
+            + (command.statuses.map { [wrapped("Exit status: \($0)")] } ?? [])
+        return paragraphs.map { $0.joined(separator: "\n") }.joined(separator: "\n\n")
+    }
+
+    /// Two columns. A name that is too long for the first gets a line of its own.
+    private static func table(_ rows: [(name: String, text: String)], column: Int) -> [String] {
+        rows.flatMap { name, text -> [String] in
+            var lines = wrapped(text, indent: column)
+            guard name.count + 4 <= column else { return ["  " + name] + lines }
+            lines[0] = "  " + name + lines[0].dropFirst(name.count + 2)
+            return lines
+        }
+    }
+
+    private static func wrapped(_ text: String, indent: Int = 0) -> [String] {
+        text.split(separator: " ").reduce(into: []) { lines, word in
+            if let last = lines.last, last.count + 1 + word.count <= width {
+                lines[lines.count - 1] += " " + word
+            } else {
+                lines.append(String(repeating: " ", count: indent) + word)
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+/// An environment variable that users may set.
+struct Variable {
+    /// Its name with a value, such as `LAB_SEEDS=1000`.
+    let example: String
+    let help: String
+
+    private init(_ example: String, _ help: String) {
+        (self.example, self.help) = (example, help)
+    }
+
+    static let all: [Variable] = [
+        Variable("LAB_SEED=0x2a", "Runs exactly this seed."),
+        Variable("LAB_SEEDS=1000", "Runs seeds 1 to 1000. The default is 10, or the course's number."),
+        Variable("LAB_REPLAY=FILE", "Runs exactly the run in a file that labs shrink or labs soak wrote."),
+        Variable("LAB_ONLY=Lab2", "Builds only this lab or part, and what it needs. Separate several with commas."),
+        Variable(
+            "LAB_SOLUTION=DIR",
+            """
+            Grades this folder inside the package instead of Labs. The value reference selects the reference solution.
+            """),
+        Variable(
+            "LAB_PROFILE=mit",
+            "Scores by this profile: mit, standard or strict. The default is standard, or the course's profile."),
+        Variable(
+            "LAB_SAFETY_CAP=60",
+            """
+            Sets the percentage of a lab's points that an unsafe solution can earn. The default is 75, or the course's \
+            cap.
+            """),
+        Variable("LAB_COURSE=FILE", "Reads this course file instead of course.ini. The value none ignores the course."),
+        Variable(
+            "LAB_JOBS=1",
+            """
+            Uses at most this many processes. The default is one for each core. With 1, you see all that your code \
+            prints.
+            """),
+        Variable("LAB_FAILURES=1", "Skips a test's remaining seeds once this many have failed."),
+        Variable(
+            "LAB_RERUNS=10",
+            """
+            Runs this many seeds of each test twice, and fails if the two runs differ. Long runs are exempt. The \
+            default is 1.
+            """),
+        Variable(
+            "LAB_EVENTS=1",
+            "Shows the last 30 events of each test's first seed, even if it passes. LAB_EVENTS=200 shows 200."),
+        Variable("LAB_PICTURES=DIR", "Writes the timeline of each failed run into this folder."),
+        Variable("LAB_TRACE=DIR", "Writes the record of each run into this folder."),
+        Variable("LAB_RESULTS=FILE", "Appends one JSON object for each run to this file."),
+        Variable(
+            "LAB_WATCHDOG=30", "Sets the real seconds for which one step may block the thread. The default is 10."),
+        Variable("LAB_AUDIT=FILE", "Appends the bounds that the tests enforce, for labs requirements."),
+    ]
+}

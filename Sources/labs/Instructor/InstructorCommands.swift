@@ -1,0 +1,7 @@
+@_exported import CommandSupport
+
+/// The bodies of the commands in this module, by name.
+package let instructorCommands: [String: Command.Body] = [
+    "grade": grade, "merge": Command.succeeding(merge), "release": Command.succeeding(release),
+    "cheats": Command.succeeding(cheats),
+]

@@ -1,0 +1,31 @@
+// The entry of every tool that the launcher starts. The manifest defines the name of each module that the tool holds.
+
+import CommandSupport
+
+var bodies: [[String: Command.Body]] = []
+#if StudentCommands
+    import StudentCommands
+    bodies.append(studentCommands)
+#endif
+#if CheckCommands
+    import CheckCommands
+    bodies.append(checkCommands)
+#endif
+#if ServeCommands
+    import ServeCommands
+    bodies.append(serveCommands)
+#endif
+#if InstructorCommands
+    import InstructorCommands
+    bodies.append(instructorCommands)
+#endif
+#if MaintainerCommands
+    import MaintainerCommands
+    bodies.append(maintainerCommands)
+#endif
+#if BenchCommands
+    import BenchCommands
+    bodies.append(benchCommands)
+#endif
+
+exit { try Command.run(CommandLine.arguments.dropFirst(), with: bodies) }

@@ -1,0 +1,4 @@
+@_exported import CheckCommands
+
+/// The bodies of the commands in this module, by name.
+package let serveCommands: [String: Command.Body] = ["serve": serve, "bench-live": benchLive]

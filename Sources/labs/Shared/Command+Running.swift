@@ -1,0 +1,22 @@
+import GradePolicy
+
+extension Command {
+    /// Runs the command that the first word names.
+    /// - Parameter bodies: the commands of each module in this program.
+    package static func run(_ words: some Sequence<String>, with bodies: [[String: Body]]) throws -> Int32 {
+        var arguments = Arguments(words)
+        try Profile.choose(from: &arguments)
+        guard let name = arguments.next(), let body = bodies.compactMap({ $0[name] }).first else {
+            throw CommandError("this program is a part of labs. Run labs help.", status: 2)
+        }
+        return try body(&arguments)
+    }
+
+    /// The body of a command whose status is 0 unless it throws.
+    package static func succeeding(_ body: @escaping @Sendable (inout Arguments) throws -> Void) -> Body {
+        { arguments in
+            try body(&arguments)
+            return 0
+        }
+    }
+}

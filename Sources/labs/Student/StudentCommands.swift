@@ -1,0 +1,6 @@
+@_exported import GraderProcesses
+
+/// The bodies of the commands in this module, by name.
+package let studentCommands: [String: Command.Body] = [
+    "replay": replay, "why": why, "shrink": shrink, "soak": soak, "compare": compare, "watch": watch,
+]

@@ -1,46 +1,50 @@
 import Lab2Raft
 import LabKit
 
-/// A server of a cluster whose members change. The hand-out of Lab 7 is the guide.
+/// A server in a cluster whose membership can change. See Sources/Lab7Membership/HANDOUT.md#the-interface.
 ///
-/// What Raft must know for that goes into your own Raft, best into new files beside it, so that Lab 2 stays as it is:
+/// Most of the work extends your own Raft. Put it in new files, so that your Lab 2 code stays easy to read:
 ///
 ///     Labs/Lab2Raft/Voters+Quorum.swift    extension Voters { public func isQuorum(…) -> Bool { … } }
 ///     Labs/Lab2Raft/Raft+Membership.swift  extension Raft { public func propose(…) -> ProposalAnswer { … } }
 public actor MemberServer: MemberPeer {
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
-    /// The Raft server inside.
+    /// This server's Raft instance.
     public nonisolated let raft: Raft
     private let first: Membership
 
-    /// Creates a server, new or restarted.
+    /// Creates a new server, or restarts one from the state on its disk.
     public init(node: Node, peers: [Peer], me: Int, first: Membership, apply: @escaping Apply) {
         self.node = node
         self.first = first
         raft = Raft(node: node, peers: peers, me: me, apply: apply)
-        // 7A: tell Raft who takes part, before anything else. Both actors live on one node, so that you need not wait:
-        // raft.assumeIsolated { $0.… }
+        // 7A: Give Raft the initial membership before it runs. Both actors are on the same node, so you can call Raft
+        // without `await`, inside `raft.assumeIsolated`. See
+        // Sources/Lab7Membership/HANDOUT.md#step-1-count-quorums-in-one-place.
     }
 
-    /// The server's life is Raft's.
+    /// Runs Raft until the server crashes.
     public func run() async throws { try await raft.run() }
 
-    /// The membership that this server goes by.
+    /// The membership that this server currently uses.
     public func membership() -> MembershipEntry {
-        // 7A: the last one in Raft's log.
+        // 7A: Return the last membership in Raft's log, whether or not it is committed (requirement 7A.2).
         MembershipEntry(index: 0, membership: first)
     }
 
-    /// Asks for other members.
+    /// Asks this server to append a membership to its log.
     public func propose(_ membership: Membership, after index: Int) -> ProposalAnswer {
         node.log("begin here (Lab 7A): propose(_:after:) changes no members yet")
-        // 7A: if this server leads and may do so, it appends an entry, and goes by it at once.
+        // 7A: If this server is the leader and the change is allowed, append the entry and use it immediately. See
+        // Sources/Lab7Membership/HANDOUT.md#step-2-keep-the-membership-in-the-log.
         return .notLeader
     }
 
-    /// Leads the cluster to other members.
+    /// Moves the cluster to the membership `goal`, in as many steps as necessary.
     public func change(to goal: Membership) {
-        // 7A: one proposal after the other, until they are there. The test doesn't wait: begin a task, but not two.
+        // 7A: Propose one membership after another until the goal is reached. This method must return immediately, so
+        // do the work in a task, and never run two such tasks. See
+        // Sources/Lab7Membership/HANDOUT.md#step-6-reach-any-goal.
     }
 }

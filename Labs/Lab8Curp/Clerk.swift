@@ -1,22 +1,23 @@
 import LabKit
 
-/// A client's way to the store: it asks the leader and all witnesses at once, and again, until it has a result.
+/// The client of the store. It sends each command to the leader and all witnesses at once, and retries until it has a
+/// result.
 public actor Clerk: CurpClerk {
-    /// How long to wait for a server. A leader that is cut off from the others would let us wait for ever.
+    /// The RPC timeout. Without one, a partitioned leader could keep the clerk waiting forever.
     private static let patience = Duration.milliseconds(400)
-    /// How long to wait before all are asked again.
+    /// The delay before a retry.
     private static let pause = Duration.milliseconds(20)
 
     /// The client's machine.
     public nonisolated let node: Node
     private let servers: [Peer]
-    /// Drawn from so many numbers that no two clerks have the same.
+    /// A random 64-bit number, so two clerks are very unlikely to have the same ID.
     private let id: UInt64
     private var sequence = 0
-    /// Whom to ask when nobody says who leads.
+    /// The position in a round-robin search for the leader, used when no server names one.
     private var turn = 0
 
-    /// What is known of the cluster: the first server that is asked tells more.
+    /// What the clerk knows about the cluster. Refusals from servers update it.
     private var view = View.none
     private var members: [Int]
     private var leader = 0
@@ -31,7 +32,7 @@ public actor Clerk: CurpClerk {
 
     // MARK: - Operations
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if it has none.
     public func get(_ key: String) async throws -> String {
         if let value = await read(key) { return value }
         return try await execute(.get, at: key)
@@ -40,13 +41,13 @@ public actor Clerk: CurpClerk {
     /// Replaces a key's value.
     public func put(_ key: String, _ value: String) async throws { _ = try await execute(.put(value), at: key) }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws { _ = try await execute(.append(value), at: key) }
 
-    /// Takes a key's value away.
+    /// Deletes a key.
     public func delete(_ key: String) async throws { _ = try await execute(.delete, at: key) }
 
-    /// Replaces a key's value if it is the expected one.
+    /// Replaces a key's value if it equals `old`, and returns whether it did.
     public func compareAndSwap(_ key: String, old: String, new: String) async throws -> Bool {
         try await execute(.compareAndSwap(old: old, new: new), at: key) == old
     }
@@ -55,21 +56,22 @@ public actor Clerk: CurpClerk {
 
     private func execute(_ operation: CurpCommand.Operation, at key: String) async throws -> String {
         sequence += 1
-        // One command at a time: all before this one are complete.
+        // The clerk runs one command at a time, so all earlier commands are complete.
         let command = CurpCommand(
             id: CommandID(client: id, sequence: sequence), firstIncomplete: sequence, key: key, operation: operation)
         while true {
-            // Always the same command: it may have been executed, though nobody said so.
+            // Retry with the same ID, because the command may have been executed even though no reply arrived.
             let view = view
             if let result = await attempt(command) { return result }
             if view == self.view { try await node.clock.sleep(for: Self.pause) }
         }
     }
 
-    /// Asks everybody once.
-    /// - Returns: the result, if enough have the command on record in one view, or it is executed.
+    /// Makes one attempt to complete a command.
+    /// - Returns: the result if a superquorum has recorded the command in one view or it is executed; otherwise nil.
     private func attempt(_ command: CurpCommand) async -> String? {
-        // 8A: this asks the leader alone, and waits until the command is executed. Ask the witnesses at the same time.
+        // 8A: This code asks only the leader and waits until the command is executed. Ask the witnesses at the same
+        // time. See Sources/Lab8Curp/HANDOUT.md#step-3-the-fast-path.
         let leader = leader
         let reply = await servers[leader].call(Propose(command: command, view: view), timeout: Self.patience)
         switch reply {
@@ -83,15 +85,15 @@ public actor Clerk: CurpClerk {
         return nil
     }
 
-    /// A server has said how things stand.
-    /// - Parameter refuser: the server, if it was asked as the leader.
+    /// Updates the view, the members and the presumed leader from a server's refusal.
+    /// - Parameter refuser: the server that refused, if the clerk took it for the leader.
     private func learn(_ standing: Standing, from refuser: Int?) {
         if standing.view > view {
             (view, members, leader) = (standing.view, standing.members, standing.leader ?? leader)
         } else if let refuser {
-            // One that was deposed and cut off still takes itself for the leader.
+            // A deposed leader that is partitioned still names itself.
             if standing.view == view, let named = standing.leader, named != refuser { return leader = named }
-            // Each has its turn. Servers that have left could send us round in a circle.
+            // Try every server in turn, because removed servers may name each other as the leader.
             turn = (turn + 1) % servers.count
             leader = turn
         }
@@ -99,10 +101,11 @@ public actor Clerk: CurpClerk {
 
     // MARK: - Gets
 
-    /// Asks the leader for the value, without a command.
-    /// - Returns: nil if it isn't certain that it is the value.
+    /// Reads a value from the leader without appending to the log.
+    /// - Returns: nil if the value could not be confirmed.
     private func read(_ key: String) async -> String? {
-        // 8A: the leader may have been deposed. Who can tell, and at the same time?
+        // 8A: The leader may have been deposed, so ask the other members for their terms at the same time. See
+        // Sources/Lab8Curp/HANDOUT.md#step-4-gets.
         nil
     }
 }

@@ -1,11 +1,12 @@
 import Lab2Raft
 import LabKit
 
-/// How a leader finds out what its predecessors have completed, and goes on from there.
+/// Leader changes: a new leader recovers the commands that were completed under earlier leaders, and opens its own
+/// view.
 extension CurpServer {
-    /// How often this server looks whether it leads: Raft's contract has nobody who tells it.
+    /// How often the server polls Raft's status. Raft's interface has no callback for leader changes.
     private static let look = Duration.milliseconds(10)
-    /// How long to wait for a witness before it is asked again.
+    /// How long to wait for a reply before retrying.
     private static let patience = Duration.milliseconds(100)
 
     func watchLeadership() async throws {
@@ -26,8 +27,10 @@ extension CurpServer {
     /// Opens a view for a new leader.
     private func takeOver(_ term: Int) async {
         node.log("begin here (Lab 8A): takeOver(_:) opens no view yet")
-        // 8A: put the marker into the log, and nothing before it: openView().
-        // 8B: first collect what is on record, with Collect, from a quorum: membership()!.membership.voters.
+        // 8A: Append the marker, and no client command before it (Sources/Lab8Curp/HANDOUT.md#step-1-the-slow-path).
+        //
+        // 8B: First collect the records of a quorum of the current voters, and append the recovered commands
+        // (Sources/Lab8Curp/HANDOUT.md#step-5-recovery).
     }
 
     // MARK: - Views
@@ -38,29 +41,29 @@ extension CurpServer {
         if append(.marker(view, members: entry.membership.voters.servers)) { leadership?.view = view }
     }
 
-    /// New members decide: they get a view of their own. Its number comes from the log, so it is the same for every
-    /// leader.
+    /// Opens a new view after a membership change. The view is identified by the log index of the membership, so all
+    /// servers agree on it.
     private func openViewOfNewMembers() {
-        // 8B
+        // 8B: See Sources/Lab8Curp/HANDOUT.md#step-8-membership-changes.
     }
 
     // MARK: - Witnesses
 
-    /// A new leader counts what is on record. From then on nothing can be completed in an older view.
+    /// Freezes the witness and returns its record to a new leader. After that, it accepts nothing in an older view.
     func answer(_ request: Collect) async -> Collect.Reply? {
         guard await raft.status().term <= request.leadership else { return nil }
         changeWitness { $0.freeze(for: request.leadership) }
         return witness.report
     }
 
-    /// Tells the leader what has been on record for a while, and so may be in no log: its client asked the witnesses,
-    /// and crashed, or never reached the leader.
+    /// Reports commands that have been on record for a while to the leader. Such a command may be in no log, because
+    /// its client crashed or never reached the leader.
     func reportOrphans() async throws {
-        // 8B
+        // 8B: See Sources/Lab8Curp/HANDOUT.md#step-6-orphans-and-deposed-leaders.
     }
 
     func answer(_ request: ReportOrphan) -> ReportOrphan.Reply {
-        // 8B
+        // 8B: Append the orphan to the log if this leader's view is open (requirement 8B.12).
         ReportOrphan.Reply()
     }
 }

@@ -1,12 +1,12 @@
 import LabKit
 
-/// What a new leader must put into the log before it opens its view: each command that a client may have completed.
+/// Selects the commands that a new leader must append before its marker: all that a client may have completed.
 enum Recovery {
-    /// Finds the commands.
-    /// - Parameter reports: what each witness that has answered has on record, by its place among the peers.
-    /// - Returns: the commands. They commute, so any order will do that is the same for all.
+    /// Selects the commands to recover.
+    /// - Parameter reports: the replies to `Collect`, by server ID.
+    /// - Returns: the commands. They commute, so any deterministic order is correct.
     static func commands(in reports: [Int: Collect.Reply]) -> [CurpCommand] {
-        // 8B
+        // 8B: See Sources/Lab8Curp/HANDOUT.md#step-5-recovery.
         []
     }
 }

@@ -1,34 +1,34 @@
 import LabKit
 
-/// Keys and their values, and what was executed, as every server computes them from the log.
+/// The replicated state machine: the keys and values, and which commands have been executed.
 struct Store: Codable, Sendable {
-    /// What is remembered of a client (RIFL).
+    /// The state that detects one client's duplicate commands, as in RIFL.
     private struct Session: Codable {
-        /// The client has the results of all its commands before this one.
+        /// The client has acknowledged the results of all commands with a lower sequence number.
         var firstIncomplete = 1
-        /// The results of its other commands that are executed.
+        /// The results of executed commands that are not yet acknowledged, by sequence number.
         var results: [Int: String] = [:]
     }
 
-    /// The keys that have one, and their values.
+    /// The keys and their values.
     private(set) var values: [String: String] = [:]
     private var sessions: [UInt64: Session] = [:]
-    /// The last view whose marker was executed: who gets a snapshot must know it, too.
+    /// The view of the last executed marker. It is stored here so that snapshots include it.
     var view = View.none
-    /// Who takes part in it.
+    /// The members of that view.
     var members: [Int] = []
 
-    /// How many results are remembered.
+    /// The number of stored results.
     var resultCount: Int { sessions.values.reduce(0) { $0 + $1.results.count } }
 
-    /// What became of a command.
+    /// Whether a command has been executed, and with which result.
     func outcome(of id: CommandID) -> CommandOutcome {
         guard let session = sessions[id.client] else { return .unknown }
         if id.sequence < session.firstIncomplete { return .executed(result: nil) }
         return session.results[id.sequence].map { .executed(result: $0) } ?? .unknown
     }
 
-    /// What a command would be answered now. Changes nothing: what isn't committed yet may never be.
+    /// The result that a command would have now. It changes no state, because the command may never be committed.
     func result(of command: CurpCommand) -> String {
         switch command.operation {
         case .get, .compareAndSwap: values[command.key] ?? ""
@@ -39,7 +39,7 @@ struct Store: Codable, Sendable {
     /// Executes a committed command.
     /// - Returns: its result.
     mutating func execute(_ command: CurpCommand) -> String {
-        // 8A: unless it was executed before. And what may be forgotten by now?
+        // 8A: Skip duplicates, store the result, and discard acknowledged results (requirements 8A.16 and 8A.19).
         let result = result(of: command)
         switch command.operation {
         case .get: break

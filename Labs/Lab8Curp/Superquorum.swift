@@ -1,18 +1,18 @@
-/// How many members must have a command on record (NSDI '19, section B.2).
+/// The number of members that must record a command on the fast path (CURP paper, section B.2).
 struct Superquorum {
-    /// How many members there are.
+    /// The number of members.
     let members: Int
 
-    /// How many must have a command on record before its client may go on, the leader included.
+    /// The number of records, including the leader's, that complete a command.
     var size: Int {
-        // 8A: with one more than all, no command is ever complete before it is executed. That is right, and slow.
+        // 8A: This placeholder can never be reached, so every command takes the slow path (requirement 8A.10).
         members + 1
     }
 
-    /// In how many of the answers that a new leader has a completed command must be.
-    /// - Parameter answers: how many members have answered; at least a majority.
+    /// The minimum number of replies to `Collect` that contain any completed command.
+    /// - Parameter answers: the number of members that replied, which is at least a majority.
     func threshold(among answers: Int) -> Int {
-        // 8B
+        // 8B: See Sources/Lab8Curp/HANDOUT.md#step-5-recovery.
         answers + 1
     }
 }

@@ -1,51 +1,54 @@
 import LabKit
 
-/// What a server keeps on record for clients: commands that may be complete although no majority has them in its log.
+/// A server's record of commands that may be complete although they are not yet in a majority of the logs.
 ///
-/// All of it must survive a crash, else a restarted server has silently left the superquorums that it was in.
+/// All of this state must survive a crash. Otherwise a restart would shrink a superquorum that a client has relied on.
 struct Witness: Codable, Sendable {
-    /// What becomes of a command that is to be put on record.
+    /// The outcome of an attempt to record a command.
     enum Verdict {
         case accepted, conflict, closed
     }
 
-    /// The view to which the commands belong: the last whose marker was executed here. Not the term of Raft: a server
-    /// may learn of that long before it has what was completed earlier.
+    /// The view of the recorded commands, set by the last executed marker. It is not Raft's term, which a server may
+    /// learn long before it has executed the commands of earlier views.
     private(set) var view = View.none
-    /// Who takes part in it.
+    /// The members of that view.
     private(set) var members: [Int]
-    /// The last leader's term that it was frozen for.
+    /// The term of the newest leader that froze this witness.
     private(set) var frozenFor = 0
-    /// The commands; no two conflict.
+    /// The recorded commands. No two of them conflict.
     private(set) var commands: [CurpCommand] = []
 
-    /// - Parameter members: who takes part at first.
+    /// - Parameter members: the initial members.
     init(members: [Int]) {
         self.members = members
     }
 
-    /// What a new leader is told.
+    /// The reply to a new leader's `Collect`.
     var report: Collect.Reply { Collect.Reply(view: view, members: members, commands: commands) }
 
-    /// Puts a command on record, if it conflicts with nothing that is.
+    /// Records a command unless it conflicts with a recorded one.
     mutating func record(_ command: CurpCommand, in view: View) -> Verdict {
-        // 8A: unless something is there that conflicts with it. 8B: and only in this view, unless it is frozen.
+        // 8A: Refuse a command that conflicts with a recorded one (requirement 8A.6).
+        //
+        // 8B: Accept commands only in the current view, and not while frozen (requirements 8B.3 and 8B.5).
         .closed
     }
 
-    /// A command is executed here, and not only in the log: from now on the store knows it.
+    /// Removes a command that this server has executed. From now on, the store detects its duplicates.
     mutating func forget(_ id: CommandID) {
-        // 8A
+        // 8A: See Sources/Lab8Curp/HANDOUT.md#step-2-witnesses-and-conflicts.
     }
 
-    /// A new leader counts what is on record. Nothing may come after it has looked.
+    /// Stops accepting commands, because the leader of `term` is collecting the records.
     mutating func freeze(for term: Int) {
-        // 8B
+        // 8B: See requirements 8B.3 and 8B.4.
     }
 
-    /// The marker of a view is executed: what was completed in earlier ones stands before it in the log.
+    /// Enters the view of an executed marker. All commands that were completed in earlier views precede it in the log.
     mutating func open(_ view: View, members: [Int]) {
-        // 8B: markers come again after a restart, and late ones of leaders that were deposed.
+        // 8B: Clear the record. Ignore markers that are replayed after a restart, and late markers of deposed leaders
+        // (requirements 8B.3 and 8B.4).
         self.view = view
         self.members = members
     }

@@ -1,5 +1,5 @@
-/// Lab 7's contract: a server of a cluster whose members change, with a Raft server inside. The harness creates and
-/// crashes these, gives `raft` its commands, and tells the leader who is to take part.
+/// The interface of Lab 7: a server that contains a Raft instance, in a cluster whose membership can change. The tests
+/// create and crash these servers, submit commands to `raft`, and ask the leader to change the membership.
 ///
 /// ```swift
 /// public actor MemberServer: MemberPeer {
@@ -14,62 +14,61 @@
 /// }
 /// ```
 public protocol MemberPeer: RaftService {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a new server, or restarts one from the state on `node.disk`.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers that there are, in the same order everywhere; `peers[me]` is this one. Most of the time
-    ///     only some of them take part.
-    ///   - me: this server's place among the peers.
-    ///   - first: who takes part as long as no entry of the log says otherwise; the same for all.
-    ///   - apply: takes each committed entry, in order. One that is no client's command is handed over as an empty one.
+    ///   - node: the machine that the server runs on.
+    ///   - peers: all servers, in the same order on every server. Usually only some of them are members.
+    ///   - me: this server's ID, which is its index in `peers`.
+    ///   - first: the membership to use until the log contains one. It is the same on every server.
+    ///   - apply: receives each committed entry in order. Pass an empty command for an entry that no client submitted.
     init(node: Node, peers: [Peer], me: Int, first: Membership, apply: @escaping Apply)
 
-    /// The membership that this server goes by. The graders look after every step.
+    /// The membership that this server currently uses. The graders call this method after every step.
     func membership() -> MembershipEntry
 
-    /// Asks a leader to append a membership to its log. Returns at once; there is no promise that the entry will ever
-    /// be committed.
+    /// Asks the leader to append a membership to its log. Returns immediately; the entry may never be committed.
     /// - Parameters:
-    ///   - membership: who is to take part.
-    ///   - index: the entry whose membership this one is to replace, as whoever asks has seen it.
+    ///   - membership: the proposed voters and learners.
+    ///   - index: the log index of the membership that the caller wants to replace.
     func propose(_ membership: Membership, after index: Int) -> ProposalAnswer
 
-    /// Asks a leader to bring about a membership, in as many steps as it takes. Returns at once. If this server stops
-    /// leading on the way, somebody has to ask its successor. A new goal takes the place of an older one. Who doesn't
-    /// lead does nothing, now or later.
+    /// Asks the leader to move the cluster to `goal`, in as many steps as necessary. Returns immediately.
+    ///
+    /// A new goal replaces the previous one. A leader that steps down abandons its goal, and the caller must ask the
+    /// next leader. A server that is not the leader ignores the call, even if it is elected later.
     func change(to goal: Membership)
 
-    /// Up to which index the log must be executed before a get that comes in now is answered (Lab 6A's ReadIndex).
-    /// There is no need to write it: then an entry of the log finds out.
-    /// - Returns: nil if this server doesn't lead, or can't be sure of it.
+    /// The index up to which the log must be applied before a get that arrives now is answered (ReadIndex, Lab 6A). You
+    /// need not implement this method: the default implementation commits an empty entry.
+    /// - Returns: nil if this server is not the leader, or cannot confirm that it is.
     func readIndex() async -> Int?
 }
 
 extension MemberPeer {
-    /// Puts an empty entry into the log, and waits until it is committed.
+    /// Appends an empty entry and waits until it is committed.
     public func readIndex() async -> Int? {
         let entry = await raft.start([])
         guard entry.isLeader else { return nil }
         while await raft.inspect().commitIndex < entry.index {
             guard (try? await node.clock.sleep(for: .milliseconds(5))) != nil else { return nil }
         }
-        // An entry's index and term name it (section 5.3): a newer leader may have put another one there.
+        // Compare the term too, because a newer leader may have replaced the entry at this index (section 5.3).
         return await raft.logTerm(at: entry.index) == entry.term ? entry.index : nil
     }
 }
 
-/// What `propose` answers: the first that is the case, from top to bottom.
+/// The result of `propose`. If several cases apply, return the first of them.
 public enum ProposalAnswer: Sendable, Hashable {
-    /// This server doesn't lead.
+    /// This server is not the leader.
     case notLeader
-    /// Another membership has come since the one that was to be replaced.
+    /// The membership that the caller wants to replace is not the last one in the leader's log.
     case outdated
-    /// Something must be committed first: the last membership, or an entry of this leader's own term. Ask again soon.
+    /// The last membership is not committed, or the leader has not committed an entry of its own term. Retry soon.
     case notYet
-    /// Two quorums, one of the last membership and one of this, could be without a common server.
+    /// Some quorum of the last membership and some quorum of the proposed one have no server in common.
     case notCoherent
-    /// This server would become a voter, and lacks more than 100 entries.
+    /// The given server would become a voter, but it lacks more than 100 entries.
     case lagging(Int)
-    /// The membership is in the log at this index, and this server goes by it.
+    /// The leader has appended the membership at this index and now uses it.
     case accepted(index: Int)
 }

@@ -1,35 +1,35 @@
-/// Who takes part in a cluster.
+/// The voters and learners of a cluster. The Raft paper calls this a configuration.
 public struct Membership: Codable, Sendable, Hashable {
-    /// Whose agreement decides.
+    /// The servers that elect leaders and commit entries.
     public var voters: Voters
-    /// The servers that get the log, too, and decide nothing.
+    /// The servers that receive the log but have no vote.
     public var learners: [Int]
 
     /// - Parameters:
-    ///   - voters: whose agreement decides.
-    ///   - learners: who gets the log, too; none of them is among the voters.
+    ///   - voters: the servers that elect leaders and commit entries.
+    ///   - learners: the servers that only receive the log. None of them may be a voter.
     public init(voters: Voters, learners: [Int] = []) {
         self.voters = voters
         self.learners = learners.sorted()
     }
 
-    /// Whether a server gets the log.
+    /// Whether the server is a voter or a learner.
     public func contains(_ server: Int) -> Bool { voters.contains(server) || learners.contains(server) }
 
-    /// All servers that get the log, in order.
+    /// All voters and learners, in ascending order.
     public var servers: [Int] { Set(voters.servers + learners).sorted() }
 }
 
-/// A membership, and the entry of the log that brought it.
+/// A membership and the index of the log entry that contains it.
 public struct MembershipEntry: Codable, Sendable, Hashable {
-    /// The entry's index; 0 if the cluster began with this membership.
+    /// The index of the entry, or 0 for the initial membership.
     public var index: Int
-    /// Who takes part from there on.
+    /// The membership that applies from this entry on.
     public var membership: Membership
 
     /// - Parameters:
-    ///   - index: the entry's index; 0 if the cluster began with this membership.
-    ///   - membership: who takes part from there on.
+    ///   - index: the index of the entry, or 0 for the initial membership.
+    ///   - membership: the membership that applies from this entry on.
     public init(index: Int, membership: Membership) {
         self.index = index
         self.membership = membership

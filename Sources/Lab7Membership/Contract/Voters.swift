@@ -1,4 +1,4 @@
-/// Whose agreement decides who leads and what is committed. Servers are told by their places among the peers.
+/// Defines which sets of servers form a quorum for elections and commits. A server's ID is its index in `peers`.
 ///
 /// ```swift
 /// let old = Voters.majority([0, 1, 2])
@@ -7,9 +7,9 @@
 public indirect enum Voters: Codable, Sendable, Hashable {
     /// More than half of these servers.
     case majority([Int])
-    /// Enough of each of these groups: a joint configuration (section 6).
+    /// A quorum of every one of these groups: a joint configuration (section 6).
     case all([Voters])
-    /// Enough of more than half of these groups: a quorum of quorums (Lab 7B).
+    /// A quorum of more than half of these groups: a hierarchical quorum (Lab 7B).
     case most([Voters])
 
     /// Whether a server has a vote.
@@ -20,7 +20,7 @@ public indirect enum Voters: Codable, Sendable, Hashable {
         }
     }
 
-    /// All servers in it, each once, in order.
+    /// All voters, without duplicates, in ascending order.
     public var servers: [Int] {
         switch self {
         case .majority(let servers): Set(servers).sorted()

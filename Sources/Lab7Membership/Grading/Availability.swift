@@ -1,7 +1,7 @@
 import LabKit
 
-/// How likely some voters can still decide when servers and data centres fail: found by trying every set of servers
-/// that may be down.
+/// Computes how likely a quorum is to survive failures of servers and data centres, by trying every set of failed
+/// servers.
 public struct Availability {
     private let voters: Voters
     /// The servers of each data centre.
@@ -9,7 +9,7 @@ public struct Availability {
     private let servers: [Int]
 
     /// - Parameters:
-    ///   - voters: whose agreement decides; not more than a dozen, for each more doubles the time.
+    ///   - voters: the quorum system. Use at most a dozen servers, because each one doubles the running time.
     ///   - centres: the servers of each data centre.
     public init(of voters: Voters, in centres: [[Int]]) {
         self.voters = voters
@@ -17,8 +17,8 @@ public struct Availability {
         servers = voters.servers
     }
 
-    /// In how many ways so many servers can be lost, and after how many of them the others can decide.
-    /// - Parameter lost: servers that are lost in any case, besides those.
+    /// Counts the ways to lose `count` servers, and how many of those ways leave a quorum.
+    /// - Parameter lost: additional servers that are down in every case.
     public func ways(toLose count: Int, besides lost: [Int] = []) -> (survived: Int, all: Int) {
         let rest = servers.filter { !lost.contains($0) }
         let live = (0..<(1 << rest.count)).filter { $0.nonzeroBitCount == rest.count - count }
@@ -28,10 +28,10 @@ public struct Availability {
         return (survived, live.count)
     }
 
-    /// The probability that nothing can be decided.
+    /// The probability that no quorum is available.
     /// - Parameters:
-    ///   - server: the probability that a server is down, from 0 to 1, whatever its data centre does.
-    ///   - centre: the probability that a data centre is, and with it all its servers.
+    ///   - server: the probability, from 0 to 1, that a server fails independently of its data centre.
+    ///   - centre: the probability that a data centre fails with all of its servers.
     public func unavailability(server: Double, centre: Double) -> Double {
         (0..<(1 << centres.count)).reduce(0) { sum, down in
             let lost = centres.indices.filter { down >> $0 & 1 == 1 }

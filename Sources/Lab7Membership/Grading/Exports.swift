@@ -1,2 +1,2 @@
-// Graders of this lab use what it is built on, too.
+// The tests of this lab also use the grading libraries of the labs that it builds on.
 @_exported import Lab2RaftGrading

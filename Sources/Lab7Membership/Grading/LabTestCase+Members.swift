@@ -3,19 +3,18 @@ import Lab2RaftGrading
 import LabKit
 
 extension LabTestCase {
-    /// Runs a scenario against a new cluster whose members change, for every seed.
+    /// Runs a scenario once per seed, each time on a new cluster whose membership can change.
     ///
     /// A pass prints one line. The first failure is reported in full, with the command that replays it.
     /// - Parameters:
     ///   - server: the server under test.
-    ///   - servers: how many there are, of which some take part.
-    ///   - first: who votes at the beginning; by default a majority of the first three.
-    ///   - learners: who learns at the beginning.
-    ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message takes 5
-    ///     ms.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over.
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - servers: the number of servers, including those that are not members.
+    ///   - first: the initial voters; by default a majority of the first three servers.
+    ///   - learners: the initial learners.
+    ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
+    ///   - points: the points awarded if every seed passes.
+    ///   - timeLimit: the virtual time within which the scenario must finish.
+    ///   - body: the scenario. It throws a `LabFailure` when a check fails.
     public func members<Server: MemberPeer>(
         _ server: Server.Type, servers: Int, first: Voters = .majority([0, 1, 2]), learners: [Int] = [],
         hasWeather: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
@@ -30,18 +29,17 @@ extension LabTestCase {
 }
 
 extension MemberCluster: Cluster {
-    /// What a scenario chooses about a cluster.
+    /// The parameters of a cluster.
     package struct Setup: Sendable {
         let servers: Int
         let first: Membership
         let hasWeather: Bool
 
         /// - Parameters:
-        ///   - servers: how many servers there are, of which some take part.
-        ///   - first: who votes at the beginning.
-        ///   - learners: who learns at the beginning.
-        ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message
-        ///     takes 5 ms.
+        ///   - servers: the number of servers, including those that are not members.
+        ///   - first: the initial voters.
+        ///   - learners: the initial learners.
+        ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
         package init(
             servers: Int, first: Voters = .majority([0, 1, 2]), learners: [Int] = [], hasWeather: Bool = false
         ) {
@@ -56,7 +54,7 @@ extension MemberCluster: Cluster {
 
     package func start() { servers.startAll() }
 
-    /// All servers that take part must soon have a new command.
+    /// Ends all faults and checks that every member soon applies a new command.
     package func recover() async throws {
         isWriting = false
         servers.endFaults()
@@ -67,7 +65,7 @@ extension MemberCluster: Cluster {
                 try await sleep(for: .milliseconds(50))
                 continue
             }
-            // Another leader may have taken its place: then ask again, as a client would.
+            // A newer leader may have overwritten the command. If so, retry as a client would.
             let isEverywhere = try await world.wait(within: .seconds(2)) {
                 let members = membership(of: leader)?.membership.servers ?? []
                 return servers.command(at: place.index) == command && !members.isEmpty
@@ -78,25 +76,24 @@ extension MemberCluster: Cluster {
         throw LabFailure(
             .notRecovered, nodes: servers.connectedServers, section: "6",
             message: """
-                all faults of the scenario have ended, all servers run and are connected, but in 15 seconds no new \
-                command was applied by all members of the cluster. \(situation)
+                all faults have ended and all servers are running and connected, but no new command was applied by \
+                all members within 15 seconds. \(situation)
                 """,
             question: """
-                Whose votes does a candidate need by the membership in its own log, and do they give them? Who is sent \
-                entries? And can somebody who was removed keep the others from an election for ever?
+                Can a candidate get the votes that its own last membership requires? Does the leader send entries to \
+                every member? Can a removed server keep disrupting elections?
                 """)
     }
 
     package var whatWasWaitedFor: LabFailure? {
         guard let waiting else { return nil }
-        let subject = waiting.goal.map { "these members: \($0.words)" } ?? "a new command to be committed"
+        let subject = waiting.goal.map { "this membership: \($0.words)" } ?? "a new command to be committed"
         return LabFailure(
             waiting.goal == nil ? .noAgreement : .goalNotReached, nodes: leaders, since: waiting.since, section: "6",
             message: """
-                the time of the test is up, and the tester has waited since \(waiting.since) for \(subject). \
-                \(situation)
+                the test ran out of time. It had been waiting since \(waiting.since) for \(subject). \(situation)
                 """,
-            question: "Which step takes so long: an election, a learner that catches up, or a commit?")
+            question: "Which step is slow: an election, a learner catching up, or a commit?")
     }
 
     package var figures: Figures {

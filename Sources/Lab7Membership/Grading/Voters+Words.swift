@@ -1,9 +1,9 @@
 import LabKit
 import RunRecord
 
-// How graders reckon, whatever the solution does.
+// The graders' own quorum arithmetic, which is independent of the solution's.
 extension Voters {
-    /// Whether those can decide for all who say yes when they are asked.
+    /// Whether the servers for which `saysYes` returns true form a quorum.
     package func canDecide(_ saysYes: (_ server: Int) -> Bool) -> Bool {
         func isMost(_ answers: [Bool]) -> Bool { answers.filter(\.self).count > answers.count / 2 }
         if case .all(let parts) = self { return !parts.contains { !$0.canDecide(saysYes) } }
@@ -11,7 +11,7 @@ extension Voters {
         return isMost(servers.map(saysYes))
     }
 
-    /// Whether any quorum of these voters has a server in common with any of others.
+    /// Whether every quorum of these voters shares a server with every quorum of `others`.
     package func overlaps(_ others: Voters) -> Bool {
         let servers = Set(servers + others.servers).sorted()
         let places = Dictionary(uniqueKeysWithValues: servers.enumerated().map { ($1, $0) })
@@ -20,7 +20,7 @@ extension Voters {
         }
     }
 
-    /// Who is enough: "2 of S0, S1 and S2".
+    /// Describes a quorum, for example "2 of S0, S1 and S2".
     public var words: String {
         switch self {
         case .majority(let servers): "\(servers.count / 2 + 1) of \(list(servers.map { "S\($0)" }))"
@@ -33,14 +33,14 @@ extension Voters {
 }
 
 extension Membership {
-    /// Who takes part: "2 of S0, S1 and S2, with S3 as a learner".
+    /// Describes the membership, for example "2 of S0, S1 and S2, with S3 as a learner".
     public var words: String {
         if learners.isEmpty { return voters.words }
         let role = learners.count == 1 ? "a learner" : "learners"
         return "\(voters.words), with \(list(learners.map { "S\($0)" })) as \(role)"
     }
 
-    /// What the record of a run tells of it.
+    /// The variables that a run's record shows for it.
     var variables: [(name: String, value: RecordValue)] {
         [("voters", .text(voters.words)), ("learners", .list(learners.map { .text("S\($0)") }))]
     }

@@ -1,58 +1,59 @@
 import Lab2Raft
 import LabKit
 
-/// A server of a cluster whose members change: Raft, and who leads it to its next members.
+/// A server in a cluster whose membership can change: a Raft instance, and a task that drives it towards a goal.
 ///
-/// Raft itself knows what a membership is, and which may follow which: one at a time, and only one that has a server in
-/// common with the last in any two quorums. This server finds the way from one to any other, over as many as it takes.
+/// Raft stores memberships and decides which single steps are safe: one change at a time, and only to voters whose
+/// quorums overlap the previous ones. This actor chains such steps to reach any membership.
 public actor MemberServer: MemberPeer {
-    /// How long to wait before it is tried again to go on.
+    /// The time between two proposals.
     private static let pause = Duration.milliseconds(25)
 
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
-    /// The Raft server inside.
+    /// This server's Raft instance.
     public nonisolated let raft: Raft
 
-    /// Which members the cluster is to have; nil if nobody has asked this server for a change that isn't done.
+    /// The requested membership, or nil if no change is in progress.
     private var goal: Membership?
 
-    /// Creates a server, new or restarted: what it had saved comes back from Raft.
+    /// Creates a new server, or restarts one. Raft restores the saved state.
     public init(node: Node, peers: [Peer], me: Int, first: Membership, apply: @escaping Apply) {
         self.node = node
         raft = Raft(node: node, peers: peers, me: me, apply: apply)
         raft.assumeIsolated { $0.begin(with: first) }
     }
 
-    /// The server's life is Raft's.
+    /// Runs Raft until the server crashes.
     public func run() async throws {
-        // Who was removed may not have heard of it, and stands for election again and again. Nobody who hears a leader
-        // listens to it: that is a part of every lease (Lab 6B), and no clock need be right for this.
+        // A removed server may not know about its removal, and keeps starting elections. Servers that are in contact
+        // with a leader must ignore it. Leases (Lab 6B) already do that, and this use does not depend on accurate
+        // clocks.
         await raft.keepLeases(clockError: 0)
         try await raft.run()
     }
 
     // MARK: - Members
 
-    // Both actors live on one node, so nothing of Raft runs while this one does.
+    // Both actors are on the same node, so Raft never runs while this actor does.
 
-    /// The membership that this server goes by.
+    /// The membership that this server currently uses.
     public func membership() -> MembershipEntry { raft.assumeIsolated { $0.membership()! } }
 
-    /// Appends a membership to the log, if this server leads and may do so.
+    /// Appends a membership to the log, if this server is the leader and the change is allowed.
     public func propose(_ membership: Membership, after index: Int) -> ProposalAnswer {
         raft.assumeIsolated { $0.propose(membership, after: index) }
     }
 
-    /// Leads the cluster to new members, as long as this server leads it.
+    /// Moves the cluster towards `goal` for as long as this server is the leader.
     public func change(to goal: Membership) {
         let isOnTheWay = self.goal != nil
         self.goal = goal
-        // There is one task at most: two would undo each other's steps for ever.
+        // Run at most one task, so that there is a single sequence of proposals.
         if !isOnTheWay { Task { try await pursueGoal() } }
     }
 
-    /// What a get needs, found by asking a quorum of the last members whether this server leads.
+    /// Returns a read index after a quorum of the last membership has confirmed that this server is the leader.
     public func readIndex() async -> Int? { await raft.readIndex() }
 
     private func pursueGoal() async throws {
@@ -61,13 +62,13 @@ public actor MemberServer: MemberPeer {
             let current = membership()
             let answer = propose(current.membership.next(on: goal, from: base), after: current.index)
             if answer == .notLeader { return }
-            // Whether it was appended or refused for now: the next step has to wait for something.
+            // Whether the proposal was accepted or refused, the next one must wait for a commit or for a learner.
             try await node.clock.sleep(for: Self.pause)
         }
     }
 
-    /// Whose agreement the next step rests on. While two groups decide together, each can go on without the other, and
-    /// one of them may be lost for good: the one that still answers decides then.
+    /// The voters on which the next step relies. Either half of a joint configuration can continue alone, and one half
+    /// may have failed permanently, so this is the half that replied most recently.
     private var base: Voters {
         let voters = membership().membership.voters
         guard case .all(let groups) = voters else { return voters }

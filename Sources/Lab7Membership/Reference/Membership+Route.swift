@@ -2,13 +2,13 @@ import Lab2Raft
 import LabKit
 
 extension Membership {
-    /// The next membership on the way from this one to a goal, which may be any: first who is new gets the log; then
-    /// the old voters and the new ones decide together; then the new ones alone.
+    /// The next membership on the way to `goal`. New servers first become learners, then the old and new voters form a
+    /// joint configuration, and finally the new voters decide alone.
     /// - Parameters:
-    ///   - goal: who is to take part in the end.
-    ///   - base: the present voters, or one of the groups that decide together now: any of them can go on alone.
+    ///   - goal: the final membership.
+    ///   - base: the current voters, or one group of the current joint configuration.
     func next(on goal: Membership, from base: Voters) -> Membership {
-        // A new voter without a log could be asked for at once, and then nothing would be committed until it has one.
+        // A new voter with an empty log could be needed for a quorum, and would block commits until it had caught up.
         let newcomers = goal.voters.servers.filter { !contains($0) }
         if !newcomers.isEmpty {
             return Membership(voters: base, learners: servers.filter { !base.contains($0) } + newcomers)

@@ -1,5 +1,5 @@
-// All that graders know of a solution. They import this module, not the solution's own, so that whatever else is public
-// there, an operator or a member of Int, changes nothing of what graders say.
+// The graders import this module instead of the solution's own. Other public declarations in a solution, such as an
+// operator or an extension of Int, therefore cannot affect them.
 
 import Lab7Membership
 

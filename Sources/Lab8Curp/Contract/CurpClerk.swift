@@ -1,4 +1,4 @@
-/// Lab 8's other half: a client's way to the store. What conflicts with nothing takes it one round trip.
+/// The client interface of Lab 8. A command that conflicts with no other completes in one round trip.
 ///
 /// ```swift
 /// public actor Clerk: CurpClerk {
@@ -11,19 +11,19 @@ public protocol CurpClerk: KeyValueOperations {
     /// Creates a clerk.
     /// - Parameters:
     ///   - node: the client's machine.
-    ///   - servers: all servers, in the order in which they know each other.
+    ///   - servers: all servers, in the same order as the servers' `peers`.
     init(node: Node, servers: [Peer])
 
-    /// Takes a key's value away, as if it had never been written.
-    /// - Throws: `CancellationError` when the client's machine crashes; it may have happened or not.
+    /// Deletes a key, as if it had never been written.
+    /// - Throws: `CancellationError` if the client's machine crashes. The operation may or may not have taken effect.
     func delete(_ key: String) async throws
 
-    /// Replaces a key's value if it is the one that is expected.
+    /// Replaces a key's value if it equals the expected value.
     /// - Parameters:
     ///   - key: the key.
-    ///   - old: the value that it must have; empty if it was never written.
-    ///   - new: the value that it gets then.
-    /// - Returns: whether it had that value.
-    /// - Throws: `CancellationError` when the client's machine crashes; it may have happened or not.
+    ///   - old: the expected value. A missing key has the empty value.
+    ///   - new: the new value.
+    /// - Returns: whether the key had the expected value.
+    /// - Throws: `CancellationError` if the client's machine crashes. The operation may or may not have taken effect.
     func compareAndSwap(_ key: String, old: String, new: String) async throws -> Bool
 }

@@ -1,54 +1,55 @@
-/// Names a command for good: whoever sees it a second time knows that it is the same one (RIFL).
+/// Identifies a command across retries, so that servers can detect duplicates, as in RIFL.
 public struct CommandID: Codable, Hashable, Comparable, Sendable {
-    /// The client: no two have the same number.
+    /// The client's unique ID.
     public var client: UInt64
-    /// Which of that client's commands it is, from 1.
+    /// The command's sequence number within that client, starting at 1.
     public var sequence: Int
 
     /// - Parameters:
-    ///   - client: the client: no two have the same number.
-    ///   - sequence: which of that client's commands it is, from 1.
+    ///   - client: the client's unique ID.
+    ///   - sequence: the command's sequence number within that client, starting at 1.
     public init(client: UInt64, sequence: Int) {
         self.client = client
         self.sequence = sequence
     }
 
-    /// By client; of one client by sequence.
+    /// Orders by client, and then by sequence number.
     public static func < (left: CommandID, right: CommandID) -> Bool {
         (left.client, left.sequence) < (right.client, right.sequence)
     }
 }
 
-/// What a client wants done to a key.
+/// A client's operation on one key.
 public struct CurpCommand: Codable, Hashable, Sendable {
-    /// What is done. Each has a result, which is a text.
+    /// The kinds of operation. Each returns a string.
     public enum Operation: Codable, Hashable, Sendable {
-        /// Nothing is changed; the result is the value, empty if there is none.
+        /// Returns the value, or the empty string if there is none.
         case get
-        /// The value is replaced; the result is empty.
+        /// Replaces the value, and returns the empty string.
         case put(String)
-        /// The text is added to the end of the value; the result is empty.
+        /// Appends to the value, and returns the empty string.
         case append(String)
-        /// The key has no value any more, as if it had never been written; the result is empty.
+        /// Deletes the key as if it had never been written, and returns the empty string.
         case delete
-        /// The value is replaced if it is `old`; the result is the value that was there.
+        /// Replaces the value if it equals `old`, and returns the previous value in either case.
         case compareAndSwap(old: String, new: String)
     }
 
-    /// Which command it is.
+    /// The command's ID.
     public var id: CommandID
-    /// The client has the results of all its commands before this one: nobody need remember them any longer.
+    /// An acknowledgement: the client has the results of all its commands with a lower sequence number, so servers may
+    /// discard them.
     public var firstIncomplete: Int
     /// The key.
     public var key: String
-    /// What is done.
+    /// The operation.
     public var operation: Operation
 
     /// - Parameters:
-    ///   - id: which command it is.
-    ///   - firstIncomplete: the first of the client's commands whose result it doesn't have.
+    ///   - id: the command's ID.
+    ///   - firstIncomplete: the lowest sequence number whose result the client does not have.
     ///   - key: the key.
-    ///   - operation: what is done.
+    ///   - operation: the operation.
     public init(id: CommandID, firstIncomplete: Int, key: String, operation: Operation) {
         self.id = id
         self.firstIncomplete = firstIncomplete
@@ -56,10 +57,10 @@ public struct CurpCommand: Codable, Hashable, Sendable {
         self.operation = operation
     }
 
-    /// Whether it may change something.
+    /// Whether the command may change the value.
     public var isWrite: Bool { operation != .get }
 
-    /// Whether it matters which of two commands is executed first. Those that don't conflict commute.
+    /// Whether the order of two commands matters. Commands that do not conflict commute.
     public func conflicts(with other: CurpCommand) -> Bool {
         key == other.key && (isWrite || other.isWrite) && id != other.id
     }

@@ -1,8 +1,7 @@
-// Clients and servers talk about commands in these messages and no others: tests hold them up, drop and repeat them,
-// and play clients themselves. What Raft sends, and how a get is answered that is no command, is the solution's own
-// affair.
+// Use only these messages for commands, because the tests delay, drop, duplicate and send them. You may choose your own
+// messages for Raft and for gets that bypass the log.
 
-/// "Put this into the log, and tell me the result": from a client to the leader.
+/// Asks the leader to append a command and return its result.
 public struct Propose: RPC {
     /// The command.
     public var command: CurpCommand
@@ -17,22 +16,23 @@ public struct Propose: RPC {
         self.view = view
     }
 
-    /// What the leader says.
+    /// The leader's reply.
     public enum Reply: Codable, Hashable, Sendable {
-        /// It is in the log and on record here, and conflicts with nothing that isn't executed: this is its result, if
-        /// enough others have it on record in this view.
+        /// The leader has appended and recorded the command, and it conflicts with no unexecuted command. The result is
+        /// valid if a superquorum records the command in this view.
         case accepted(result: String)
-        /// It is in the log, after something with which it conflicts. Ask for the result with `Sync`; or the leader
-        /// answers only when it is executed, and never says this.
+        /// The leader has appended the command after a conflicting one, so the clerk must get the result with `Sync`.
+        /// Instead of this reply, a leader may wait and reply `executed`.
         case conflict
-        /// It is executed.
+        /// The command has been executed.
         case executed(result: String)
-        /// This server doesn't lead, or not in this view.
+        /// This server is not the leader, or is in a different view.
         case refused(Standing)
     }
 }
 
-/// "Keep this on record until it is executed": from a client to all other members, at the same time.
+/// Asks a witness to keep a command on record until it is executed. The clerk sends it to all other members together
+/// with `Propose`.
 public struct Record: RPC {
     /// The command.
     public var command: CurpCommand
@@ -47,18 +47,18 @@ public struct Record: RPC {
         self.view = view
     }
 
-    /// What the witness says.
+    /// The witness's reply.
     public enum Reply: Codable, Hashable, Sendable {
-        /// It is on record, and on disk; or executed long ago.
+        /// The command is recorded on disk, or has already been executed.
         case accepted
-        /// Something is on record with which it conflicts.
+        /// The command conflicts with a recorded one.
         case conflict
-        /// This witness is in another view, or frozen.
+        /// The witness is in a different view, or is frozen.
         case refused(Standing)
     }
 }
 
-/// "Tell me the result when it is executed": from a client to the leader, if too few have a command on record.
+/// Asks the leader for a command's result once it is executed. The clerk uses it when the fast path fails.
 public struct Sync: RPC {
     /// The command.
     public var id: CommandID
@@ -68,38 +68,37 @@ public struct Sync: RPC {
         self.id = id
     }
 
-    /// What the leader says.
+    /// The leader's reply.
     public enum Reply: Codable, Hashable, Sendable {
-        /// It is executed.
+        /// The command has been executed.
         case executed(result: String)
-        /// This server doesn't lead, or the command is not in its log.
+        /// This server is not the leader, or the command is not in its log.
         case refused(Standing)
     }
 }
 
-/// "Put nothing more on record for my predecessors, and tell me what is": from a new leader to all members, before it
-/// puts anything into the log.
+/// Freezes a witness and asks for its record. A new leader sends it to all members before it appends any command.
 public struct Collect: RPC {
-    /// The term that it leads.
+    /// The new leader's term.
     public var leadership: Int
 
-    /// - Parameter leadership: the term that it leads.
+    /// - Parameter leadership: the new leader's term.
     public init(leadership: Int) {
         self.leadership = leadership
     }
 
-    /// What a witness has on record.
+    /// A witness's record.
     public struct Reply: Codable, Hashable, Sendable {
-        /// The view to which all of it belongs.
+        /// The view in which the commands were recorded.
         public var view: View
-        /// Who takes part in that view.
+        /// The members of that view.
         public var members: [Int]
         /// The commands.
         public var commands: [CurpCommand]
 
         /// - Parameters:
-        ///   - view: the view to which all of it belongs.
-        ///   - members: who takes part in that view.
+        ///   - view: the view in which the commands were recorded.
+        ///   - members: the members of that view.
         ///   - commands: the commands.
         public init(view: View, members: [Int], commands: [CurpCommand]) {
             self.view = view
@@ -109,8 +108,8 @@ public struct Collect: RPC {
     }
 }
 
-/// "This has been on record here for long, and is in no log": from a witness to the leader. Its client may have
-/// crashed, and as long as it is on record, nothing that conflicts with it takes one round trip.
+/// Reports to the leader a command that has been on record for a long time and may be in no log. Its client may have
+/// crashed. While it stays on record, the witness refuses every command that conflicts with it.
 public struct ReportOrphan: RPC {
     /// The command.
     public var command: CurpCommand
@@ -120,9 +119,9 @@ public struct ReportOrphan: RPC {
         self.command = command
     }
 
-    /// It came.
+    /// Confirms that the report arrived.
     public struct Reply: Codable, Hashable, Sendable {
-        /// Says nothing.
+        /// Creates the reply, which has no contents.
         public init() {}
     }
 }

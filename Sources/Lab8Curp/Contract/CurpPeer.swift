@@ -1,5 +1,5 @@
-/// Lab 8's contract: one server of a key/value store, with a Raft server inside, and a witness beside it. The harness
-/// creates and crashes these, and clerks call them.
+/// The server interface of Lab 8: a key/value server that contains a Raft instance and a witness. The tests create and
+/// crash these servers, and clerks send requests to them.
 ///
 /// ```swift
 /// public actor CurpServer: CurpPeer {
@@ -13,70 +13,71 @@
 /// }
 /// ```
 public protocol CurpPeer: RaftService {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a new server, or restarts one from the state on `node.disk`.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers that there are, in the same order everywhere; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - members: who takes part as long as the log doesn't say otherwise. All peers do, except where members change.
-    ///   - maxRaftState: take a snapshot when Raft's state on the disk comes near so many bytes; nil to take none.
+    ///   - node: the machine that the server runs on.
+    ///   - peers: all servers, in the same order on every server.
+    ///   - me: this server's ID, which is its index in `peers`.
+    ///   - members: the initial members. They are all of the peers, except in tests that change the membership.
+    ///   - maxRaftState: the size in bytes of Raft's saved state at which to take a snapshot, or nil for no snapshots.
     init(node: Node, peers: [Peer], me: Int, members: [Int], maxRaftState: Int?)
 
-    /// A look inside. The graders take one after every step of the server, so it must be cheap and tell the truth.
+    /// The server's current state. The graders call this method after every step, so it must be fast and accurate.
     func inspect() -> CurpState
 
-    /// What this server knows of a command, for the same checks.
+    /// Whether this server has executed a command, and with which result. The graders call this method too.
     func outcome(of id: CommandID) -> CommandOutcome
 
-    /// The keys and their values after the entry `lastApplied` of `inspect()`, for the same checks. Nothing that is
-    /// only expected to be committed is in it.
+    /// The keys and values after executing the log up to `inspect().lastApplied`. They must not include the effects of
+    /// uncommitted commands.
     func values() -> [String: String]
 
-    /// Lab 8B: the membership that this server goes by (Lab 7). Without Lab 7 there is no need to write it.
+    /// The membership that this server currently uses, as in Lab 7. Only the 8B tests that change the membership need
+    /// it.
     func membership() -> MembershipEntry?
 
-    /// Lab 8B: asks a leader to bring about another membership (Lab 7). Returns at once. Without Lab 7 there is no need
-    /// to write it.
-    /// - Parameter members: who is to take part: more than half of them decide.
+    /// Asks the leader to change the membership, as in Lab 7, and returns immediately. Only the 8B tests that change
+    /// the membership need it.
+    /// - Parameter members: the new voters. Any majority of them is a quorum.
     func change(to members: [Int])
 }
 
 extension CurpPeer {
-    /// All take part, always.
+    /// Returns nil, which means that all servers are always members.
     public func membership() -> MembershipEntry? { nil }
 
-    /// The members stay who they are.
+    /// Does nothing.
     public func change(to members: [Int]) {}
 }
 
-/// What a server knows of a command.
+/// The status of a command on one server.
 public enum CommandOutcome: Sendable, Hashable {
-    /// Nothing, or it isn't executed yet.
+    /// The server has not executed the command.
     case unknown
-    /// It is executed. The result is nil if the client has told that it has it.
+    /// The server has executed the command. The result is nil if the client has acknowledged it.
     case executed(result: String?)
 }
 
-/// A server of Lab 8 from the inside.
+/// The state of a server that the graders check.
 public struct CurpState: Sendable, Equatable {
-    /// The last view whose marker it has executed, but for those that came when it was frozen for a newer leader.
+    /// The view of the last executed marker, ignoring markers that arrived while it was frozen for a newer leader.
     public var view: View
-    /// The last leader's term for which its witness is frozen: it puts nothing on record until it has executed the
-    /// marker of a view of this term, or a newer one; 0 if it never was.
+    /// The term of the newest leader that froze the witness, or 0 if none has. The witness records nothing until the
+    /// server has executed a marker of this term or a later one.
     public var frozenFor: Int
-    /// What its witness has on record.
+    /// The commands on the witness's record.
     public var commands: [CurpCommand]
-    /// The last entry of the log that it has executed; 0 if there is none.
+    /// The index of the last executed entry, or 0 if there is none.
     public var lastApplied: Int
-    /// How many results it remembers for clients that might ask again, and how many commands wait in it to be executed.
+    /// The number of results stored for duplicate detection, plus the number of commands waiting to be executed.
     public var remembered: Int
 
     /// - Parameters:
-    ///   - view: the last view whose marker it has executed.
-    ///   - frozenFor: the last term for which its witness is frozen; 0 if it never was.
-    ///   - commands: what its witness has on record.
-    ///   - lastApplied: the last entry of the log that it has executed; 0 if there is none.
-    ///   - remembered: how many results it remembers, and how many commands wait in it.
+    ///   - view: the view of the last executed marker.
+    ///   - frozenFor: the term of the newest leader that froze the witness, or 0 if none has.
+    ///   - commands: the commands on the witness's record.
+    ///   - lastApplied: the index of the last executed entry, or 0 if there is none.
+    ///   - remembered: the number of stored results plus the number of waiting commands.
     public init(view: View, frozenFor: Int, commands: [CurpCommand], lastApplied: Int, remembered: Int) {
         self.view = view
         self.frozenFor = frozenFor

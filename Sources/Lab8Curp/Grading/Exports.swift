@@ -1,3 +1,3 @@
-// Graders of this lab use what it is built on, too.
+// The tests of this lab also use the grading libraries of the labs that it builds on.
 @_exported import KeyValueClients
 @_exported import Lab7MembershipGrading

@@ -5,21 +5,20 @@ import LabKit
 import Linearizability
 
 extension LabTestCase {
-    /// Runs a scenario against a new store and its clients for every seed.
+    /// Runs a scenario once per seed, each time on a new store with new clients.
     ///
     /// A pass prints one line. The first failure is reported in full, with the command that replays it.
     /// - Parameters:
     ///   - server: the server under test.
     ///   - clerk: the clerk under test.
-    ///   - servers: how many there are.
-    ///   - members: how many of them take part at first; nil for all.
-    ///   - maxRaftState: the bytes of Raft's state near which servers take a snapshot; nil for none.
+    ///   - servers: the number of servers.
+    ///   - members: the number of initial members, or nil for all servers.
+    ///   - maxRaftState: the size in bytes of Raft's state at which servers take a snapshot, or nil for no snapshots.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message takes 5
-    ///     ms.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over.
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
+    ///   - points: the points awarded if every seed passes.
+    ///   - timeLimit: the virtual time within which the scenario must finish.
+    ///   - body: the scenario. It throws a `LabFailure` when a check fails.
     public func curp<Server: CurpPeer, Clerk: CurpClerk>(
         _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, members: Int? = nil, maxRaftState: Int? = nil,
         isUnreliable: Bool = false, hasWeather: Bool = false, points: Int, timeLimit: Duration = .seconds(120),
@@ -34,7 +33,7 @@ extension LabTestCase {
 }
 
 extension CurpCluster: Cluster {
-    /// What a scenario chooses about a cluster.
+    /// The parameters of a cluster.
     package struct Setup: Sendable {
         let servers: Int
         let members: Int
@@ -42,11 +41,11 @@ extension CurpCluster: Cluster {
         let hasWeather: Bool
 
         /// - Parameters:
-        ///   - servers: how many servers there are.
-        ///   - members: how many of them take part at first; nil for all.
-        ///   - maxRaftState: the bytes of Raft's state near which servers take a snapshot; nil for none.
-        ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message
-        ///     takes 5 ms.
+        ///   - servers: the number of servers.
+        ///   - members: the number of initial members, or nil for all servers.
+        ///   - maxRaftState: the size in bytes of Raft's state at which servers take a snapshot, or nil for no
+        ///     snapshots.
+        ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
         package init(servers: Int, members: Int? = nil, maxRaftState: Int? = nil, hasWeather: Bool = false) {
             self.servers = servers
             self.members = members ?? servers
@@ -67,28 +66,29 @@ extension CurpCluster: Cluster {
 
     package func recover() async throws {
         servers.endFaults()
-        // Who was removed may be in a newer term than the leader (Lab 7). Then only clients can tell that there is one.
+        // A removed server may be in a newer term than the leader (Lab 7). In that case, only a client can show that a
+        // leader exists.
         if !membersMayChange { _ = try await servers.waitForLeader(within: .seconds(5)) }
         try await makeClient().expectRecovery(
             of: servers.connectedServers, in: world, section: "3.4", situation: situation,
             question: """
-                Does a new leader hear from enough witnesses, and put its marker into the log? Are witnesses frozen \
-                that never get one? And whom does the clerk ask when a server refuses, or says nothing?
+                Does a new leader collect enough records and append its marker? Does every frozen witness eventually \
+                execute a marker? Does the clerk try another server after a refusal or a timeout?
                 """)
     }
 
-    /// Somebody waited for ever, and that is why the test took so long.
+    /// The failure to report if the test timed out because a client was stuck.
     package var whatWasWaitedFor: LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > .seconds(20) else { return nil }
         return LabFailure(
             .unanswered, nodes: [waiting.machineNumber], section: "3.2",
             message: """
-                the time of the test is up, and \(world.names[waiting.machineNumber]) has waited since \
-                \(waiting.since) for an answer to \(KeyValueModel().describe(waiting.input, nil)). \(situation)
+                the test ran out of time. \(world.names[waiting.machineNumber]) had been waiting since \
+                \(waiting.since) for the result of \(KeyValueModel().describe(waiting.input, nil)). \(situation)
                 """,
             question: """
-                If too few have a command on record, its result comes from the log: does the clerk ask for it, does \
-                the leader tell who waits when it is executed, and who waits when leadership is lost?
+                If the fast path fails, does the clerk ask for the result with Sync? Does the leader reply to waiting \
+                requests when it executes the command, and when it steps down?
                 """)
     }
 
@@ -98,7 +98,7 @@ extension CurpCluster: Cluster {
         let views = Beginning(
             part: "Lab 8A", fact: "no leader has opened a view yet",
             place: "begin with takeOver(_:) in Lab8Curp/CurpServer+Leaders.swift",
-            advice: "which puts a marker into the log before anything else of a new term")
+            advice: "which appends the marker that opens a new leader's view")
         return Figures(
             servers: size, commits: servers.commitCount, paper: "the CURP paper", parts: [.election, .log, views],
             begun: servers.begun.union(rules.hasSeenViews ? [views] : []))

@@ -1,7 +1,7 @@
 import LabKit
 
-/// How many members must have a command on record for its client to go on, the leader included (NSDI '19, section B.2):
-/// so many that a majority of them, without the leader, tells it from one that conflicts with it.
+/// The number of members, including the leader, that must record a command on the fast path (CURP paper, section B.2).
+/// Any majority can then distinguish it from a conflicting command.
 func superquorum(of members: Int) -> Int {
     let majority = members / 2 + 1
     return members - majority + majority / 2 + 1

@@ -1,13 +1,14 @@
 import LabKit
 
-/// A client's way to the store: it asks the leader and all witnesses at once, and again, until it has a result.
+/// The client of the store. It sends each command to the leader and all witnesses at once, and retries until it has a
+/// result.
 public actor Clerk: CurpClerk {
-    /// How long to wait for a server. A leader that is cut off from the others would let us wait for ever.
+    /// The RPC timeout. Without one, a partitioned leader could keep the clerk waiting forever.
     private static let patience = Duration.milliseconds(400)
-    /// How long to wait before all are asked again.
+    /// The delay before a retry.
     private static let pause = Duration.milliseconds(20)
 
-    /// What comes back from a server.
+    /// A reply from a server, or nil after a timeout.
     private enum Answer {
         case proposal(Propose.Reply?)
         case record(Record.Reply?)
@@ -17,13 +18,13 @@ public actor Clerk: CurpClerk {
     /// The client's machine.
     public nonisolated let node: Node
     private let servers: [Peer]
-    /// Drawn from so many numbers that no two clerks have the same.
+    /// A random 64-bit number, so two clerks are very unlikely to have the same ID.
     private let id: UInt64
     private var sequence = 0
-    /// Whom to ask when nobody says who leads.
+    /// The position in a round-robin search for the leader, used when no server names one.
     private var turn = 0
 
-    /// What is known of the cluster: the first server that is asked tells more.
+    /// What the clerk knows about the cluster. Refusals from servers update it.
     private var view = View.none
     private var members: [Int]
     private var leader = 0
@@ -38,7 +39,7 @@ public actor Clerk: CurpClerk {
 
     // MARK: - Operations
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if it has none.
     public func get(_ key: String) async throws -> String {
         if let value = await read(key) { return value }
         return try await execute(.get, at: key)
@@ -47,13 +48,13 @@ public actor Clerk: CurpClerk {
     /// Replaces a key's value.
     public func put(_ key: String, _ value: String) async throws { _ = try await execute(.put(value), at: key) }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws { _ = try await execute(.append(value), at: key) }
 
-    /// Takes a key's value away.
+    /// Deletes a key.
     public func delete(_ key: String) async throws { _ = try await execute(.delete, at: key) }
 
-    /// Replaces a key's value if it is the expected one.
+    /// Replaces a key's value if it equals `old`, and returns whether it did.
     public func compareAndSwap(_ key: String, old: String, new: String) async throws -> Bool {
         try await execute(.compareAndSwap(old: old, new: new), at: key) == old
     }
@@ -62,19 +63,19 @@ public actor Clerk: CurpClerk {
 
     private func execute(_ operation: CurpCommand.Operation, at key: String) async throws -> String {
         sequence += 1
-        // One command at a time: all before this one are complete.
+        // The clerk runs one command at a time, so all earlier commands are complete.
         let command = CurpCommand(
             id: CommandID(client: id, sequence: sequence), firstIncomplete: sequence, key: key, operation: operation)
         while true {
-            // Always the same command: it may have been executed, though nobody said so.
+            // Retry with the same ID, because the command may have been executed even though no reply arrived.
             let view = view
             if let result = await attempt(command) { return result }
             if view == self.view { try await node.clock.sleep(for: Self.pause) }
         }
     }
 
-    /// Asks everybody once.
-    /// - Returns: the result, if enough have the command on record in one view, or it is executed.
+    /// Makes one attempt to complete a command.
+    /// - Returns: the result if a superquorum has recorded the command in one view or it is executed; otherwise nil.
     private func attempt(_ command: CurpCommand) async -> String? {
         let (view, leader, servers) = (view, leader, servers)
         let superquorum = Superquorum(members: members.count)
@@ -90,7 +91,7 @@ public actor Clerk: CurpClerk {
                     return .record(await servers[witness].call(request, timeout: Self.patience))
                 }
             }
-            // The leader's word is needed: it has the result.
+            // The leader's reply is always needed, because only it contains the result.
             var (result, holders) = (String?.none, 0)
             for await answer in group {
                 switch answer {
@@ -109,7 +110,8 @@ public actor Clerk: CurpClerk {
                 case .proposal(.conflict), .record(.conflict), .record(nil), .execution(nil): break
                 }
                 if let result, holders >= superquorum.size { return result }
-                // Some may never answer. The log has it, so it is executed a round trip from now.
+                // Some witnesses may never reply, so start the slow path now. The command is in the leader's log and
+                // should be executed within a round trip.
                 if case .proposal = answer {
                     group.addTask {
                         .execution(await servers[leader].call(Sync(id: command.id), timeout: Self.patience))
@@ -120,15 +122,15 @@ public actor Clerk: CurpClerk {
         }
     }
 
-    /// A server has said how things stand.
-    /// - Parameter refuser: the server, if it was asked as the leader.
+    /// Updates the view, the members and the presumed leader from a server's refusal.
+    /// - Parameter refuser: the server that refused, if the clerk took it for the leader.
     private func learn(_ standing: Standing, from refuser: Int?) {
         if standing.view > view {
             (view, members, leader) = (standing.view, standing.members, standing.leader ?? leader)
         } else if let refuser {
-            // One that was deposed and cut off still takes itself for the leader.
+            // A deposed leader that is partitioned still names itself.
             if standing.view == view, let named = standing.leader, named != refuser { return leader = named }
-            // Each has its turn. Servers that have left could send us round in a circle.
+            // Try every server in turn, because removed servers may name each other as the leader.
             turn = (turn + 1) % servers.count
             leader = turn
         }
@@ -136,9 +138,9 @@ public actor Clerk: CurpClerk {
 
     // MARK: - Gets
 
-    /// Asks the leader for the value, and all others for their terms, at once. If these and the leader are a majority
-    /// in one term, nobody else had been elected when this began (Lab 6A).
-    /// - Returns: nil if that can't be found out.
+    /// Asks the leader for the value and the other members for their terms, all at once. If a majority, including the
+    /// leader, is in the leader's term, no other leader had been elected when the read began (Lab 6A).
+    /// - Returns: nil if the value could not be confirmed.
     private func read(_ key: String) async -> String? {
         let (view, leader, servers, majority) = (view, leader, servers, members.count / 2 + 1)
         return await withTaskGroup(of: (reply: ReadRequest.Reply?, term: Int?).self) { group in

@@ -1,11 +1,12 @@
 import Lab2Raft
 import LabKit
 
-/// How a leader finds out what its predecessors have completed, and goes on from there.
+/// Leader changes: a new leader recovers the commands that were completed under earlier leaders, and opens its own
+/// view.
 extension CurpServer {
-    /// How often this server looks whether it leads: Raft's contract has nobody who tells it.
+    /// How often the server polls Raft's status. Raft's interface has no callback for leader changes.
     private static let look = Duration.milliseconds(10)
-    /// How long to wait for a witness before it is asked again.
+    /// How long to wait for a reply before retrying.
     private static let patience = Duration.milliseconds(100)
 
     func watchLeadership() async throws {
@@ -24,16 +25,16 @@ extension CurpServer {
 
     // MARK: - A new leader
 
-    /// Collects what is on record, and puts into the log what may be complete; then the marker, and nothing before it.
+    /// Collects the records, appends every command that may be complete, and then appends the marker.
     private func takeOver(_ term: Int) async {
         changeWitness { $0.freeze(for: term) }
         guard let reports = await collect(for: term) else { return }
-        // From here on nothing is awaited: no command of a client can come in between.
+        // There is no `await` from here on, so no client command can come in between.
         for command in Recovery.commands(in: reports) where !append(.command(command)) { return }
         openView()
     }
 
-    /// - Returns: what each witness has on record that has answered, a quorum of them; nil if another leads before.
+    /// - Returns: the records of a quorum of witnesses, or nil if this server loses its leadership first.
     private func collect(for term: Int) async -> [Int: Collect.Reply]? {
         guard let voters = membership()?.membership.voters else { return nil }
         return await withTaskGroup(of: (Int, Collect.Reply?).self) { group in
@@ -50,7 +51,7 @@ extension CurpServer {
         }
     }
 
-    /// Asks a witness until it answers; nil if this server doesn't lead any more.
+    /// Sends `Collect` until the witness replies. Returns nil if this server is no longer the leader.
     private func ask(_ server: Int, for term: Int) async -> Collect.Reply? {
         while leadership?.term == term, !Task.isCancelled {
             let request = Collect(leadership: term)
@@ -67,8 +68,8 @@ extension CurpServer {
         if append(.marker(view, members: entry.membership.voters.servers)) { leadership?.view = view }
     }
 
-    /// New members decide: they get a view of their own. Its number comes from the log, so it is the same for every
-    /// leader.
+    /// Opens a new view after a membership change. The view is identified by the log index of the membership, so all
+    /// servers agree on it.
     private func openViewOfNewMembers() {
         guard isOpen, let entry = membership(), entry.index != leadership?.view?.membership,
             case .majority = entry.membership.voters,
@@ -79,22 +80,22 @@ extension CurpServer {
 
     // MARK: - Witnesses
 
-    /// A new leader counts what is on record. From then on nothing can be completed in an older view.
+    /// Freezes the witness and returns its record to a new leader. After that, it accepts nothing in an older view.
     func answer(_ request: Collect) async -> Collect.Reply? {
         guard await raft.status().term <= request.leadership else { return nil }
         changeWitness { $0.freeze(for: request.leadership) }
         return witness.report
     }
 
-    /// Tells the leader what has been on record for a while, and so may be in no log: its client asked the witnesses,
-    /// and crashed, or never reached the leader.
+    /// Reports commands that have been on record for a while to the leader. Such a command may be in no log, because
+    /// its client crashed or never reached the leader.
     func reportOrphans() async throws {
         var earlier: Set<CommandID> = []
         while true {
             try await node.clock.sleep(for: .milliseconds(150))
             let orphans = witness.commands.filter { earlier.contains($0.id) }
             earlier = Set(witness.commands.map(\.id))
-            // It may be this server: a client that takes another for the leader asks it as a witness.
+            // The leader may be this server: a client that believes in a different leader uses it as a witness.
             guard let leader = await raft.leader() else { continue }
             for command in orphans {
                 Task { await peers[leader].call(ReportOrphan(command: command), timeout: Self.patience) }

@@ -2,14 +2,13 @@ import Lab2Raft
 import Lab7Membership
 import LabKit
 
-/// A server of the key/value store: Raft, which puts commands in order; a witness, which keeps on record what clients
-/// ask for; and the store, which executes what is committed.
+/// A server of the key/value store. Raft orders commands, the witness records commands that are not yet ordered, and
+/// the store executes committed commands.
 ///
-/// Raft, the members' server and this one are actors of one node, so nothing of the others runs while this one does.
-/// What it asks of Raft without an `await` is one step with all that stands beside it: the order in which a leader
-/// looks for conflicts is the order of its log.
+/// Raft, `MemberServer` and this actor are on the same node, so only one of them runs at a time. A call to Raft without
+/// `await` is atomic with the code around it. The leader therefore checks commands for conflicts in log order.
 public actor CurpServer: CurpPeer {
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
     let peers: [Peer]
     let me: Int
@@ -17,16 +16,16 @@ public actor CurpServer: CurpPeer {
     private let maxRaftState: Int?
     private let committed: AsyncStream<ApplyMessage>
 
-    /// The members that somebody has asked for, as long as that can't begin.
+    /// The requested members, while the change waits for this leader's view to open.
     private var goal: [Int]?
     private var store = Store()
     private var lastApplied = 0
-    /// Only `changeWitness` changes it.
+    /// Modify it only through `changeWitness`.
     private(set) var witness: Witness
-    /// Nil if this server doesn't lead.
+    /// Nil if this server is not the leader.
     var leadership: Leadership?
 
-    /// Creates a server, new or restarted: the log comes back from Raft, and what was on record from the disk.
+    /// Creates a new server, or restarts one. Raft restores the log, and the witness is loaded from disk.
     public init(node: Node, peers: [Peer], me: Int, members: [Int], maxRaftState: Int?) {
         self.node = node
         self.peers = peers
@@ -40,10 +39,10 @@ public actor CurpServer: CurpPeer {
         witness = node.disk.load(serviceState: Witness.self) ?? Witness(members: members)
     }
 
-    /// The Raft server inside.
+    /// This server's Raft instance.
     public nonisolated var raft: Raft { member.raft }
 
-    /// The server's life: answers clients and other servers, and executes what Raft commits.
+    /// Serves RPCs and executes committed entries until the server crashes.
     public func run() async throws {
         node.serve(Propose.self) { await self.answer($0) }
         node.serve(Record.self) { await self.answer($0) }
@@ -67,7 +66,7 @@ public actor CurpServer: CurpPeer {
         let command = request.command
         if case .executed(let result) = store.outcome(of: command.id) { return .executed(result: result ?? "") }
         guard isOpen, request.view == witness.view, submit(command) else { return .refused(standing) }
-        // A command that comes again gets the same answer again.
+        // A duplicate request gets the same reply as the original.
         if let result = leadership?.result(of: command.id) { return .accepted(result: result) }
         return await whenExecuted(command.id).map { .executed(result: $0) } ?? .refused(standing)
     }
@@ -79,7 +78,7 @@ public actor CurpServer: CurpPeer {
 
     private func answer(_ request: Record) -> Record.Reply {
         guard request.view == witness.view else { return .refused(standing) }
-        // It comes late. What is executed need not be kept, and nobody would ever take it off the record.
+        // The request is late. If an executed command were recorded, nothing would ever remove it.
         if store.outcome(of: request.command.id) != .unknown { return .accepted }
         return switch changeWitness({ $0.record(request.command, in: request.view) }) {
         case .accepted: .accepted
@@ -88,11 +87,11 @@ public actor CurpServer: CurpPeer {
         }
     }
 
-    /// A get that is no command. The client finds out whether this server still leads.
+    /// Answers a get without a log entry. The clerk confirms that this server is still the leader.
     private func answer(_ request: ReadRequest) async -> ReadRequest.Reply {
         let refusal = ReadRequest.Reply(term: nil, value: "")
         guard let leadership, isOpen, hasFastPath, request.view == witness.view else { return refusal }
-        // It may be complete, though it isn't executed.
+        // A pending write may already be complete, so the get must see it.
         if let write = leadership.lastWrite(to: request.key), await whenExecuted(write) == nil { return refusal }
         return ReadRequest.Reply(term: leadership.term, value: store.values[request.key] ?? "")
     }
@@ -103,25 +102,25 @@ public actor CurpServer: CurpPeer {
         return nil
     }
 
-    /// Whom to ask, as far as this server knows.
+    /// The view, members and leader that this server reports in a refusal.
     private var standing: Standing {
         Standing(view: witness.view, members: witness.members, leader: raft.assumeIsolated { $0.leader() })
     }
 
     // MARK: - The leader
 
-    /// Whether this server leads, and has executed the marker of its own view: then it knows all that was completed.
+    /// Whether this server is the leader and has executed its own marker. Its store then reflects every command that
+    /// was completed in an earlier view.
     var isOpen: Bool { leadership?.view == witness.view }
 
-    /// Whether commands can be completed in one round trip. While the members change, nobody knows of how many.
+    /// Whether commands may complete in one round trip. During a membership change, the superquorum is undefined.
     private var hasFastPath: Bool {
         guard let entry = membership(), case .majority = entry.membership.voters else { return false }
         return entry.index == witness.view.membership
     }
 
-    /// Puts a command into the log, unless it is there, and finds out its result if it conflicts with nothing before
-    /// it.
-    /// - Returns: false if this server doesn't lead any more.
+    /// Appends a command unless it is already pending, and computes its early result if it has no conflict.
+    /// - Returns: false if this server is no longer the leader.
     func submit(_ command: CurpCommand) -> Bool {
         guard let leadership else { return false }
         if leadership.contains(command.id) { return true }
@@ -133,8 +132,8 @@ public actor CurpServer: CurpPeer {
         return true
     }
 
-    /// Puts an entry into the log.
-    /// - Returns: whether this server still leads the term that it took over.
+    /// Appends an entry to the log.
+    /// - Returns: whether this server is still the leader of the term in `leadership`.
     func append(_ entry: Entry) -> Bool {
         guard let leadership, raft.assumeIsolated({ $0.status() }) == (leadership.term, true),
             let bytes = try? WireEncoder().encode(entry)
@@ -149,7 +148,7 @@ public actor CurpServer: CurpPeer {
             switch message {
             case .command(let index, _, let bytes):
                 lastApplied = index
-                // What Raft has put there for itself is empty.
+                // Raft's own entries are empty, so they do not decode.
                 if let entry = try? WireDecoder().decode(Entry.self, from: bytes) { execute(entry) }
                 await takeSnapshotIfDue()
             case .snapshot(let index, _, let bytes):
@@ -164,7 +163,7 @@ public actor CurpServer: CurpPeer {
             let result = store.execute(command)
             witness.forget(command.id)
             leadership?.didExecute(command.id, result: result)
-            // The others have it on record until they know that it is committed.
+            // Followers keep the command on record until they learn that it is committed.
             if leadership?.pendingCount == 0 { raft.assumeIsolated { $0.announceCommits() } }
         case .marker(let view, let members):
             (store.view, store.members) = (view, members)
@@ -192,7 +191,7 @@ public actor CurpServer: CurpPeer {
 
     // MARK: - The witness
 
-    /// Changes what is on record, and saves it before anybody hears of it.
+    /// Modifies the witness and saves it to disk before any reply is sent.
     @discardableResult
     func changeWitness<Result>(_ body: (inout Witness) -> Result) -> Result {
         let result = body(&witness)
@@ -202,17 +201,17 @@ public actor CurpServer: CurpPeer {
 
     // MARK: - Members (Lab 7)
 
-    /// The membership that this server goes by.
+    /// The membership that this server currently uses.
     public func membership() -> MembershipEntry? { member.assumeIsolated { $0.membership() } }
 
-    /// Leads the cluster to other members, as soon as this leader's view is open.
+    /// Moves the cluster to the given members as soon as this leader's view is open.
     public func change(to members: [Int]) {
         goal = members
         pursueGoal()
     }
 
-    /// New members have nothing on record. If they decided before all that was completed is in the log, nobody would
-    /// ask those who have it.
+    /// Starts the requested change once the view is open. New members have empty records, so if they could elect a
+    /// leader before all completed commands were in the log, that leader would not recover them.
     func pursueGoal() {
         guard let goal, isOpen || !raft.assumeIsolated({ $0.status() }).isLeader else { return }
         self.goal = nil
@@ -221,16 +220,16 @@ public actor CurpServer: CurpPeer {
 
     // MARK: - Checks
 
-    /// A look inside.
+    /// The state that the graders check.
     public func inspect() -> CurpState {
         CurpState(
             view: witness.view, frozenFor: witness.frozenFor, commands: witness.commands, lastApplied: lastApplied,
             remembered: store.resultCount + (leadership?.pendingCount ?? 0))
     }
 
-    /// What this server knows of a command.
+    /// Whether this server has executed a command, and with which result.
     public func outcome(of id: CommandID) -> CommandOutcome { store.outcome(of: id) }
 
-    /// What is committed and executed.
+    /// The keys and values after the last executed entry.
     public func values() -> [String: String] { store.values }
 }

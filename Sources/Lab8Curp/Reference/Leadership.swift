@@ -1,55 +1,55 @@
 import LabKit
 
-/// What a leader knows beyond the other servers. All of it goes with its leadership.
+/// The state that only a leader has. It is discarded when the leader steps down.
 struct Leadership {
-    /// A command that is in the log and not executed yet.
+    /// A command that is in the log but not yet executed.
     private struct Pending {
         let command: CurpCommand
-        /// Its result, if it conflicts with none before it.
+        /// The early result, or nil if the command must wait for the log.
         let result: String?
-        /// Who waits until it is executed.
+        /// The requests that are waiting for its execution.
         var waiting: [AsyncStream<String>.Continuation] = []
     }
 
-    /// The term that it leads.
+    /// The leader's term.
     let term: Int
-    /// The last view that it has put a marker into the log for; nil as long as it is finding out what its predecessors
-    /// have completed.
+    /// The view of the last marker that this leader appended, or nil while it is still recovering commands.
     var view: View?
-    /// In the order of the log.
+    /// The pending commands, in log order.
     private var pending: [Pending] = []
 
-    /// - Parameter term: the term that it leads.
+    /// - Parameter term: the leader's term.
     init(term: Int) {
         self.term = term
     }
 
-    /// How many commands aren't executed yet.
+    /// The number of pending commands.
     var pendingCount: Int { pending.count }
 
-    /// Whether a command conflicts with one that isn't executed. The leader's witness doesn't know them all: those that
-    /// were in conflict themselves are not on record anywhere.
+    /// Whether a command conflicts with a pending command. Checking the leader's witness is not enough, because a
+    /// pending command that had a conflict itself is not on record.
     func hasConflict(with command: CurpCommand) -> Bool { pending.contains { $0.command.conflicts(with: command) } }
 
-    /// Whether a command is in the log and not executed.
+    /// Whether a command is pending.
     func contains(_ id: CommandID) -> Bool { pending.contains { $0.command.id == id } }
 
-    /// The result of a command that conflicts with none before it; nil if it does, or isn't there.
+    /// The early result of a pending command, or nil if it has none or is not pending.
     func result(of id: CommandID) -> String? { pending.first { $0.command.id == id }?.result }
 
-    /// The last write to a key that isn't executed; nil if there is none.
+    /// The last pending write to a key, if there is one.
     func lastWrite(to key: String) -> CommandID? {
         pending.last { $0.command.key == key && $0.command.isWrite }?.command.id
     }
 
-    /// A command was put into the log.
-    /// - Parameter result: its result; nil if it conflicts with one before it.
+    /// Notes that a command was appended to the log.
+    /// - Parameter result: its early result, or nil if it must wait for the log.
     mutating func add(_ command: CurpCommand, result: String?) {
         pending.append(Pending(command: command, result: result))
     }
 
-    /// Waits for a command.
-    /// - Returns: its result as the only element, or nothing if leadership is lost before.
+    /// Waits until a command is executed.
+    /// - Returns: a stream with the result as its only element. The stream is empty if the command is not pending, or
+    ///   if the leader steps down first.
     mutating func whenExecuted(_ id: CommandID) -> AsyncStream<String> {
         let (results, continuation) = AsyncStream.makeStream(of: String.self)
         if let place = pending.firstIndex(where: { $0.command.id == id }) {
@@ -60,7 +60,7 @@ struct Leadership {
         return results
     }
 
-    /// A command was executed: tells who waits.
+    /// Removes an executed command and passes its result to the waiting requests.
     mutating func didExecute(_ id: CommandID, result: String) {
         guard let place = pending.firstIndex(where: { $0.command.id == id }) else { return }
         for continuation in pending.remove(at: place).waiting {
@@ -69,7 +69,7 @@ struct Leadership {
         }
     }
 
-    /// It is over: whoever waits has to ask another server.
+    /// Ends all waiting requests without a result, so that their clerks try another server.
     func end() {
         for continuation in pending.flatMap(\.waiting) { continuation.finish() }
     }

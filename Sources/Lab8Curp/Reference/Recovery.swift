@@ -1,16 +1,16 @@
 import LabKit
 
-/// What a new leader must put into the log before it opens its view: each command that a client may have completed.
+/// Selects the commands that a new leader must append before its marker: all that a client may have completed.
 enum Recovery {
-    /// Finds the commands.
-    /// - Parameter reports: what each witness that has answered has on record, by its place among the peers.
-    /// - Returns: the commands. They commute, so any order will do that is the same for all.
+    /// Selects the commands to recover.
+    /// - Parameter reports: the replies to `Collect`, by server ID.
+    /// - Returns: the commands. They commute, so any deterministic order is correct.
     static func commands(in reports: [Int: Collect.Reply]) -> [CurpCommand] {
-        // In older views nothing can be complete that isn't in the log: it stands before the marker of this one.
+        // Commands that were completed in older views are already in the log, before this view's marker.
         guard let latest = reports.values.max(by: { $0.view < $1.view }) else { return [] }
         let answers = reports.filter { latest.members.contains($0.key) }
         let superquorum = Superquorum(members: latest.members.count)
-        // Without a majority of these members somebody has replaced them since, and committed all of theirs before.
+        // If no majority of these members replied, they have been replaced, and their commands were committed first.
         guard answers.count > latest.members.count / 2 else { return [] }
         var holders: [CommandID: (command: CurpCommand, count: Int)] = [:]
         for report in answers.values where report.view == latest.view {
@@ -18,7 +18,7 @@ enum Recovery {
         }
         let found = holders.values.filter { $0.count >= superquorum.threshold(among: answers.count) }
         return found.map(\.command).sorted { $0.id < $1.id }.map { command in
-            // By now the client may have what came before; but that may be recovered only after this (RIFL).
+            // Drop the acknowledgement, because it may cover a command that is recovered only after this one (RIFL).
             var command = command
             command.firstIncomplete = 1
             return command

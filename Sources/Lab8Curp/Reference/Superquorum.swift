@@ -1,17 +1,17 @@
-/// How many members must have a command on record (NSDI '19, section B.2).
+/// The number of members that must record a command on the fast path (CURP paper, section B.2).
 ///
-/// A new leader hears from a majority, and maybe from nobody else. So many must have a completed command that even
-/// among those there are more who have it than could have one that conflicts with it.
+/// A new leader may get replies from only a majority. Within any majority, a completed command must be on more records
+/// than a conflicting command can be.
 struct Superquorum {
-    /// How many members there are.
+    /// The number of members.
     let members: Int
 
     private var majority: Int { members / 2 + 1 }
 
-    /// How many must have a command on record before its client may go on, the leader included: 3 of 3, 4 of 5, 6 of 7.
+    /// The number of records, including the leader's, that complete a command: 3 of 3, 4 of 5, 6 of 7.
     var size: Int { members - majority + majority / 2 + 1 }
 
-    /// In how many of the answers that a new leader has a completed command must be.
-    /// - Parameter answers: how many members have answered; at least a majority.
+    /// The minimum number of replies to `Collect` that contain any completed command.
+    /// - Parameter answers: the number of members that replied, which is at least a majority.
     func threshold(among answers: Int) -> Int { answers - (members - size) }
 }

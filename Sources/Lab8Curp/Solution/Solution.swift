@@ -1,10 +1,10 @@
-// All that graders know of a solution. They import this module, not the solution's own, so that whatever else is public
-// there, an operator or a member of Int, changes nothing of what graders say.
+// The graders import this module instead of the solution's own. Other public declarations in a solution, such as an
+// operator or an extension of Int, therefore cannot affect them.
 
 import Lab8Curp
 
 /// The servers under test.
 public typealias CurpServer = Lab8Curp.CurpServer
 
-/// Their clients.
+/// The clerk under test.
 public typealias Clerk = Lab8Curp.Clerk

@@ -2,10 +2,11 @@ import Lab7MembershipGrading
 import Lab7MembershipSolution
 import LabKit
 
-// The way to any members, step by step.
+// Tests of `change(to:)`.
 extension MembershipTests {
-    /// From three servers to nine, of which one learns already, to six others, to three of them, and back to the first,
-    /// with three learners.
+    /// Calls `change(to:)` to go from three servers to nine, six, three and back, and expects each goal to be reached.
+    ///
+    /// One of the nine is already a learner, and the last goal has three learners.
     func testTheWayToAnyMembers() {
         members(MemberServer.self, servers: 12, points: 6) { cluster in
             let trios = (0..<4).map(trio)
@@ -22,8 +23,9 @@ extension MembershipTests {
         }
     }
 
-    /// The leader crashes on the way: after the first step, the second, the third. S6 learns before and after it, and
-    /// so it gets the log meanwhile, too, whoever leads.
+    /// Crashes the leader after each step of a change, and expects the next leader to finish the change when asked.
+    ///
+    /// S6 is a learner before and after the change, so it must keep receiving the log under every leader.
     func testTheLeaderCrashesOnTheWay() {
         members(MemberServer.self, servers: 7, points: 5) { cluster in
             _ = try await cluster.settle()
@@ -47,8 +49,10 @@ extension MembershipTests {
         }
     }
 
-    /// The new servers are down for over a minute, so that the way can't go on. When they are there, it does,
-    /// though nobody asks again. There is one old server, since so long a time of more would take long.
+    /// Keeps the new servers down for over a minute, and expects the change to finish without another request once they
+    /// start.
+    ///
+    /// The cluster begins with one server, which keeps the simulation short.
     func testTheWayWaits() {
         members(MemberServer.self, servers: 4, first: .majority([0]), points: 4) { cluster in
             let goal = Membership(voters: .majority([1, 2, 3]))
@@ -60,8 +64,10 @@ extension MembershipTests {
         }
     }
 
-    /// A leader is deposed on the way to new members, and its successor is asked for others. Then it leads again, and
-    /// goes nowhere until it is asked again.
+    /// Deposes a leader during a change and later re-elects it. It must not resume its old goal until it is asked
+    /// again.
+    ///
+    /// The leader in between is given a different goal.
     func testALeaderIsAskedAgain() {
         members(MemberServer.self, servers: 6, points: 4) { cluster in
             let goal = Membership(voters: trio(1))
@@ -74,9 +80,9 @@ extension MembershipTests {
             let newer = Membership(voters: trio(0))
             try await cluster.change(to: newer)
             cluster.servers.connect(leader)
-            try await cluster.expectAllApplied(on: leader, after: "it could hear the others again")
+            try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
             let unheard = try await cluster.elect(leader)
-            // What it had committed when it led before doesn't count: this is too soon.
+            // This proposal is too early: entries that the server committed in its earlier term do not count.
             _ = cluster.propose(Membership(voters: trio(0), learners: [3]), at: leader)
             unheard.end()
             try await cluster.expectKept(newer, by: leader, onceAskedFor: goal)
@@ -85,9 +91,10 @@ extension MembershipTests {
         }
     }
 
-    /// A leader is cut off, and asked for other members: its first step gets to nobody. Its successor is asked for
-    /// others. Then it leads again, its log grows longer than it was with that step, and the members stay. They stay as
-    /// well if a follower is asked, and leads one day.
+    /// Gives a goal to a disconnected leader and to a follower. Neither may pursue that goal when it is elected later.
+    ///
+    /// The leader's first step reaches no other server. After its re-election, its log grows beyond the index of that
+    /// lost step.
     func testTheFirstStepIsLost() {
         members(MemberServer.self, servers: 6, points: 4) { cluster in
             let goal = Membership(voters: trio(1))
@@ -100,20 +107,22 @@ extension MembershipTests {
             let newer = Membership(voters: trio(0), learners: [3])
             try await cluster.change(to: newer)
             cluster.servers.connect(leader)
-            try await cluster.expectAllApplied(on: leader, after: "it could hear the others again")
+            try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
             try await cluster.elect(leader).end()
             try await cluster.write(many: 150)
             try await cluster.expectKept(newer, by: leader, onceAskedFor: goal)
             cluster.change(to: goal, at: others[0])
             try await cluster.elect(others[0]).end()
             try await cluster.expectKept(
-                newer, by: others[0], onceAskedFor: goal, because: "It didn't lead then, and so had nothing to do")
+                newer, by: others[0], onceAskedFor: goal,
+                because: "It was not the leader then, so it had to ignore the request")
         }
     }
 
-    /// Two ask for different members, one right after the other. The cluster gets those of the second, and keeps them.
-    /// The next time it has these already, and must not leave them for those of the first. At last two servers of the
-    /// first are down: the second need not wait for them.
+    /// Requests two goals back to back, and expects the cluster to reach the second and stay there.
+    ///
+    /// In the second round, the cluster already has the second goal. In the third, two servers of the first goal are
+    /// down, and the second goal must not wait for them.
     func testTwoGoals() {
         members(MemberServer.self, servers: 6, points: 4) { cluster in
             _ = try await cluster.settle()
@@ -126,7 +135,7 @@ extension MembershipTests {
                 try cluster.expectLast(of: goals, askedOf: leader)
             }
             for server in [4, 5] { cluster.servers.crash(server) }
-            // Without so many entries they get no vote.
+            // Servers that lack this many entries cannot become voters.
             try await cluster.write(many: 150)
             let leader = try await cluster.leader()
             cluster.change(to: goals[0], at: leader)
@@ -135,7 +144,8 @@ extension MembershipTests {
         }
     }
 
-    /// Members change all the time, while servers crash and are parted, in all weathers.
+    /// Changes the membership repeatedly during crashes, partitions and network faults. All invariants must hold, and
+    /// the cluster must recover.
     func testChangesInChaos() {
         members(MemberServer.self, servers: 6, hasWeather: true, points: 8) { cluster in
             try await cluster.changeAtRandom(
@@ -148,10 +158,10 @@ extension MembershipTests {
 }
 
 extension MemberCluster {
-    /// A leader has crashed on the way to members with a learner that learned before, too. Whoever leads now must send
-    /// it the log, though nobody has asked for the next step yet.
+    /// Checks that a learner still receives the log after the leader crashed during a change, before any further
+    /// request.
     fileprivate func expectLearning(_ learner: Int, after leader: Int, onTheWayTo goal: Membership) async throws {
-        // The first may be the one that commits the last step, of which those hear who leave with it.
+        // The first write may commit the last step, which makes the departing servers leave.
         for _ in 0..<2 { try await write(within: .seconds(10)) }
         let index = servers.lastApplied
         world.enforces(.seconds(3), .noAgreement)
@@ -161,38 +171,37 @@ extension MemberCluster {
         throw LabFailure(
             .noAgreement, nodes: [learner], index: index, section: "6",
             message: """
-                S\(leader) crashed on the way to these members: \(goal.words). S\(learner) was a learner before, too, \
-                but 3 s later it has the log only up to \(servers.lastApplied(on: learner)), and the others had \
-                applied it up to \(index). \(situation)
+                S\(leader) crashed during the change to this membership: \(goal.words). S\(learner) is a learner \
+                before and after the change, but 3 s later it had applied only up to index \
+                \(servers.lastApplied(on: learner)), while the others had reached \(index). \(situation)
                 """,
             question: """
-                Whoever leads knows only those learners that the last membership names: are they in each one on the way?
+                A new leader knows only the learners of the last membership. Does every intermediate membership keep \
+                the existing learners?
                 """)
     }
 
-    /// A leader was asked for two goals, one right after the other, and the cluster must have the members of the last.
+    /// Checks that the cluster has the second of two goals that were requested back to back.
     fileprivate func expectLast(of goals: [Membership], askedOf leader: Int) throws {
         if leaders.first.flatMap({ membership(of: $0) })?.membership == goals[1] { return }
         throw LabFailure(
             .goalNotReached, nodes: leaders, section: "6",
             message: """
-                S\(leader) was asked for these members: \(goals[0].words). Right after that it was asked for others: \
-                \(goals[1].words). The cluster got these, or had them already, and a second later it has others. \
-                \(situation)
+                S\(leader) was given this goal: \(goals[0].words). Immediately afterwards it was given another: \
+                \(goals[1].words). The cluster reached the second goal or already had it, but one second later its \
+                membership was different. \(situation)
                 """,
             question: """
-                Who goes on from the members that somebody else has just brought about, and to which goal? Two that \
-                undo each other's steps never come to an end. And if the newer goal is what the cluster has, does the \
-                older one end?
+                Does a new goal replace the old one, so that only one task proposes changes? Does that also happen \
+                when the cluster already has the new goal's membership?
                 """)
     }
 
-    /// A leader that was deposed on the way to its goal leads again. Its successor has brought about newer members, and
-    /// they stay, for nobody has asked for others since.
-    /// - Parameter reason: why it need not pursue its goal, as a sentence without its end.
+    /// Checks that a newly elected leader does not pursue a goal that it was given before this term.
+    /// - Parameter reason: why the goal is void, as a sentence without a full stop.
     fileprivate func expectKept(
         _ newer: Membership, by leader: Int, onceAskedFor goal: Membership,
-        because reason: String = "On the way it lost its leadership, and its successor was asked for others"
+        because reason: String = "It then lost its leadership, and the next leader was given a different goal"
     ) async throws {
         let isChanged = try await world.wait(within: .seconds(1)) {
             membership(of: leader).map { $0.membership != newer } ?? false
@@ -201,12 +210,12 @@ extension MemberCluster {
         throw LabFailure(
             .goalNotReached, nodes: [leader], section: "6",
             message: """
-                S\(leader) was asked for these members: \(goal.words). \(reason). The cluster had these: \
-                \(newer.words). Now S\(leader) leads, and changes them, though nobody has asked it since. \(situation)
+                S\(leader) was given this goal: \(goal.words). \(reason). The membership was \(newer.words). Now \
+                S\(leader) is the leader and has changed the membership without a new request. \(situation)
                 """,
             question: """
-                What becomes of a goal when its server stops leading? Who has led the cluster since, and to which \
-                members?
+                Does a leader abandon its goal when it steps down? Does a server that is not the leader ignore \
+                change(to:)?
                 """)
     }
 }

@@ -2,10 +2,13 @@ import Lab7MembershipGrading
 import Lab7MembershipSolution
 import LabKit
 
-// Leaders that are cut off with members of their own, leaders that leave, and servers that were removed.
+// Partitioned leaders, leaders that leave, and removed servers.
 extension MembershipTests {
-    /// A leader that is cut off appends a membership. Another is elected without it, and the entry has to go: from then
-    /// on the old members count again. Who names such an entry in a proposal hasn't seen the members that came since.
+    /// A new leader overwrites a membership that only the deposed leader has. That server must return to the previous
+    /// membership.
+    ///
+    /// When it leads again, it must be able to make another change. A proposal that names an overwritten entry is
+    /// outdated, even if that entry had the larger index.
     func testAChangeIsTakenBack() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -18,15 +21,15 @@ extension MembershipTests {
             try await cluster.write(among: others)
             cluster.servers.heal()
             try await cluster.write()
-            try await cluster.expectAllApplied(on: leader, after: "it could hear the others again")
-            // Two of the old ones are enough, and one of them is the first leader.
+            try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
+            // Two of the old voters are a quorum, and one of the two is the first leader.
             for server in new.servers + [successor] { cluster.servers.crash(server) }
             try await cluster.write(among: old.servers)
             cluster.servers.start(successor)
-            // Of its change nothing is left that could be in the way of another.
+            // The overwritten change must not block a new one.
             try await cluster.elect(leader).end()
             try await cluster.commit(Membership(voters: old))
-            // Once more, and this time the entry that has to go has a larger index than the successor's membership.
+            // Repeat, but now the overwritten entry has a larger index than the next leader's membership.
             let last = try await cluster.leader()
             let rest = old.servers.filter { $0 != last }
             cluster.servers.partition([[last], rest])
@@ -39,12 +42,17 @@ extension MembershipTests {
             guard cluster.leaders.first == next, cluster.membership(of: next)?.index != lost else { return }
             try cluster.expect(
                 .outdated, to: Membership(voters: old, learners: [3, 5]), at: next, after: lost,
-                for: "it names entry \(lost), which only a deposed leader has, and other members have come since")
+                for: """
+                    the proposal names entry \(lost), which only a deposed leader has, and the membership has changed \
+                    since
+                    """)
         }
     }
 
-    /// Two leaders go on from a joint configuration, each to members of its own. The second may not before it has
-    /// committed something in its own term, for then the first can't any more.
+    /// Two leaders try to leave a joint configuration for different memberships. The second must first commit an entry
+    /// of its own term.
+    ///
+    /// Once it has done so, the first leader's change can no longer be committed.
     func testTwoLeadersWithOtherPlans() {
         members(MemberServer.self, servers: 12, points: 7) { cluster in
             let trios = (0..<4).map(trio)
@@ -53,15 +61,17 @@ extension MembershipTests {
             try await cluster.commit(Membership(voters: .all([trios[0], trios[1]]), learners: Array(6..<12)))
             let leader = try await cluster.leader()
             let (own, other) = trios[0].contains(leader) ? (trios[0], trios[1]) : (trios[1], trios[0])
-            // The first takes the third trio along, the next one the fourth.
+            // The first leader adds the third trio, and the next leader adds the fourth.
             try await cluster.divide(
                 leader, with: trios[2].servers, goingTo: .all([own, trios[2]]),
                 rivalWith: other.servers + trios[3].servers, goingTo: .all([other, trios[3]]))
         }
     }
 
-    /// The same with single servers, as the thesis had it: of four, one leader adds a fifth, the next removes the
-    /// first.
+    /// Of four servers, one leader adds a fifth and the next removes the first. The second must first commit an entry
+    /// of its own term.
+    ///
+    /// This is the scenario that breaks single-server changes as Ongaro's thesis first described them.
     func testTwoLeadersAndSingleServers() {
         members(MemberServer.self, servers: 5, first: .majority([0, 1, 2, 3]), points: 6) { cluster in
             let leader = try await cluster.settle()
@@ -73,8 +83,9 @@ extension MembershipTests {
         }
     }
 
-    /// A leader is cut off with all new voters, and only these have heard that they decide together with the old ones.
-    /// The other old ones elect a rival, and write. Who reads at the first leader must not be answered.
+    /// Partitions a leader with only the new half of a joint configuration. It must return no read index.
+    ///
+    /// The other old voters never receive the joint entry, so they elect another leader and commit a write.
     func testAReadNeedsBothGroups() {
         members(MemberServer.self, servers: 6, points: 4) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -87,7 +98,10 @@ extension MembershipTests {
             try await cluster.accept(both, within: .milliseconds(50))
             try await cluster.write(among: others)
             try await cluster.expectNoRead(
-                at: leader, because: "\(cluster.servers.names(others)) go by the old members, and have elected another")
+                at: leader,
+                because: """
+                    \(cluster.servers.names(others)) use the old membership and have elected another leader
+                    """)
             cluster.servers.heal()
             try await cluster.write()
             try await cluster.commit(both)
@@ -95,8 +109,11 @@ extension MembershipTests {
         }
     }
 
-    /// A leader is cut off with two learners, which go on answering it. The voters elect another, and write. Who reads
-    /// at the first leader must not be answered. Then the other crashes, and only it knew what was committed last.
+    /// Partitions a leader with two learners, and expects no read index from it. A later leader's index must cover all
+    /// commits.
+    ///
+    /// The voters elect a second leader, which commits a write and crashes. Only that leader knew the latest commit
+    /// index.
     func testAReadNeedsVoters() {
         members(MemberServer.self, servers: 5, points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -105,7 +122,10 @@ extension MembershipTests {
             cluster.servers.partition([[leader, 3, 4], others])
             try await cluster.write(among: others)
             try await cluster.expectNoRead(
-                at: leader, because: "\(cluster.servers.names(others)) have elected another, and learners have no vote")
+                at: leader,
+                because: """
+                    \(cluster.servers.names(others)) have elected another leader, and learners have no vote
+                    """)
             cluster.servers.heal()
             try await cluster.write()
             cluster.servers.crash(try await cluster.leader())
@@ -113,8 +133,9 @@ extension MembershipTests {
         }
     }
 
-    /// A leader removes itself, and doesn't hear that the others have agreed. Two of these three elect another, and
-    /// write. The third goes on answering the first leader, at which nobody may read.
+    /// A leader removes itself and can reach only one of the three remaining voters. It must return no read index.
+    ///
+    /// It does not learn that its removal is committed. The other two voters elect a new leader and commit a write.
     func testAReadAtALeaderThatLeaves() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -130,43 +151,44 @@ extension MembershipTests {
             try await cluster.write(among: friends)
             try await cluster.expectNoRead(
                 at: leader,
-                because: "it has no vote any more, and \(cluster.servers.names(friends)) have elected another")
+                because: "it no longer has a vote, and \(cluster.servers.names(friends)) have elected another leader")
             cluster.servers.heal()
             try await cluster.write()
             try await cluster.read()
         }
     }
 
-    /// The leader is removed. It leads on until the others have agreed to that, takes commands, and doesn't count
-    /// itself.
+    /// Removes the leader. It must accept commands without counting its own replica, and step down once the change is
+    /// committed.
     func testTheLeaderIsRemoved() {
         members(MemberServer.self, servers: 3, points: 6) { cluster in
             let leader = try await cluster.settle()
             let others = (0..<3).filter { $0 != leader }
             cluster.servers.disconnect(others[1])
             let index = try await cluster.accept(Membership(voters: .majority(others))).index
-            try await cluster.expectTaken(by: leader, though: "it has no vote any more")
+            try await cluster.expectTaken(by: leader, though: "it no longer has a vote")
             try await cluster.expectNoWrite(
                 at: leader, for: .milliseconds(200),
-                because: "S\(others[1]) is cut off, and S\(leader) has no vote any more")
+                because: "S\(others[1]) is disconnected, and S\(leader) no longer has a vote")
             cluster.servers.connect(others[1])
-            // If its time-outs are short, it may have been elected once more, and needs an entry of its new term.
+            // With short timeouts, it may have been re-elected and need an entry of its new term.
             try await cluster.write(within: .seconds(3))
             try await cluster.write(among: others, within: .seconds(3))
             if cluster.membership(of: others[0])?.index == index, !cluster.leaders.contains(leader) { return }
             throw LabFailure(
                 .goalNotReached, nodes: [leader], section: "6",
                 message: """
-                    S\(leader) has taken a membership without itself at index \(index), and nothing failed since then \
-                    but that S\(others[1]) was cut off for a moment. S\(leader) still leads, or the others have never \
-                    heard of it. \(cluster.situation)
+                    S\(leader) appended a membership without itself at index \(index). The only fault since then was \
+                    a brief disconnection of S\(others[1]). However, S\(leader) is still the leader, or the others \
+                    never received the entry. \(cluster.situation)
                     """,
-                question: "A leader that isn't in the new configuration steps down: when?")
+                question: """
+                    Does a leader that has no vote replicate that membership, and step down once it is committed?
+                    """)
         }
     }
 
-    /// A leader of long ago can be heard, and hears nobody. Its heartbeats are of an older term, and hold up no
-    /// election.
+    /// A deposed leader can send but not receive. Its heartbeats have an old term and must not prevent an election.
     func testAnOldLeaderHoldsUpNobody() {
         members(MemberServer.self, servers: 5, first: .majority(Array(0..<5)), points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -181,8 +203,9 @@ extension MembershipTests {
         }
     }
 
-    /// A server is removed, and doesn't hear of it. It stands for election again and again, and when it can be heard,
-    /// nobody may listen: neither who has yet to get the entry that removes it, nor any other, seconds later.
+    /// A server that missed its own removal keeps starting elections. The leader must keep its leadership and its term.
+    ///
+    /// The first vote requests reach a follower that does not have the removal entry yet. More arrive seconds later.
     func testARemovedServerIsBack() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 6) { cluster in
             let leader = try await cluster.settle()
@@ -191,7 +214,7 @@ extension MembershipTests {
             let unheard = cluster.messages.drop(.requests(from: others, to: [removed]))
             let candidacies = cluster.messages.hold(.requests(from: [removed], to: others))
             try await cluster.world.wait(within: .seconds(5)) { candidacies.heldCount > 0 }
-            // One server hears the leader once more, and what comes next is late.
+            // One follower receives one more request from the leader, and the following ones are delayed.
             _ = cluster.servers.submit("the last before the removal", to: leader)
             let end = cluster.servers.inspect(leader)?.lastIndex
             try await cluster.world.wait(within: .seconds(1), lookingEvery: .microseconds(500)) {
@@ -205,21 +228,25 @@ extension MembershipTests {
             late.end()
             try await cluster.expectUndisturbed(
                 leader, inTerm: term, by: removed, for: .milliseconds(500),
-                when: "S\(last) had just heard S\(leader), and had yet to get the entry that removes S\(removed)")
+                when: """
+                    S\(last) had just received a request from S\(leader), but not yet the entry that removes \
+                    S\(removed)
+                    """)
             cluster.servers.disconnect(removed)
             candidacies.lose()
             for rule in [candidacies, unheard] { rule.end() }
             try await cluster.sleep(for: .seconds(5))
             cluster.servers.connect(removed)
             try await cluster.expectUndisturbed(
-                leader, inTerm: term, by: removed, for: .seconds(3), when: "it had been cut off for 5 s")
+                leader, inTerm: term, by: removed, for: .seconds(3), when: "it had been disconnected for 5 s")
             try await cluster.write(at: leader, within: .milliseconds(500))
         }
     }
 
-    /// A server is removed, and doesn't hear of it. When it asks for votes, a learner has heard nothing of the leader
-    /// for long but a snapshot, and that just now. It is bound by it as by any other message. Then the same with
-    /// entries that don't fit its log.
+    /// A removed server asks for the vote of a learner whose only recent contact with the leader was a snapshot. The
+    /// learner must ignore it.
+    ///
+    /// The test then repeats this with an AppendEntries that the learner rejects because it does not match its log.
     func testOnlyASnapshotWasHeard() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -227,7 +254,7 @@ extension MembershipTests {
             let unheard = cluster.messages.drop(.requests(from: [leader, learner, other], to: [removed]))
             let candidacies = cluster.messages.hold(.requests(from: [removed], to: [leader, learner, other]))
             try await cluster.commit(Membership(voters: .majority([leader, other].sorted()), learners: [learner]))
-            // When it knows that this is over, it doesn't stand for election any more.
+            // Once it knows that the change is committed, it starts no more elections.
             try await cluster.write()
             try await cluster.expectAllApplied(on: learner, after: "it became a learner")
             let silence = cluster.messages.drop(.requests(from: [leader], to: [learner]))
@@ -246,8 +273,9 @@ extension MembershipTests {
             late.end()
             try await cluster.expectUndisturbed(
                 leader, inTerm: term, by: removed, for: .milliseconds(500),
-                when: "S\(learner) had just got a snapshot from S\(leader)")
-            // It misses that it leaves and comes back. The leader knows nothing of its log then, and guesses too much.
+                when: "S\(learner) had just received a snapshot from S\(leader)")
+            // The learner misses its removal and its return. The leader has forgotten its progress, and guesses too
+            // high an index.
             cluster.servers.snapshotInterval = nil
             let absence = cluster.messages.drop(.requests(from: [leader], to: [learner]))
             let voters = Voters.majority([leader, other].sorted())
@@ -265,15 +293,15 @@ extension MembershipTests {
             refusals.end()
             try await cluster.expectUndisturbed(
                 leader, inTerm: term, by: removed, for: .milliseconds(500),
-                when: "S\(learner), which lacked entries, had just answered a request of S\(leader)")
+                when: "S\(learner), which lacked entries, had just replied to a request from S\(leader)")
             for rule in [candidacies, unheard] { rule.end() }
         }
     }
 }
 
 extension MemberCluster {
-    /// A server that was removed can be heard, and a leader must keep its leadership, and its term.
-    /// - Parameter moment: what it was like then, to follow "when".
+    /// Checks that the leader keeps its leadership and term while a removed server's requests are delivered.
+    /// - Parameter moment: the circumstances. They follow "when" in the report.
     fileprivate func expectUndisturbed(
         _ leader: Int, inTerm term: Int?, by removed: Int, for duration: Duration, when moment: String
     ) async throws {
@@ -285,29 +313,30 @@ extension MemberCluster {
             with: LabFailure(
                 .unstableTerm, nodes: [leader, removed], term: servers.status(of: leader)?.term, section: "6",
                 message: """
-                    S\(removed), which was removed and doesn't know it, could be heard again when \(moment). \
-                    S\(leader) lost its leadership of term \(term ?? 0), though nothing else failed. \(situation)
+                    S\(removed) was removed but does not know it. Its vote requests were delivered when \(moment). \
+                    S\(leader) then lost its leadership of term \(term ?? 0), although there was no other fault. \
+                    \(situation)
                     """,
                 question: """
-                    A server that has just heard the leader has no reason to vote for another, whatever its own log \
-                    says of the members: does it refuse, and does it leave its term as it is, too? And does the leader \
-                    itself? Is the leader heard also by a snapshot, and by entries that don't fit the log?
+                    Does a server that recently received a request from the leader refuse its vote and keep its term, \
+                    whatever membership it uses? Does the leader do the same? Do InstallSnapshot and a rejected \
+                    AppendEntries also count as contact with the leader?
                     """))
     }
 
-    /// A leader appends a membership that reaches only its friends. The others elect a rival, which at once has only
-    /// friends of its own, and is asked for another membership.
+    /// A leader appends a membership that reaches only `friends`. The others elect a rival, which is immediately
+    /// partitioned with `rivalFriends` and asked for a different membership.
     fileprivate func divide(
         _ leader: Int, with friends: [Int], goingTo voters: Voters,
         rivalWith rivalFriends: [Int], goingTo rivalVoters: Voters
     ) async throws {
-        // By then all know that the last membership is committed.
+        // Wait until all servers know that the last membership is committed.
         try await sleep(for: .milliseconds(150))
         let others = (0..<size).filter { $0 != leader && !friends.contains($0) }
         servers.partition([[leader] + friends, others])
         _ = propose(Membership(voters: voters), at: leader)
         let rival = try await self.leader(among: others, lookingEvery: .microseconds(500))
-        // If the rival isn't one of those friends, it takes the place of one that it needs no more.
+        // If the rival is not among `rivalFriends`, it replaces one of them.
         let side = rivalFriends.contains(rival) ? rivalFriends : Array(rivalFriends.dropFirst()) + [rival]
         let undecided = others.filter { !side.contains($0) }
         servers.partition([[leader] + friends + undecided, side])
@@ -315,7 +344,7 @@ extension MemberCluster {
             _ = propose(Membership(voters: rivalVoters), at: rival)
             try await sleep(for: .milliseconds(10))
         }
-        // The first membership was right: with the undecided, its servers go on.
+        // The first membership was valid, so its servers can continue together with the undecided ones.
         try await write(among: [leader] + friends + undecided)
         servers.heal()
         try await write()

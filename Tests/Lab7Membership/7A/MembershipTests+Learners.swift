@@ -2,14 +2,16 @@ import Lab7MembershipGrading
 import Lab7MembershipSolution
 import LabKit
 
-// Learners, and what new members find.
+// Learners and new voters.
 extension MembershipTests {
-    /// The cluster begins with a learner. It gets the log from the first entry on, has no vote, and gets one when
-    /// somebody wishes it. While another change can't be committed it stays a learner, and S5 an outsider.
+    /// Starts the cluster with a learner, which must receive the log but have no vote until it is promoted.
+    ///
+    /// While another change cannot be committed, S3 must remain a learner and S5 must remain a non-member.
     func testTheFirstLearner() {
         members(MemberServer.self, servers: 6, learners: [3], points: 3) { cluster in
             let leader = try await cluster.settle()
-            try await cluster.expectAllApplied(on: 3, after: "the first write, and it learns since the beginning")
+            try await cluster.expectAllApplied(
+                on: 3, after: "the first write (it is a learner in the initial membership)")
             let others = (0..<3).filter { $0 != leader }
             for server in others { cluster.servers.crash(server) }
             try await cluster.expectNoWrite(
@@ -24,8 +26,10 @@ extension MembershipTests {
         }
     }
 
-    /// A server that lacks hundreds of entries becomes a learner, with another one, loses the leader that feeds it,
-    /// catches up by a snapshot, and at last gets a vote. Until then it has none.
+    /// Adds a learner that lacks hundreds of entries. It must catch up from a snapshot under a new leader before it
+    /// gets a vote.
+    ///
+    /// Until then, neither it nor a second learner may count towards a commit or an election.
     func testALearner() {
         members(MemberServer.self, servers: 5, points: 6) { cluster in
             cluster.servers.snapshotInterval = 50
@@ -34,9 +38,9 @@ extension MembershipTests {
             try await cluster.write(many: 300)
             try await cluster.commit(Membership(voters: trio(0), learners: [3, 4]))
             let promoted = Membership(voters: .majority([0, 1, 2, 4]), learners: [3])
-            try cluster.expect(.lagging(4), to: promoted, at: leader, for: "S4 is down, and has nothing of the log")
+            try cluster.expect(.lagging(4), to: promoted, at: leader, for: "S4 is down and has an empty log")
             try await cluster.expectAllApplied(on: 3, after: "it became a learner")
-            // By then the leader has heard of it.
+            // Wait until the leader has received the reply.
             try await cluster.sleep(for: .milliseconds(150))
             try cluster.expect(
                 .lagging(4), to: Membership(voters: .all([trio(0), .majority([3, 4])])), at: leader,
@@ -51,7 +55,7 @@ extension MembershipTests {
             cluster.servers.crash(voter)
             try await cluster.expectNoWrite(
                 at: successor, because: "learners have no vote, and two of three voters are down")
-            // They can't help it to lead again either.
+            // The learners cannot re-elect it either.
             cluster.servers.restart(successor)
             try await cluster.sleep(for: .seconds(2))
             cluster.servers.start(voter)
@@ -61,8 +65,10 @@ extension MembershipTests {
         }
     }
 
-    /// A server has lost its disk. It is removed, and added again as a learner. The leader then hears what the server
-    /// had answered before: that it has hundreds of entries.
+    /// A server loses its disk, is removed, and returns as a learner. The leader must ignore its delayed replies from
+    /// before the loss.
+    ///
+    /// Those replies claim that the server has hundreds of entries.
     func testALostDisk() {
         members(MemberServer.self, servers: 3, points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -75,7 +81,8 @@ extension MembershipTests {
         }
     }
 
-    /// The same, but what it had answered is that it has a snapshot.
+    /// A server acknowledges a snapshot, loses its disk, and returns as a learner. The leader must ignore the delayed
+    /// acknowledgement.
     func testALostSnapshot() {
         members(MemberServer.self, servers: 3, points: 5) { cluster in
             cluster.servers.snapshotInterval = 20
@@ -86,7 +93,7 @@ extension MembershipTests {
             cluster.servers.conditions.repliesOutliveServers = true
             let late = cluster.messages.hold(.replies(from: [lost], to: [leader]))
             cluster.servers.start(lost)
-            // What it answers before it has the snapshot goes on its way.
+            // Deliver the replies that it sends before it has the snapshot.
             try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
                 if cluster.servers.inspect(lost)?.snapshotIndex ?? 0 > 0 { return late.heldCount > 0 }
                 late.release()
@@ -96,8 +103,7 @@ extension MembershipTests {
         }
     }
 
-    /// A voter is cut off while all others change. Then it is asked for its vote by somebody of whom its log says
-    /// nothing, and who can't lead without it.
+    /// A voter misses several changes. It must then vote for a candidate that is not in any membership in its log.
     func testACandidateIsAStranger() {
         members(MemberServer.self, servers: 5, points: 5) { cluster in
             let absent = (try await cluster.settle() + 1) % 3
@@ -109,14 +115,13 @@ extension MembershipTests {
             cluster.servers.crash(try await cluster.leader(among: [3, 4]))
             for server in 0..<3 where server != absent { cluster.servers.crash(server) }
             cluster.servers.connect(absent)
-            // Both stand for election, and the voter can't win: it may take a while until they don't vote for
-            // themselves in the same terms.
+            // Both start elections, but the outdated voter cannot win. Split votes may delay the election for a while.
             try await cluster.write(among: new.servers, within: .seconds(30))
         }
     }
 
-    /// The old voters have learned that the new ones decide with them, and these haven't: they take themselves for
-    /// learners. The leader crashes. Nobody can be elected without their votes, so they must give them.
+    /// Crashes the leader before the new voters receive the joint configuration. They must grant votes although they
+    /// believe they are learners.
     func testNewVotersDoNotKnowYet() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -133,8 +138,10 @@ extension MembershipTests {
         }
     }
 
-    /// One of two voters and a learner that gets a vote: only the learner hears of it before the leader crashes. It has
-    /// the longer log, so that it must lead, though it can't know whether its vote is committed.
+    /// Crashes the leader when only a learner has received its own promotion. That server has the longest log and must
+    /// win the election.
+    ///
+    /// It cannot know whether its promotion is committed.
     func testOnlyTheNewVoterKnows() {
         members(MemberServer.self, servers: 3, first: .majority([0, 1]), points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -147,15 +154,17 @@ extension MembershipTests {
             }
             cluster.servers.crash(leader)
             cluster.servers.heal()
-            // The other voter stands, too, and need not ask whom it takes for a learner. With clocks of one speed it
-            // could be the first in term after term, and have voted for itself whenever it is asked.
+            // The other voter also starts elections, and need not contact a server that it believes is a learner. With
+            // equal clock rates, it could time out first in every term and always have voted for itself.
             cluster.servers.setClockRate(0.5, of: 1 - leader)
             try await cluster.write(within: .seconds(30))
         }
     }
 
-    /// A learner that had the whole log goes down, and lacks more than a hundred entries when it is to get a vote. Then
-    /// it is back, and lacks fewer. A voter that lacks as much as it did is in nobody's way: it has its vote already.
+    /// The leader must refuse to promote a learner that lacks 150 entries, and accept once it lacks only 100.
+    ///
+    /// The learner had the whole log before it crashed. An existing voter that lags just as far must not block the
+    /// change.
     func testWhoLacksEntries() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -167,7 +176,7 @@ extension MembershipTests {
             try await cluster.write(many: 150)
             let promoted = Membership(voters: .majority([0, 1, 2, 3]))
             try cluster.expect(
-                .lagging(3), to: promoted, at: leader, for: "S3 has been down for 150 entries, whatever it had before")
+                .lagging(3), to: promoted, at: leader, for: "S3 caught up once, but has since missed 150 entries")
             cluster.servers.start(3)
             try await cluster.expectAllApplied(on: 3, after: "it was started")
             try await cluster.sleep(for: .milliseconds(150))
@@ -175,13 +184,13 @@ extension MembershipTests {
             let end = cluster.servers.inspect(leader)?.lastIndex ?? 0
             try cluster.expect(
                 .accepted(index: end + 1), to: promoted, at: leader,
-                for: "S3 lacks 100 entries, and S\(absent), which lacks more, has its vote already")
+                for: "S3 lacks only 100 entries, and S\(absent), which lacks more, is already a voter")
             try await cluster.write()
         }
     }
 
-    /// A server is removed, and hears of it. Then it gets its vote back, and hears nothing of that. The leader crashes,
-    /// and nobody can be elected without that vote.
+    /// A removed server becomes a voter again without learning of it. After the leader crashes, that server must grant
+    /// its vote.
     func testARemovedServerIsNeeded() {
         let all = Voters.majority([0, 1, 2, 3])
         members(MemberServer.self, servers: 4, first: all, points: 5) { cluster in
@@ -192,7 +201,7 @@ extension MembershipTests {
             try await cluster.sleep(for: .milliseconds(150))
             cluster.servers.setLink(from: leader, to: removed, isUp: false)
             try await cluster.commit(Membership(voters: .majority(rest), learners: [removed]))
-            // The whole log is so short that it doesn't lack too much.
+            // The log is so short that the server lacks fewer than 100 entries.
             let index = try await cluster.accept(Membership(voters: all)).index
             try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
                 rest.allSatisfy { cluster.membership(of: $0)?.index == index }
@@ -203,10 +212,12 @@ extension MembershipTests {
         }
     }
 
-    /// Only the old voters have heard that they have no vote any more when the leader crashes, and they have heard it
-    /// twice. Their logs are longer than those of all new ones, so that one of them must lead once more, until the new
-    /// ones have agreed. It needs two of their votes, and at first there is one. With every other seed the old voters
-    /// become learners instead of leaving. They aren't those that the cluster began with.
+    /// Crashes the leader when only the old voters have the entry that removes them. One of them must lead again,
+    /// commit it and step down.
+    ///
+    /// Their logs are longer than those of all new voters, and they receive the entry twice. A candidate needs two new
+    /// voters, and at first it can reach only one. With even seeds, the old voters become learners instead of leaving.
+    /// They are not the initial membership.
     func testOldVotersAreStillNeeded() {
         members(MemberServer.self, servers: 6, first: .majority([0]), points: 5) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -215,11 +226,11 @@ extension MembershipTests {
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             try await cluster.commit(Membership(voters: .all([old, new])))
             for server in new.servers { cluster.servers.setLink(from: leader, to: server, isUp: false) }
-            // Their answers are lost, so that the next command comes together with the membership once more.
+            // Their replies are lost, so the leader sends the membership again with the next command.
             let unanswered = cluster.messages.drop(.replies(from: Set(old.servers), to: [leader]))
             let learners = cluster.world.seed % 2 == 0 ? old.servers : []
             let index = try await cluster.accept(Membership(voters: new, learners: learners)).index
-            // Who sends them nothing any more is right as well.
+            // A leader that sends them nothing more is also correct.
             let isKnown = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 old.servers.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
@@ -239,9 +250,11 @@ extension MembershipTests {
         }
     }
 
-    /// The leader becomes a learner. It leads on until the others have agreed to that. Then one of them must lead, and
-    /// it learns. That one gives up its vote, too, and restarts before anybody has heard of it: its log is the longest,
-    /// so it must lead once more. With every other seed it leaves instead of becoming a learner.
+    /// Demotes two leaders in turn. Each must step down once that is committed, even if it first restarts and must be
+    /// re-elected.
+    ///
+    /// The second leader restarts before any other server has its entry, so its log is the longest. With odd seeds, it
+    /// leaves instead of becoming a learner.
     func testTheLeaderBecomesALearner() {
         members(MemberServer.self, servers: 3, points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -249,7 +262,7 @@ extension MembershipTests {
             try await cluster.commit(Membership(voters: .majority(others), learners: [leader]))
             try await cluster.expectLeaderWithVote()
             try await cluster.write()
-            try await cluster.expectAllApplied(on: leader, after: "another led, and it was a learner")
+            try await cluster.expectAllApplied(on: leader, after: "it became a learner and another server was elected")
             let successor = try await cluster.leader()
             let last = Voters.majority(others.filter { $0 != successor })
             let learners = cluster.world.seed % 2 == 0 ? [leader, successor].sorted() : [leader]
@@ -264,8 +277,9 @@ extension MembershipTests {
         }
     }
 
-    /// A server is down when it becomes a learner, and when it gets a vote: the log is still short. It finds that in a
-    /// snapshot, and must lead when nobody else can.
+    /// A server learns from a snapshot that it has become a voter. It must then be able to win an election.
+    ///
+    /// It is down while it is added and promoted, which is allowed because the log is still short.
     func testAVoteInASnapshot() {
         members(MemberServer.self, servers: 4, points: 4) { cluster in
             cluster.servers.crash(3)
@@ -281,8 +295,8 @@ extension MembershipTests {
         }
     }
 
-    /// A server is down while all other members change and the log becomes a snapshot. It goes by what the snapshot
-    /// says, also after a restart.
+    /// A server is down while the other members are replaced and the log is compacted. It must use the snapshot's
+    /// membership, also after a restart.
     func testASnapshotTellsTheMembers() {
         members(MemberServer.self, servers: 5, points: 6) { cluster in
             cluster.servers.snapshotInterval = 10
@@ -294,7 +308,7 @@ extension MembershipTests {
             try await cluster.commit(Membership(voters: new))
             let successor = try await cluster.leader(among: new.servers)
             try await cluster.write(many: 50)
-            // The last thing that the snapshot stands for is a membership.
+            // The last entry that the snapshot covers is a membership.
             cluster.servers.snapshotInterval = 1
             try await cluster.commit(Membership(voters: new, learners: [(absent + 1) % 3]))
             cluster.servers.start(absent)
@@ -307,8 +321,7 @@ extension MembershipTests {
 }
 
 extension MemberCluster {
-    /// Somebody who has a vote must lead in the end: who leads without one does so only until the others have agreed to
-    /// the membership that takes it away.
+    /// Checks that a voter eventually leads. A leader without a vote may lead only until that membership is committed.
     fileprivate func expectLeaderWithVote() async throws {
         world.enforces(.seconds(5), .goalNotReached)
         let hasVote = try await world.wait(within: .seconds(5)) {
@@ -318,33 +331,34 @@ extension MemberCluster {
         throw LabFailure(
             .goalNotReached, nodes: leaders, section: "6",
             message: """
-                whoever leads has no vote by the last membership, and 5 s after that was committed it still leads, or \
-                nobody does. \(situation)
+                5 s after the last membership was committed, the cluster has no leader, or its leader has no vote in \
+                that membership. \(situation)
                 """,
             question: """
-                A leader that has no vote in the new configuration steps down when the others have agreed to that. \
-                Does it also if the entry is its predecessor's, or makes it a learner?
+                Does a leader step down once a membership in which it has no vote is committed? Does it also do so if \
+                an earlier leader appended that entry, or if the entry makes it a learner?
                 """)
     }
 
-    /// One of two voters has restarted, and only its own log says that it has no vote any more. Somebody must lead.
+    /// Checks that a leader is elected after one of two voters restarts with the only copy of the entry that takes its
+    /// vote.
     fileprivate func expectLeader(afterRestartOf leaving: Int) async throws {
         world.enforces(.seconds(30), .noLeader)
         if try await world.wait(within: .seconds(30), until: { !leaders.isEmpty }) { return }
         throw LabFailure(
             .noLeader, nodes: [leaving], section: "6",
             message: """
-                S\(leaving) appended a membership in which it has no vote, and restarted before anybody had heard of \
-                it. Its log is the longest, so nobody else can win. All servers run and are connected, and none was \
-                elected in 30 s. \(situation)
+                S\(leaving) appended a membership in which it has no vote, and restarted before any other server \
+                received it. Its log is the longest, so no other server can win. All servers are running and \
+                connected, but none was elected in 30 s. \(situation)
                 """,
             question: """
-                Who has only just lost its vote stands for election until it knows that this is committed. How does a \
-                server find out after a restart that it had one by the membership before the last?
+                Does a server that has just lost its vote keep starting elections until it knows that the change is \
+                committed? After a restart, can it still find the membership before the last one?
                 """)
     }
 
-    /// A server of three that has lost its disk is removed, and added again. What it had answered before arrives then.
+    /// Removes one of three servers, erases its disk and adds it again. Then delivers its earlier replies.
     fileprivate func replaceDisk(of lost: Int, at leader: Int, before late: MessageRule) async throws {
         let rest = Voters.majority((0..<3).filter { $0 != lost })
         try await commit(Membership(voters: rest))
@@ -353,13 +367,13 @@ extension MemberCluster {
         servers.start(lost)
         try expect(
             .lagging(lost), to: Membership(voters: trio(0)), at: leader,
-            for: "it was removed, and nothing is known of its log since: its disk is new")
+            for: "S\(lost) was removed, its disk is empty, and the leader knows nothing about its current log")
         try await commit(Membership(voters: rest, learners: [lost]))
         late.end()
         try await sleep(for: .milliseconds(20))
         try expect(
             .lagging(lost), to: Membership(voters: trio(0)), at: leader,
-            for: "its disk is new, and it has heard nothing")
+            for: "the disk of S\(lost) is empty, and it has received no entries")
         unheard.end()
         try await commit(Membership(voters: trio(0)))
         try await write()

@@ -2,11 +2,12 @@ import Lab7MembershipGrading
 import Lab7MembershipSolution
 import LabKit
 
-// A membership is an entry of the log: it comes with it, and goes with it.
+// A membership takes effect with its log entry, and is undone when that entry is removed.
 extension MembershipTests {
-    /// A leader that is cut off appends a membership. Meanwhile the log of the others becomes a snapshot, which takes
-    /// the place of that entry, too. By what it tells, the first members are still the last. The entry stands before
-    /// the snapshot's end, then behind it, then it is the very last that the snapshot replaces, then the first after.
+    /// A snapshot replaces the log of a deposed leader that has an uncommitted membership. That server must return to
+    /// the snapshot's membership.
+    ///
+    /// The test puts the entry before the end of the snapshot, well after it, exactly at it, and directly after it.
     func testASnapshotTakesAChangeBack() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
             for (count, distance) in [(0, nil), (200, nil), (20, 0), (20, 1)] {
@@ -18,14 +19,14 @@ extension MembershipTests {
                 cluster.servers.snapshotInterval = distance.map { index - $0 } ?? 10
                 try await cluster.write(many: 50)
                 cluster.servers.connect(leader)
-                try await cluster.expectAllApplied(on: leader, after: "it could hear the others again")
+                try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
                 try await cluster.write()
             }
         }
     }
 
-    /// A leader's log becomes a snapshot, and the only entry behind it is a newer membership, which is taken back. Then
-    /// the members of the snapshot count again.
+    /// Overwrites a membership that is the only entry after a snapshot. The server must return to the snapshot's
+    /// membership.
     func testTheMembersBeforeASnapshot() {
         members(MemberServer.self, servers: 5, points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -34,24 +35,27 @@ extension MembershipTests {
             cluster.servers.snapshotInterval = 1
             _ = cluster.servers.submit("the last of the snapshot", to: leader)
             let end = cluster.servers.inspect(leader)?.lastIndex ?? 0
-            // Now the answers to that are under way, and what comes next isn't heard.
+            // The replies are now in flight. Drop the leader's next requests.
             try await cluster.world.wait(within: .seconds(1), lookingEvery: .microseconds(500)) {
                 (0..<3).allSatisfy { cluster.servers.inspect($0)?.lastIndex == end }
             }
             let unheard = cluster.messages.drop(.requests(from: [leader], to: Set(others)))
             _ = cluster.propose(Membership(voters: trio(0), learners: [3, 4]), at: leader)
             try await cluster.sleep(for: .milliseconds(20))
-            // The others keep their logs, and the leader has to give up its entry for one of theirs.
+            // The others do not compact their logs, so the old leader's entry is overwritten by one of theirs.
             cluster.servers.snapshotInterval = 1000
             try await cluster.write(among: others)
             unheard.end()
-            try await cluster.expectAllApplied(on: leader, after: "it could be heard again")
+            try await cluster.expectAllApplied(on: leader, after: "its requests were delivered again")
             try await cluster.write()
         }
     }
 
-    /// A server has the whole log, but its answers are lost. So it is sent a snapshot, which ends before the last
-    /// membership in its log, with every other seed right before it. That one still counts.
+    /// Sends a follower a snapshot that ends before the last membership in its log. The follower must keep that
+    /// membership.
+    ///
+    /// The follower has the whole log, but its replies are lost. With odd seeds, the snapshot ends directly before the
+    /// membership.
     func testTheMembersAfterASnapshot() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -67,18 +71,18 @@ extension MembershipTests {
             try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .microseconds(500)) {
                 cluster.servers.inspect(other)?.lastIndex == end
             }
-            // It doesn't hear yet that they are committed.
+            // The follower does not learn yet that these entries are committed.
             let unheard = cluster.messages.drop(.requests(from: [leader], to: [other]))
             try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 cluster.servers.inspect(leader)?.snapshotIndex == last
             }
             for rule in [unanswered, unheard] { rule.end() }
-            try await cluster.expectAllApplied(on: other, after: "it and S\(leader) could hear each other again")
+            try await cluster.expectAllApplied(on: other, after: "its link to S\(leader) was restored")
         }
     }
 
-    /// Two leaders have a membership each, at the same index. Who had the one that is taken back goes by the other from
-    /// then on, also when it counts votes.
+    /// Two leaders append different memberships at the same index. The deposed leader must switch to the surviving one,
+    /// also when it counts votes.
     func testTwoMembershipsAtOneIndex() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -95,8 +99,8 @@ extension MembershipTests {
             _ = cluster.propose(Membership(voters: .majority([leader, friend])), at: leader)
             try await cluster.commit(Membership(voters: .majority([0, 1, 2, 3])))
             cluster.servers.connect(leader)
-            try await cluster.expectAllApplied(on: leader, after: "it could hear the others again")
-            // Two of four are left. By what was taken back they would be enough.
+            try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
+            // Two of four voters are left. Under the overwritten membership they would be a quorum.
             for server in [rival, 3] { cluster.servers.crash(server) }
             try await cluster.sleep(for: .seconds(2))
             cluster.servers.start(rival)
@@ -104,8 +108,7 @@ extension MembershipTests {
         }
     }
 
-    /// A server is down while the members change more than a hundred times. It finds them all in the log, whatever
-    /// requests that comes in.
+    /// A server is down during 130 membership changes. It must catch up, however the entries are split into requests.
     func testManyChangesAreMissed() {
         members(MemberServer.self, servers: 4, points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -118,8 +121,10 @@ extension MembershipTests {
             try await cluster.expectAllApplied(on: absent, after: "it was started")
         }
     }
-    /// A server was down while the members changed, and finds that change and a second one in the log of a leader that
-    /// is cut off with it. The others elect another leader, which takes back the second only.
+    /// A follower receives two changes, and a new leader overwrites only the second. The follower must return to the
+    /// first.
+    ///
+    /// The follower restarts in between.
     func testOneOfTwoChangesStays() {
         let voters = Voters.majority(Array(0..<5))
         members(MemberServer.self, servers: 6, first: voters, points: 4) { cluster in
@@ -134,17 +139,17 @@ extension MembershipTests {
             try await cluster.world.wait(within: .milliseconds(300), lookingEvery: .milliseconds(1)) {
                 cluster.membership(of: absent) == cluster.membership(of: leader)
             }
-            // What it had in memory doesn't help.
+            // The restart discards anything that it kept only in memory.
             cluster.servers.restart(absent)
             try await cluster.write(among: others)
             cluster.servers.heal()
-            try await cluster.expectAllApplied(on: absent, after: "it could hear the others again")
+            try await cluster.expectAllApplied(on: absent, after: "it was reconnected")
             try await cluster.write()
         }
     }
 
-    /// A request is late. When it comes, its entries are long in the follower's log, and so is a membership behind
-    /// them, which still counts.
+    /// Delivers an old AppendEntries after the follower has received a newer membership. The follower must keep that
+    /// membership.
     func testALateRequest() {
         members(MemberServer.self, servers: 4, points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -155,7 +160,7 @@ extension MembershipTests {
             try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 late.heldCount > 0
             }
-            // What is sent from now on goes its way.
+            // Later requests are delivered normally.
             let rest = cluster.messages.delay(requests, by: .zero)
             let index = try await cluster.accept(Membership(voters: trio(0), learners: [3])).index
             try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
@@ -163,7 +168,7 @@ extension MembershipTests {
             }
             for rule in [late, rest] { rule.end() }
             try await cluster.write()
-            try await cluster.expectAllApplied(on: other, after: "a late request had come")
+            try await cluster.expectAllApplied(on: other, after: "a delayed request arrived")
         }
     }
 }

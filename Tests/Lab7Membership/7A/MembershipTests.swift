@@ -2,10 +2,12 @@ import Lab7MembershipGrading
 import Lab7MembershipSolution
 import LabKit
 
-/// Lab 7A: the members of a cluster change while it works.
+/// Lab 7A: changing the membership of a running cluster.
 final class MembershipTests: LabTestCase {
-    /// Three servers take the place of three others, after they have had no vote for longer than any election time-out.
-    /// On the way two of each must agree to everything.
+    /// Replaces three servers with three others. In the joint configuration, every commit must need two servers of each
+    /// group.
+    ///
+    /// The new servers first wait without a vote for longer than any election timeout.
     func testAllServersAreReplaced() {
         members(MemberServer.self, servers: 6, points: 7) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -19,7 +21,10 @@ final class MembershipTests: LabTestCase {
                 let absent = Array(group.servers.filter { $0 != leader }.prefix(2))
                 for server in absent { cluster.servers.disconnect(server) }
                 try await cluster.expectNoWrite(
-                    at: leader, because: "\(cluster.servers.names(absent)) are cut off, two of three voters")
+                    at: leader,
+                    because: """
+                        \(cluster.servers.names(absent)), two of the three voters of one group, are disconnected
+                        """)
                 for server in absent { cluster.servers.connect(server) }
                 try await cluster.write()
             }
@@ -29,7 +34,8 @@ final class MembershipTests: LabTestCase {
         }
     }
 
-    /// Four groups of three: the first, the first three together, the last two together, the last.
+    /// Moves from one group of three voters to three joint groups, then two, then one. Each membership must be
+    /// committed.
     func testManyGroupsTogether() {
         members(MemberServer.self, servers: 12, points: 5) { cluster in
             let trios = (0..<4).map(trio)
@@ -44,8 +50,10 @@ final class MembershipTests: LabTestCase {
         }
     }
 
-    /// Old and new voters decide together when two of the new ones crash. The old ones go back to themselves, which
-    /// needs nobody else; once in a step, and once as a goal.
+    /// Crashes two new voters in a committed joint configuration. The leader must be able to return to the old voters
+    /// without them.
+    ///
+    /// The test does this once with `propose` and once with `change(to:)`.
     func testTheWayBack() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -59,7 +67,7 @@ final class MembershipTests: LabTestCase {
                 at: leader, for: .milliseconds(200), because: "two of the new voters are down")
             try await cluster.accept(Membership(voters: old))
             try await cluster.write(at: leader, within: .milliseconds(100))
-            // That a get had to wait is no reason why others should.
+            // The earlier get had to wait, but that must not block this one.
             try await cluster.read()
             for server in new.servers.prefix(2) { cluster.servers.start(server) }
             try await cluster.commit(Membership(voters: old, learners: new.servers))
@@ -69,27 +77,27 @@ final class MembershipTests: LabTestCase {
         }
     }
 
-    /// The new voters are cut off before they have agreed to anything. Until they are there again there is no way back:
-    /// nobody knows whether the first change will be committed.
+    /// Disconnects the new voters before the joint configuration is committed. The leader must commit nothing and
+    /// refuse further changes until they return.
     func testNoWayBackYet() {
         members(MemberServer.self, servers: 6, points: 5) { cluster in
             let (old, new) = (trio(0), trio(1))
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
-            // By then they know that they are learners.
+            // Wait until they know that they are learners.
             try await cluster.sleep(for: .milliseconds(150))
             for server in new.servers { cluster.servers.disconnect(server) }
-            // It counts for entries that stand before it, too, if they aren't committed yet.
+            // The new membership also applies to earlier entries that are not committed yet.
             _ = cluster.servers.submit("just before", to: leader)
             try await cluster.sleep(for: .milliseconds(7))
             try await cluster.accept(Membership(voters: .all([old, new])))
             try cluster.expect(
-                .notYet, to: Membership(voters: old), at: leader, for: "the last membership isn't committed")
+                .notYet, to: Membership(voters: old), at: leader, for: "the last membership is not committed")
             try cluster.expect(
                 .notYet, to: Membership(voters: .majority([0, 3])), at: leader,
-                for: "the last membership isn't committed, whatever could follow it")
+                for: "the last membership is not committed, and that check comes before coherence")
             try await cluster.expectNoWrite(
-                at: leader, for: .seconds(2), because: "none of the new voters has agreed to it")
+                at: leader, for: .seconds(2), because: "none of the new voters has the entry")
             for server in new.servers { cluster.servers.connect(server) }
             try await cluster.write()
             try await cluster.commit(Membership(voters: old))
@@ -98,14 +106,14 @@ final class MembershipTests: LabTestCase {
         }
     }
 
-    /// Some members may follow others in one step, and some may not, which no leader may take.
+    /// Proposes a series of memberships. The leader must accept exactly those that are coherent with the previous one.
     func testWhichStepsAreCoherent() {
         members(MemberServer.self, servers: 9, points: 6) { cluster in
             let (old, new) = (trio(0), trio(1))
             let leader = try await cluster.settle()
-            // Nobody need wait for their logs: these can't follow in any case.
+            // Coherence is checked before lag, so the logs of these servers do not matter.
             try cluster.expectIncoherent(Membership(voters: new), at: leader)
-            // Who has no vote learns, so that nobody lacks anything when it gets one.
+            // Every non-voter is a learner, so no server lags when it gets a vote.
             let membership = { (voters: Voters) in
                 Membership(voters: voters, learners: (0..<9).filter { !voters.contains($0) })
             }
@@ -113,10 +121,10 @@ final class MembershipTests: LabTestCase {
             try cluster.expectIncoherent(membership(new), at: leader)
             try cluster.expectIncoherent(membership(.all([new, trio(2)])), at: leader)
             try cluster.expectIncoherent(membership(.majority(Array(0..<5))), at: leader)
-            // Only one server is new, and it is a quorum with S0.
+            // Only one server is new, but it forms a quorum with S0.
             let pairs = Voters.all([.majority([0, 1, 3]), .majority([0, 2, 3])])
             for voters in [.majority([0, 1, 3]), pairs] { try cluster.expectIncoherent(membership(voters), at: leader) }
-            // From one majority to another, one server more or less is always coherent, and two if four become six.
+            // Between majorities, adding or removing one server is always coherent. So is growing from four to six.
             try await cluster.commit(membership(.majority(Array(0..<4))))
             try await cluster.commit(membership(.majority(Array(0..<6))))
             try cluster.expectIncoherent(membership(old), at: leader)
@@ -128,8 +136,8 @@ final class MembershipTests: LabTestCase {
         }
     }
 
-    /// One server after the other crashes, and is removed. The last one that is left needs nobody's agreement: to its
-    /// own last step, to a get, nor to lead again after a restart.
+    /// Crashes and removes servers until one is left. It must commit, answer gets and win an election after a restart
+    /// on its own.
     func testOneServerIsLeft() {
         members(MemberServer.self, servers: 3, points: 4) { cluster in
             let leader = try await cluster.settle()
@@ -148,8 +156,10 @@ final class MembershipTests: LabTestCase {
         }
     }
 
-    /// A get waits for the only other voter, which is down. That voter is removed, and the second time made a learner.
-    /// No reply will ever come, and the leader needs none: later gets must not queue behind the first.
+    /// A get waits for the only other voter, which is down and then loses its vote. Later gets must still be answered.
+    ///
+    /// That voter is removed in the first round and becomes a learner in the second. No reply will ever arrive, and the
+    /// leader needs none, so later gets must not queue behind the first.
     func testTheQuorumShrinksWhileAGetWaits() {
         let both = Voters.majority([0, 1])
         members(MemberServer.self, servers: 2, first: both, points: 3) { cluster in
@@ -168,20 +178,23 @@ final class MembershipTests: LabTestCase {
         }
     }
 
-    /// Two administrators look at the members at the same time, and each adds a server. The second would remove the
-    /// first's. At last one of both servers is removed, and hears nothing any more.
+    /// Two administrators each add a server to the same membership. The leader must refuse the second proposal as
+    /// outdated.
+    ///
+    /// Accepting it would undo the first. Finally one learner is removed, and the leader must stop sending to it.
     func testTwoAdministrators() {
         members(MemberServer.self, servers: 5, points: 4) { cluster in
             let leader = try await cluster.settle()
             let seen = cluster.membership(of: leader)?.index ?? 0
             let third = Membership(voters: trio(0), learners: [3])
             let fourth = Membership(voters: trio(0), learners: [4])
-            // Whether that is committed yet or not.
+            // It does not matter whether this entry is committed yet.
             try await cluster.accept(third)
             try cluster.expect(
-                .outdated, to: fourth, at: leader, after: seen, for: "another has come since the one that it replaces")
+                .outdated, to: fourth, at: leader, after: seen,
+                for: "another membership has replaced the one that the proposal names")
             try await cluster.commit(Membership(voters: trio(0), learners: [3, 4]))
-            try cluster.expect(.notLeader, to: third, at: (leader + 1) % 3, for: "S\(leader) leads")
+            try cluster.expect(.notLeader, to: third, at: (leader + 1) % 3, for: "S\(leader) is the leader")
             try await cluster.commit(third)
             try await cluster.sleep(for: .seconds(3))
             try await cluster.write()
@@ -189,5 +202,5 @@ final class MembershipTests: LabTestCase {
     }
 }
 
-/// A majority of three servers: the first three are trio 0, the next trio 1, and so on.
+/// A majority of three consecutive servers. Trio 0 is S0 to S2, trio 1 is S3 to S5, and so on.
 func trio(_ number: Int) -> Voters { .majority(Array(3 * number..<3 * number + 3)) }

@@ -2,15 +2,17 @@ import Lab7MembershipGrading
 import Lab7MembershipSolution
 import LabKit
 
-/// Lab 7B: quorums of quorums. Nine servers in three data centres need two of three in two of these.
+/// Lab 7B: hierarchical quorums. With nine servers in three data centres, a quorum is two servers in each of two
+/// centres.
 final class HierarchyTests: LabTestCase {
-    /// The 252 ways to lose four or five of nine servers: the cluster goes on with those that are left if they hold a
-    /// quorum, and not with others. Each seed tries a third of them, and three seeds in a row all.
+    /// Tries the 252 ways to lose four or five of nine servers. The cluster must commit exactly when the rest form a
+    /// quorum.
+    ///
+    /// Each seed tries a third of the cases, so three consecutive seeds cover them all.
     func testEveryWayToLoseServers() {
         members(MemberServer.self, servers: 9, first: nested, points: 8) { cluster in
             _ = try await cluster.settle()
-            // In a Gray code two neighbours differ in one bit, so that few servers crash or start from one set to the
-            // next.
+            // Neighbours in a Gray code differ in one bit, so few servers crash or start between consecutive sets.
             let sets = (0..<512).map { place in (0..<9).filter { (place ^ place >> 1) >> $0 & 1 == 1 } }
                 .filter { $0.count == 4 || $0.count == 5 }
             for (number, live) in sets.enumerated() where number % 3 == Int(cluster.world.seed % 3) {
@@ -22,13 +24,14 @@ final class HierarchyTests: LabTestCase {
                 } else if let leader = cluster.leaders.first {
                     try await cluster.expectNoWrite(
                         at: leader, for: .milliseconds(20),
-                        because: "only \(cluster.servers.names(live)) run, and it takes \(nested.words)")
+                        because: "only \(cluster.servers.names(live)) are running, and a quorum is \(nested.words)")
                 }
             }
         }
     }
 
-    /// A whole data centre is lost, and a server in each other: of nine, four are left, and that is enough.
+    /// Crashes one data centre and one server in each of the others. The remaining four of nine servers must still
+    /// commit.
     func testADataCentreIsLost() {
         members(MemberServer.self, servers: 9, first: nested, points: 5) { cluster in
             _ = try await cluster.settle()
@@ -42,7 +45,7 @@ final class HierarchyTests: LabTestCase {
         }
     }
 
-    /// Two servers in each of two data centres are lost: of nine, five are left, a majority, and that isn't enough.
+    /// Crashes two servers in each of two data centres. The remaining five are a majority of nine, but must not commit.
     func testFourServersAreLost() {
         members(MemberServer.self, servers: 9, first: nested, points: 5) { cluster in
             let leader = try await cluster.settle()
@@ -50,13 +53,13 @@ final class HierarchyTests: LabTestCase {
             for server in absent { cluster.servers.crash(server) }
             try await cluster.expectNoWrite(
                 at: leader, for: .seconds(2),
-                because: "\(cluster.servers.names(absent)) are down, and it takes \(nested.words)")
+                because: "\(cluster.servers.names(absent)) are down, and a quorum is \(nested.words)")
             cluster.servers.start(absent[0])
             try await cluster.write()
         }
     }
 
-    /// Of two data centres, more than half is both.
+    /// Crashes one of two data centres. The other is not more than half of the groups, so it must not commit.
     func testOneOfTwoDataCentres() {
         let both = Voters.most([trio(0), trio(1)])
         members(MemberServer.self, servers: 6, first: both, points: 4) { cluster in
@@ -65,15 +68,17 @@ final class HierarchyTests: LabTestCase {
             for server in absent { cluster.servers.crash(server) }
             try await cluster.expectNoWrite(
                 at: leader, for: .seconds(2),
-                because: "\(cluster.servers.names(absent)) are down, and it takes \(both.words)")
+                because: "\(cluster.servers.names(absent)) are down, and a quorum is \(both.words)")
             for server in absent.prefix(2) { cluster.servers.start(server) }
             try await cluster.write()
         }
     }
 
-    /// One of three groups is a group of groups itself. Two of its own three have theirs, and so it counts, though most
-    /// of its servers are down. Then it consists of two groups that must agree, and doesn't count without one of them,
-    /// though most of its servers run.
+    /// Nests a hierarchy, and then a joint configuration, inside a hierarchy. Each inner group must count exactly when
+    /// it has its own quorum.
+    ///
+    /// The inner hierarchy has a quorum although most of its servers are down. The inner joint configuration has none
+    /// although most of its servers are running.
     func testGroupsOfGroups() {
         let large = Voters.most([trio(0), .majority([3]), .majority([4])])
         let voters = Voters.most([large, .majority([5]), .majority([6])])
@@ -89,12 +94,12 @@ final class HierarchyTests: LabTestCase {
             let leader = try await cluster.leader()
             cluster.servers.crash(leader == 5 ? 6 : 5)
             try await cluster.expectNoWrite(
-                at: leader, because: "S3 and one more are down, and it takes \(joint.words)")
+                at: leader, because: "S3 and one other server are down, and a quorum is \(joint.words)")
         }
     }
 
-    /// A leader is cut off with its own data centre, and one server of each other: five of nine. But the other four are
-    /// a quorum, elect another, and write. Who reads at the first leader must not be answered.
+    /// Partitions a leader with five of nine servers, while the other four form a quorum. That leader must return no
+    /// read index.
     func testAReadInAHierarchy() {
         members(MemberServer.self, servers: 9, first: nested, points: 3) { cluster in
             let leader = try await cluster.settle()
@@ -103,20 +108,21 @@ final class HierarchyTests: LabTestCase {
             cluster.servers.partition([own, others])
             try await cluster.write(among: others)
             try await cluster.expectNoRead(
-                at: leader, because: "\(cluster.servers.names(others)) are a quorum, and have elected another")
+                at: leader, because: "\(cluster.servers.names(others)) are a quorum and have elected another leader")
             cluster.servers.heal()
             try await cluster.read()
         }
     }
 
-    /// From one server in each data centre to all nine, in a hierarchy and by majority. The short ways aren't coherent.
+    /// Moves between three voters, a hierarchy of nine and a majority of nine. The leader must refuse the direct steps,
+    /// which are not coherent.
     func testTheWayToAHierarchy() {
         let single = Voters.majority([0, 3, 6])
         members(MemberServer.self, servers: 9, first: single, points: 6) { cluster in
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: single, learners: [1, 2, 4, 5, 7, 8]))
             try cluster.expectIncoherent(Membership(voters: nested), at: leader)
-            // One voter more is too much if the shape changes: S0 and S1 need neither S3 nor S6.
+            // Adding one voter is not coherent if the shape changes: S0 and S1 need neither S3 nor S6.
             let four = Voters.most([.majority([0]), .majority([1]), .majority([3, 6])])
             try cluster.expectIncoherent(Membership(voters: four), at: leader)
             let joint = Membership(voters: .all([single, nested]))
@@ -125,19 +131,19 @@ final class HierarchyTests: LabTestCase {
             for server in [1, 2, 4, 5, 7] {
                 try await cluster.expectAllApplied(on: server, after: "it became a learner")
             }
-            // By then the leader has heard of it.
+            // Wait until the leader has received the reply.
             try await cluster.sleep(for: .milliseconds(150))
             try cluster.expect(
-                .lagging(8), to: joint, at: leader, for: "S8 has been down for 150 entries, and would get a vote")
+                .lagging(8), to: joint, at: leader, for: "S8 would get a vote, but has missed 150 entries")
             cluster.servers.start(8)
             try await cluster.commit(joint)
             try await cluster.commit(Membership(voters: nested))
             try cluster.expectIncoherent(Membership(voters: flat), at: try await cluster.leader())
-            // Nor does one voter less help: S0, S1, S6 and S8 leave five of eight.
+            // Removing one voter does not help either: S0, S1, S6 and S8 leave five of eight.
             try cluster.expectIncoherent(Membership(voters: .majority(Array(0..<8))), at: try await cluster.leader())
             // The other two data centres are a quorum without this one.
             try cluster.expectIncoherent(Membership(voters: trio(0)), at: try await cluster.leader())
-            // They are one without these groups, too: three of five need S0, S1 and S3, and no more.
+            // They are also a quorum without S0, S1 and S3, which satisfy three of these five groups.
             let more = Voters.most([trio(0), trio(1), trio(2), .majority([0]), .majority([3])])
             try cluster.expectIncoherent(Membership(voters: more), at: try await cluster.leader())
             try await cluster.change(to: Membership(voters: flat))
@@ -148,7 +154,8 @@ final class HierarchyTests: LabTestCase {
         }
     }
 
-    /// Members change from one hierarchy to another, while servers crash and are parted.
+    /// Switches between hierarchies during crashes, partitions and network faults. All invariants must hold, and the
+    /// cluster must recover.
     func testHierarchiesInChaos() {
         members(MemberServer.self, servers: 9, first: nested, hasWeather: true, points: 6) { cluster in
             try await cluster.changeAtRandom(
@@ -163,5 +170,5 @@ final class HierarchyTests: LabTestCase {
 private let nested = Voters.most([.majority([0, 1, 2]), .majority([3, 4, 5]), .majority([6, 7, 8])])
 private let flat = Voters.majority(Array(0..<9))
 
-/// A majority of three servers: the first three are trio 0, the next trio 1.
+/// A majority of three consecutive servers. Trio 0 is S0 to S2, and trio 1 is S3 to S5.
 private func trio(_ number: Int) -> Voters { .majority(Array(3 * number..<3 * number + 3)) }

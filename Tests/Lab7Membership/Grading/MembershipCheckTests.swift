@@ -36,13 +36,13 @@ final class MembershipCheckTests: XCTestCase {
     func testAnIncoherentChange() {
         expect(
             .incoherentChange,
-            says: "Some of these can decide without any that the last members need: 2 of S0, S1 and S2.",
+            says: "A quorum of these voters can be disjoint from a quorum of the previous ones: 2 of S0, S1 and S2.",
             of: Liar<AsksNobody>.self
         ) { [new] in _ = $0.propose(Membership(voters: new), at: try await $0.settle()) }
     }
 
     func testTwoChanges() {
-        expect(.twoChanges, says: "and the last one is at index 2", of: Liar<AsksNobody>.self) { [old] cluster in
+        expect(.twoChanges, says: "previous one, at index 2, is not", of: Liar<AsksNobody>.self) { [old] cluster in
             let leader = try await cluster.settle()
             for learner in [3, 4] { _ = cluster.propose(Membership(voters: old, learners: [learner]), at: leader) }
         }
@@ -55,7 +55,7 @@ final class MembershipCheckTests: XCTestCase {
     }
 
     func testACandidateWithoutAVote() {
-        expect(.candidateWithoutVote, says: "S3 stands for election in term", of: Liar<StandsForElection>.self) {
+        expect(.candidateWithoutVote, says: "S3 started an election in term", of: Liar<StandsForElection>.self) {
             _ = try await $0.settle()
             $0.change(to: $0.first, at: 3)
         }
@@ -63,7 +63,7 @@ final class MembershipCheckTests: XCTestCase {
 
     func testAnOutsiderIsAsked() {
         expect(
-            .outsiderDisturbed, says: "sends RequestVote to S5 again and again", of: Liar<AsksOutsider>.self
+            .outsiderDisturbed, says: "keeps sending RequestVote to S5", of: Liar<AsksOutsider>.self
         ) {
             let leader = try await $0.settle()
             try await $0.sleep(for: .seconds(1))
@@ -77,7 +77,7 @@ final class MembershipCheckTests: XCTestCase {
     func testAServerThatGoesByOldMembers() {
         expect(
             .wrongMembership,
-            says: "goes by the membership that the cluster began with, 2 of S0, S1 and S2. The last one in "
+            says: "uses the membership that the cluster began with, 2 of S0, S1 and S2. The last one in "
                 + "its log is the one at index 2: 2 of S0, S1 and S2, with S3 as a learner.", of: Liar<IsOneBehind>.self
         ) { [old] in
             _ = try await $0.settle()
@@ -88,7 +88,7 @@ final class MembershipCheckTests: XCTestCase {
 
     func testALeaderThatRefusesAll() {
         expect(
-            .wrongProposalAnswer, says: "It answered that these and the last ones could decide without each other",
+            .wrongProposalAnswer, says: "It answered that the change is not coherent",
             of: Liar<RefusesAll>.self
         ) { [old] in
             _ = try await $0.settle()
@@ -97,7 +97,7 @@ final class MembershipCheckTests: XCTestCase {
     }
 
     func testAGoalThatNobodyPursues() {
-        expect(.goalNotReached, says: "not in effect, and committed, after 20 s.", of: Liar<RefusesAll>.self) {
+        expect(.goalNotReached, says: "It was not committed after 20 s.", of: Liar<RefusesAll>.self) {
             [new] in try await $0.change(to: Membership(voters: new))
         }
     }
@@ -108,10 +108,10 @@ final class MembershipCheckTests: XCTestCase {
         expect(.noLeader, says: "none of S3 was elected in 5 s.", of: MemberServer.self) {
             _ = try await $0.leader(among: [3])
         }
-        expect(.tooSlow, says: "to commit a command; 1 ms are enough.", of: MemberServer.self) {
+        expect(.tooSlow, says: "to commit a command. The limit is 1 ms.", of: MemberServer.self) {
             try await $0.write(at: try await $0.settle(), within: .milliseconds(1))
         }
-        expect(.unexpectedCommit, says: "which can't be committed, because it is Monday.", of: MemberServer.self) {
+        expect(.unexpectedCommit, says: "without a quorum: it is Monday.", of: MemberServer.self) {
             try await $0.expectNoWrite(at: try await $0.settle(), because: "it is Monday")
         }
     }

@@ -4,38 +4,46 @@ import LabKit
 
 /// Lab 8A: commands that conflict with nothing take one round trip.
 final class FastPathTests: LabTestCase {
-    /// A command takes one round trip, one message to each server, and one entry of the log.
+    /// With three servers, a command without conflicts must take one round trip, one request per server and one log
+    /// entry.
+    ///
+    /// One extra request is allowed. Fifty commands on different keys must also fit on the records together.
     func testOneRoundTripWithThreeServers() {
         curp(CurpServer.self, Clerk.self, points: 5) { try await $0.completeInOneRoundTrip() }
     }
 
-    /// The same with five.
+    /// With five servers, a command without conflicts must take one round trip, one request per server and one log
+    /// entry.
     func testOneRoundTripWithFiveServers() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 4) { try await $0.completeInOneRoundTrip() }
     }
 
-    /// Of three servers all must have it on record.
+    /// Delivers records one at a time to three servers. The command must complete when all three have it, and never
+    /// without the leader's reply.
     func testASuperquorumOfThree() {
         curp(CurpServer.self, Clerk.self, points: 4) { try await $0.needSuperquorum() }
     }
 
-    /// Of five, four.
+    /// Delivers records one at a time to five servers. The command must complete exactly when four have it.
     func testASuperquorumOfFive() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 4) { try await $0.needSuperquorum() }
     }
 
-    /// Of seven, six.
+    /// Delivers records one at a time to seven servers. The command must complete exactly when six have it.
     func testASuperquorumOfSeven() {
         curp(CurpServer.self, Clerk.self, servers: 7, points: 4) { try await $0.needSuperquorum() }
     }
 
-    /// Of nine, seven.
+    /// Delivers records one at a time to nine servers. The command must complete exactly when seven have it.
     func testASuperquorumOfNine() {
         curp(CurpServer.self, Clerk.self, servers: 9, points: 2) { try await $0.needSuperquorum() }
     }
 
-    /// Two clients write the same key at nearly the same time: the second has to wait for the log. Two round trips are
-    /// enough for it if the leader sends each entry at once, and three if it waits for the answer to the one before.
+    /// Two clients write the same key at nearly the same time. The first must take one round trip, and the second at
+    /// most three.
+    ///
+    /// The second write takes two round trips if the leader sends each entry immediately, and three if it first waits
+    /// for the reply to its previous request.
     func testAConflictWaitsForTheLog() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
             let (one, other) = (cluster.makeClient(), cluster.makeClient())
@@ -58,19 +66,22 @@ final class FastPathTests: LabTestCase {
         }
     }
 
-    /// Only one witness knows of a conflict. If that isn't the leader, the leader tells a result at once, and that
-    /// isn't enough. If it is, its own record is one too few, and it may not say that it has one.
+    /// Plants a conflicting command on one of three witnesses. A write must then take the slow path, in at most three
+    /// round trips.
+    ///
+    /// If that witness is a follower, the leader's early result is not enough. If it is the leader, the leader must not
+    /// reply "accepted", because it cannot record the write.
     func testOneWitnessDisagrees() {
         curp(CurpServer.self, Clerk.self, points: 4) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
-            let reign = try await cluster.settle(client)
-            let follower = cluster.others(than: reign.leader)[cluster.servers.random(below: 2)]
+            let active = try await cluster.settle(client)
+            let follower = cluster.others(than: active.leader)[cluster.servers.random(below: 2)]
             let cases: [(Int, CurpCommand.Operation)] = [
-                (follower, .put("0")), (follower, .get), (reign.leader, .delete),
+                (follower, .put("0")), (follower, .get), (active.leader, .delete),
             ]
             for (number, (witness, operation)) in cases.enumerated() {
                 let key = "x\(number)"
-                _ = await script.record(script.command(operation, at: key), at: [witness], in: reign.view)
+                _ = await script.record(script.command(operation, at: key), at: [witness], in: active.view)
                 // The entry may have to wait for the answer to a heartbeat.
                 try await cluster.expect(roundTrips: 3, since: "by then a majority has it in its log") {
                     try await client.put(key, "1")
@@ -79,71 +90,74 @@ final class FastPathTests: LabTestCase {
         }
     }
 
-    /// One of three servers is down. No superquorum is left, but nobody waits in vain for the third.
+    /// Crashes one of three servers, so no superquorum is left. Writes must take two round trips and gets one, without
+    /// waiting for that server.
     func testAFollowerIsDownOfThree() {
         curp(CurpServer.self, Clerk.self, points: 5) { try await $0.goOnWithoutAFollower(roundTrips: 2) }
     }
 
-    /// One of five is down: the others are enough.
+    /// Crashes one of five servers. The other four are a superquorum, so writes and gets must still take one round
+    /// trip.
     func testAFollowerIsDownOfFive() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 4) { try await $0.goOnWithoutAFollower(roundTrips: 1) }
     }
 
-    /// A write that was in conflict is in the leader's log and on nobody's record. What comes after it conflicts all
-    /// the same.
+    /// The leader must detect a conflict with a write that is in its log but on no record.
+    ///
+    /// That write was not recorded because it conflicted with an earlier one.
     func testWhatIsOnNoRecord() {
         curp(CurpServer.self, Clerk.self, points: 6) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
-            let reign = try await cluster.settle(client)
-            let others = Set(cluster.others(than: reign.leader))
+            let active = try await cluster.settle(client)
+            let others = Set(cluster.others(than: active.leader))
             let question = """
-                With what does a leader compare a command before it tells a result: with what is on record, or with \
-                all that is in its log and not executed?
+                Before it returns an early result, does the leader check the command against every unexecuted command \
+                in its log, and not only against its record?
                 """
             func expectConflict(_ command: CurpCommand, _ reason: String) async throws {
-                let reply = await script.propose(command, to: reign.leader, in: reign.view)
+                let reply = await script.propose(command, to: active.leader, in: active.view)
                 guard case .accepted = reply else { return }
                 try cluster.expectNotAccepted(
-                    true, by: reign.leader, command, though: reason, question: question)
+                    true, by: active.leader, command, though: reason, question: question)
             }
-            // The first is in all logs, and the leader doesn't know yet. The second stays in its own.
-            let answers = cluster.messages.hold(.replies(from: others, to: [reign.leader]))
-            _ = await script.propose(script.command(.put("1"), at: "k"), to: reign.leader, in: reign.view)
-            let entries = cluster.holdLog(of: reign.leader)
+            // The first write is in all logs, but the leader does not know that yet. The second stays in the leader's
+            // log.
+            let answers = cluster.messages.hold(.replies(from: others, to: [active.leader]))
+            _ = await script.propose(script.command(.put("1"), at: "k"), to: active.leader, in: active.view)
+            let entries = cluster.holdLog(of: active.leader)
             let second = script.command(.put("2"), at: "k")
             try await expectConflict(second, "another write to that key was not committed yet")
             answers.end()
             try await cluster.sleep(for: cluster.latency * 2)
-            // It comes again, and by now conflicts with nothing. The rules see to it that nobody says that it is on
-            // record and hasn't put it there.
-            _ = await script.propose(second, to: reign.leader, in: reign.view)
+            // The second write is resent and now has no conflict. The invariants catch a leader that accepts it without
+            // recording it.
+            _ = await script.propose(second, to: active.leader, in: active.view)
             try await expectConflict(
-                script.command(.get, at: "k"), "the write before it is in the log, and not committed")
+                script.command(.get, at: "k"), "an earlier write to that key is in the log and not committed")
             entries.end()
         }
     }
 
-    /// A write is complete, and only the leader has it in its log. Whoever reads now must see it. Nobody may see
-    /// another one that isn't complete, and in the leader's log, too.
+    /// A get must see a completed write that is only in the leader's log, and must not see an incomplete one.
     func testAGetAfterAWrite() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
             let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
             _ = try await cluster.settle(writer)
-            let reign = try await cluster.settle(reader)
-            let last = cluster.lastIndex(at: reign.leader)
-            let log = cluster.holdLog(of: reign.leader)
+            let active = try await cluster.settle(reader)
+            let last = cluster.lastIndex(at: active.leader)
+            let log = cluster.holdLog(of: active.leader)
             try await cluster.expectFastPath(since: "nothing conflicts with it") {
                 try await writer.put("x", "1")
             }
             let reading = reader.begin { try await $0.expect("1", at: "x") }
             try await cluster.sleep(for: cluster.latency * 6)
             log.end()
-            try await cluster.expect(reading, roundTrips: 5, since: "the write is committed two round trips before")
-            try cluster.expect(entries: 1, since: last, at: reign.leader, after: "a write and a get")
-            // This one has reached the leader only. It isn't complete, and may be lost.
+            try await cluster.expect(reading, roundTrips: 5, since: "the write can be committed by then")
+            try cluster.expect(entries: 1, since: last, at: active.leader, after: "a write and a get")
+            // This write reaches only the leader, so it is not complete and may be lost.
             try await cluster.expectQuiet()
             let records = cluster.messages.drop(.requests(Record.self, from: [writer.machine]))
-            let entries = cluster.holdLog(of: reign.leader)
+            let entries = cluster.holdLog(of: active.leader)
             let writing = writer.begin { try await $0.put("y", "1") }
             try await cluster.sleep(for: cluster.latency * 1.2)
             let early = reader.begin { try cluster.expectExecuted(try await $0.get("y"), at: "y") }
@@ -154,8 +168,8 @@ final class FastPathTests: LabTestCase {
         }
     }
 
-    /// A leader is asked for the result of a command that has never reached it: the question was faster, or the command
-    /// is lost. Its client must hear that, to ask again.
+    /// Sends `Sync` for a command that never reached the leader. The leader must reply within a second, so that the
+    /// clerk can retry.
     func testACommandThatNeverCame() {
         curp(CurpServer.self, Clerk.self, points: 3) { cluster in
             let script = cluster.makeScript()
@@ -166,24 +180,26 @@ final class FastPathTests: LabTestCase {
             throw LabFailure(
                 .unanswered, nodes: [leader], section: "3.2.3",
                 message: """
-                    S\(leader) was asked for the result of a command (Sync) that isn't in its log, and has said \
-                    nothing for a second: \(command.id).
+                    S\(leader) received Sync for a command that is not in its log, and did not reply within a second: \
+                    \(command.id).
                     """,
                 question: """
-                    Its client can ask again as soon as it knows that the command never came. For which commands does \
-                    the leader wait until they are executed, and what does it say of all others?
+                    Does the leader wait only for commands that are pending in its log, and refuse Sync immediately \
+                    for unknown ones?
                     """)
         }
     }
 
-    /// A witness is asked when the command is long executed: nobody would take it off the record again. Of the first
-    /// command the client has said by then that it has the result, of the second it hasn't. Then a command comes when
-    /// its client's next one is executed: it isn't late for that, and must be kept.
+    /// Delivers `Record` after its command was executed, and expects it not to be recorded. An unexecuted command that
+    /// arrives out of order must be recorded.
+    ///
+    /// Two records arrive late. The client has acknowledged the result of the first command, but not that of the
+    /// second.
     func testALateRecord() {
         curp(CurpServer.self, Clerk.self, points: 4) { cluster in
             let client = cluster.makeClient()
-            let reign = try await cluster.settle(client)
-            let witness = cluster.others(than: reign.leader)[0]
+            let active = try await cluster.settle(client)
+            let witness = cluster.others(than: active.leader)[0]
             let late = cluster.messages.hold(.requests(Record.self, to: [witness]))
             for key in ["x", "y"] { try await client.append(key, "1 ") }
             try await cluster.sleep(for: .milliseconds(300))
@@ -199,27 +215,30 @@ final class FastPathTests: LabTestCase {
 
             let script = cluster.makeScript()
             let (first, second) = (script.command(.put("1"), at: "first"), script.command(.put("2"), at: "second"))
-            try await cluster.complete(second, by: script, in: reign)
+            try await cluster.complete(second, by: script, in: active)
             try await cluster.expectEverywhere("2", at: "second")
-            // The leader is asked only afterwards, so nobody can have executed it when the record is looked at.
-            if await script.record(first, at: [witness], in: reign.view) == [.accepted] {
+            // The leader receives the command only afterwards, so no server can have executed it at this check.
+            if await script.record(first, at: [witness], in: active.view) == [.accepted] {
                 try cluster.expectOnRecord(first, at: witness, after: second)
             }
-            _ = await script.propose(first, to: reign.leader, in: reign.view)
+            _ = await script.propose(first, to: active.leader, in: active.view)
             try await cluster.expectEverywhere("1", at: "first")
         }
     }
 
-    /// Three clients count together. Each adds one only if nobody else has meanwhile, and is told so.
+    /// Three clients increment a counter with compare-and-swap on a lossy network. The total must equal the number of
+    /// successful swaps.
+    ///
+    /// Each client must see its own increments, and a swap that expects a different value must fail.
     func testCompareAndSwap() {
         curp(CurpServer.self, Clerk.self, isUnreliable: true, points: 5) {
             try await $0.countTogether(clients: 3, attempts: 12)
-            try await $0.swapInVain()
+            try await $0.expectMismatchedSwapsToFail()
         }
     }
 
-    /// Four clients write for a while. When nobody asks for anything, nothing is left of it but the last results. Nor
-    /// is anything left of a key that was deleted.
+    /// After four clients stop, servers must keep no records, no waiting commands, no deleted keys, and at most one
+    /// result per client.
     func testNothingIsLeftBehind() {
         curp(CurpServer.self, Clerk.self, points: 4) { cluster in
             let clients = 4
@@ -228,30 +247,34 @@ final class FastPathTests: LabTestCase {
             try await cluster.expectQuiet()
             try await cluster.expectNoTrace(ofWhatIsDeletedBy: cluster.makeClient())
             for server in 0..<cluster.size {
-                // Two clients more: one has begun the test, one has just deleted a key.
+                // There are two more clients: one wrote the first value, and one has just deleted a key.
                 guard let remembered = cluster.inspect(server)?.remembered, remembered > clients + 2 else { continue }
                 try cluster.world.report(
                     LabFailure(
                         .memoryGrows, nodes: [server], section: "3.5",
                         message: """
-                            S\(server) remembers \(remembered) results and waiting commands, though nobody has asked \
-                            for anything for a second, and there were \(clients + 2) clients, one command at a time.
+                            S\(server) still keeps \(remembered) results and waiting commands after a second without \
+                            requests. There were only \(clients + 2) clients, each with one command at a time.
                             """,
                         question:
-                            "A client tells with each command which results it has: who forgets those, and who doesn't?"
+                            """
+                            Does every server discard the results below a command's firstIncomplete? Does the leader \
+                            drop a pending command once it is executed?
+                            """
                     ).citing("8A.19"))
             }
         }
     }
 
-    /// Eight clients at the same three keys.
+    /// Eight clients read and write the same three keys. The history must be linearizable.
     func testManyClients() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 4) {
             try await $0.useAtRandom(clients: 8, for: .seconds(3), isChaotic: false)
         }
     }
 
-    /// Messages are lost.
+    /// Four clients read and write on a lossy network. Every operation must finish, and the history must be
+    /// linearizable.
     func testUnreliable() {
         curp(CurpServer.self, Clerk.self, isUnreliable: true, points: 4) {
             try await $0.useAtRandom(clients: 4, for: .seconds(5), isChaotic: false)

@@ -2,67 +2,72 @@ import Lab8CurpGrading
 import Lab8CurpSolution
 import LabKit
 
-// How a new leader opens its view: witnesses that are frozen, reports, and markers, late and out of order.
+// Opening a view: frozen witnesses, their replies, and late or reordered markers.
 extension RecoveryTests {
-    /// When a witness has told a new leader what it has on record, it may add nothing for the old one.
+    /// A witness that has replied to `Collect` must accept no command for the old view until it executes the new
+    /// marker.
+    ///
+    /// The test restarts the witness, shows it a newer term, and repeats the old leader's `Collect`. It also freezes a
+    /// witness whose Raft has not learned the new term.
     func testWitnessesAreFrozen() {
         curp(CurpServer.self, Clerk.self, points: 7) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
-            let reign = try await cluster.settle(client)
-            let others = cluster.others(than: reign.leader)
+            let active = try await cluster.settle(client)
+            let others = cluster.others(than: active.leader)
             let reports = cluster.messages.hold(.replies(to: Collect.self))
-            cluster.servers.crash(reign.leader)
+            cluster.servers.crash(active.leader)
             let leader = try await cluster.waitForQuestions(among: others, [reports])
-            // Who has answered may crash, and must know of it all the same.
+            // A witness must stay frozen after a restart.
             let witness = others.first { $0 != leader }!
             cluster.servers.restart(witness)
-            // What its predecessor has asked may come again, and late.
-            await script.repeatQuestions(ofTerm: reign.view.term, to: others)
+            // A duplicate of the previous leader's `Collect` may arrive late.
+            await script.repeatQuestions(ofTerm: active.view.term, to: others)
             func expectFrozen(_ witnesses: [Int], in view: View, _ reason: String) async throws {
                 let command = script.command(.put("1"), at: "k")
                 for (witness, reply) in zip(witnesses, await script.record(command, at: witnesses, in: view)) {
                     try cluster.expectNotAccepted(
                         reply == .accepted, by: witness, command, though: reason,
                         question: """
-                            What a witness accepts after it has answered Collect, nobody will ever find. What does it \
-                            remember of the question, also if it crashes, and what alone ends that?
+                            A new leader cannot recover a command that a witness accepts after replying to Collect. \
+                            Does the witness save the term for which it is frozen? Does it stay frozen until it \
+                            executes a marker of that term or a later one?
                             """)
                 }
             }
             try await expectFrozen(
-                others, in: reign.view, "a new leader has already counted what was on record in that view")
-            // Another is elected, and its questions are late: all that the witness hears of it is a newer term.
+                others, in: active.view, "a new leader has already collected its record for that view")
+            // Another leader is elected, and its `Collect` is delayed. The witness sees only the newer term.
             let questions = cluster.messages.hold(.requests(Collect.self))
             let term = cluster.servers.status(of: witness)?.term ?? 0
             cluster.servers.setClockRate(0.3, of: witness)
-            cluster.servers.partition([[leader], [reign.leader, witness]])
-            cluster.servers.start(reign.leader)
+            cluster.servers.partition([[leader], [active.leader, witness]])
+            cluster.servers.start(active.leader)
             try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
                 cluster.servers.status(of: witness)?.term ?? 0 > term
             }
             try await expectFrozen(
-                [witness], in: reign.view,
+                [witness], in: active.view,
                 """
-                a new leader has already counted what was on record in that view, and all that came since is a newer \
-                term, and no marker
+                a new leader has already collected its record for that view, and since then it has seen only a newer \
+                term and no marker
                 """)
             cluster.servers.setClockRate(1, of: witness)
-            _ = try await cluster.servers.waitForLeader(among: [reign.leader, witness], within: .seconds(5))
+            _ = try await cluster.servers.waitForLeader(among: [active.leader, witness], within: .seconds(5))
             try await cluster.sleep(for: cluster.latency * 10)
             cluster.servers.heal()
-            // Questions and answers get lost, so the leader has to ask again.
+            // Requests and replies are lost, so the leader must retry.
             for rule in [reports, questions] {
                 rule.lose()
                 rule.end()
             }
-            _ = try await cluster.waitForView(after: reign.view)
+            _ = try await cluster.waitForView(after: active.view)
             try await client.append("x", "1")
             let next = try await cluster.settle(client)
             await script.repeatQuestions(ofTerm: next.view.term, to: cluster.others(than: next.leader))
-            try await cluster.expect(roundTrips: 1, since: "witnesses aren't frozen any more") {
+            try await cluster.expect(roundTrips: 1, since: "the witnesses are no longer frozen") {
                 try await client.append("x", "2")
             }
-            // All that a witness hears of a new leader is its question, so its Raft stays in the term of the last one.
+            // One witness receives only `Collect` from the new leader, so its Raft stays in the previous term.
             try await cluster.expectQuiet()
             let deaf = cluster.others(than: next.leader)[0]
             cluster.servers.setClockRate(0.05, of: deaf)
@@ -74,13 +79,19 @@ extension RecoveryTests {
                 await script.repeatQuestions(ofTerm: next.view.term, to: [deaf])
                 try await expectFrozen(
                     [deaf], in: next.view,
-                    "it has told a new leader what is on record, and all that came since is the old one's question")
+                    """
+                    a new leader has collected its record, and since then it has received only the old leader's \
+                    Collect
+                    """)
             }
             cluster.messages.endAll()
         }
     }
 
-    /// A server knows the new term long before it has the new marker, which will clear its record.
+    /// A server knows the new term but has not executed the new marker. It must refuse commands for the new view.
+    ///
+    /// The marker would clear them from its record. Later, a new leader must recover a command although the first reply
+    /// comes from that server.
     func testALateMarker() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 7) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
@@ -98,11 +109,11 @@ extension RecoveryTests {
             try cluster.expectNotAccepted(
                 reply == .accepted, by: late, command, though: "it has not executed the marker of that view",
                 question: """
-                    The marker clears the record when it comes. By what does a witness know the view that it is in: by \
-                    its term, or by the last marker that it has executed?
+                    Does the witness take its view from the last marker that it executed, and not from Raft's term? A \
+                    late marker would clear this command from the record.
                     """)
-            // What comes next is complete, and only in the leader's log. Another will hear from the late one first,
-            // which is in the view before.
+            // The next command is complete but only in the leader's log. The first reply to the next leader comes from
+            // the late server, which is in the previous view.
             try await client.put("y", "1")
             try await cluster.wait(for: view, without: late)
             let log = cluster.holdLog(of: leader)
@@ -119,29 +130,30 @@ extension RecoveryTests {
         }
     }
 
-    /// A new leader has its predecessor's marker in its log, and has not executed it: it is in the view before, and
-    /// those that it hears from aren't.
+    /// Elects a leader that has not executed its predecessor's marker. It must recover from the newer view that the
+    /// other witnesses report.
     func testALeaderInAnOlderView() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 6) { cluster in
             let script = cluster.makeScript()
-            let (reign, late, deafness) = try await cluster.openViewUnseenByOne()
-            try await cluster.lose(reign, to: late, whoWasDeafBy: deafness, script)
+            let (active, late, isolation) = try await cluster.openViewUnseenByOne()
+            try await cluster.lose(active, to: late, isolatedBy: isolation, script)
         }
     }
 
-    /// A witness is asked by a new leader, and only then hears that its predecessor's marker is committed.
+    /// A witness replies to a new leader's `Collect` and then executes the previous leader's marker. It must stay
+    /// frozen.
     func testAMarkerOfThePredecessor() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 5) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
-            let (reign, late, deafness) = try await cluster.openViewUnseenByOne()
-            let others = Set(cluster.others(than: reign.leader)).subtracting([late])
-            // The next leader's questions reach it before anything else.
+            let (active, late, isolation) = try await cluster.openViewUnseenByOne()
+            let others = Set(cluster.others(than: active.leader)).subtracting([late])
+            // The next leader's `Collect` reaches it before anything else.
             let news = cluster.messages.hold(.requests(from: others, to: [late]))
             let questions = cluster.messages.hold(.requests(Collect.self, from: others, to: [late]))
             let reports = cluster.messages.hold(.replies(to: Collect.self))
             let report = cluster.messages.count(.replies(to: Collect.self, from: [late]))
-            cluster.servers.crash(reign.leader)
-            for rule in deafness { rule.lose() }
+            cluster.servers.crash(active.leader)
+            for rule in isolation { rule.lose() }
             _ = try await cluster.waitForQuestions(among: others.sorted(), [reports])
             try await cluster.world.wait(within: .seconds(1)) { questions.heldCount > 0 }
             questions.release()
@@ -150,20 +162,22 @@ extension RecoveryTests {
             news.release()
             try await cluster.sleep(for: cluster.latency)
             let command = script.command(.put("1"), at: "k")
-            let reply = await script.record(command, at: [late], in: reign.view)[0]
+            let reply = await script.record(command, at: [late], in: active.view)[0]
             try cluster.expectNotAccepted(
                 hasReported && reply == .accepted, by: late, command,
                 though: """
-                    a new leader has already counted what was on record there, and all that came since is a marker of \
-                    its predecessor
+                    a new leader has already collected its record, and since then it has executed only the previous \
+                    leader's marker
                     """,
-                question: "For which leader is a witness frozen, and whose marker ends that?")
-            for rule in deafness + [reports, questions, news] { rule.end() }
+                question: """
+                    Does the witness stay frozen if a marker's term is older than the term for which it is frozen?
+                    """)
+            for rule in isolation + [reports, questions, news] { rule.end() }
             try await client.append("x", "1")
         }
     }
 
-    /// A server leads, then another, then the first again, which must ask what is on record as if it never had.
+    /// A server leads, is replaced, and leads again. It must collect the records again and recover a completed command.
     func testAServerLeadsAgain() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
             let (client, other) = (cluster.makeClient(), cluster.makeClient())
@@ -190,8 +204,7 @@ extension RecoveryTests {
         }
     }
 
-    /// A server is elected, and deposed when it has heard from one witness. Later it leads again, and must ask that one
-    /// again, too: there is more on its record by now.
+    /// A leader is deposed after one reply to `Collect`. When it leads again, it must not reuse that outdated reply.
     func testQuestionsBrokenOff() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 5) { cluster in
             let script = cluster.makeScript()
@@ -204,7 +217,7 @@ extension RecoveryTests {
             _ = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
             try await cluster.world.wait(within: .seconds(1)) { report.count > 0 }
             try await cluster.sleep(for: cluster.latency * 2)
-            // Somebody else is elected, and not that witness.
+            // Another server is elected, but not that witness.
             cluster.servers.partition([[server], others.sorted()])
             cluster.servers.setClockRate(0.3, of: witness)
             for rule in [silence, reports] {
@@ -215,61 +228,62 @@ extension RecoveryTests {
             cluster.servers.heal()
             _ = try await cluster.waitForView(after: first.view)
             cluster.servers.setClockRate(1, of: witness)
-            let reign = try await cluster.settle(cluster.makeClient())
-            guard reign.leader != server, reign.leader != witness else { return }
-            // Four have a command on record. Of these the new leader hears from that witness only, and from the fifth.
-            let rest = others.subtracting([reign.leader, witness]).sorted()
-            let log = cluster.holdLog(of: reign.leader)
-            try await cluster.complete(script.command(.append("1 "), at: "k"), by: script, in: reign, without: rest[0])
+            let active = try await cluster.settle(cluster.makeClient())
+            guard active.leader != server, active.leader != witness else { return }
+            // Four servers record a command. The new leader gets replies only from that witness and from the fifth
+            // server.
+            let rest = others.subtracting([active.leader, witness]).sorted()
+            let log = cluster.holdLog(of: active.leader)
+            try await cluster.complete(script.command(.append("1 "), at: "k"), by: script, in: active, without: rest[0])
             reports = cluster.messages.hold(.replies(to: Collect.self, from: [rest[1]]))
             silence = cluster.messages.hold(.requests(from: others, to: Set(0..<5)))
-            cluster.servers.crash(reign.leader)
+            cluster.servers.crash(active.leader)
             log.lose()
             log.end()
             _ = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
             silence.lose()
             silence.end()
-            try await cluster.expectRecovered("1 ", at: "k", after: reign.view)
+            try await cluster.expectRecovered("1 ", at: "k", after: active.view)
             reports.end()
         }
     }
 
-    /// A new leader takes no command before its marker is executed, and answers no get: it doesn't know what is
-    /// complete.
+    /// Sends commands and a get to a new leader before its marker is executed. It must accept no command and return no
+    /// stale value.
     func testNothingBeforeTheMarker() {
         curp(CurpServer.self, Clerk.self, points: 7) { cluster in
             let (client, reader, script) = (cluster.makeClient(), cluster.makeClient(), cluster.makeScript())
             _ = try await cluster.settle(reader)
-            let reign = try await cluster.settle(client)
-            let others = cluster.others(than: reign.leader)
-            // The reader hears nothing from the leader, and gets its answer from the next server. So it may go there
-            // first when it reads, and that is likely the one that leads then: the third's clock is slow.
-            let losses = cluster.messages.drop(.replies(from: [reign.leader], to: [reader.machine]))
+            let active = try await cluster.settle(client)
+            let others = cluster.others(than: active.leader)
+            // The leader's replies to the reader are lost, so the reader moves on to the next server and may read there
+            // first. That server is likely to be the next leader, because the third server's clock is slow.
+            let losses = cluster.messages.drop(.replies(from: [active.leader], to: [reader.machine]))
             try await reader.put("y", "1")
             losses.end()
-            let log = cluster.holdLog(of: reign.leader)
+            let log = cluster.holdLog(of: active.leader)
             try await client.append("x", "1")
             let reports = cluster.messages.hold(.replies(to: Collect.self))
-            cluster.servers.setClockRate(0.3, of: (reign.leader + 2) % 3)
-            cluster.servers.crash(reign.leader)
+            cluster.servers.setClockRate(0.3, of: (active.leader + 2) % 3)
+            cluster.servers.crash(active.leader)
             log.lose()
             log.end()
             let leader = try await cluster.waitForQuestions(among: others, [reports])
             let term = cluster.servers.status(of: leader)?.term ?? 0
             func expectRefusal(_ reason: String) async throws {
-                for view in [reign.view, View(term: term, membership: 0)] {
+                for view in [active.view, View(term: term, membership: 0)] {
                     let command = script.command(.put("1"), at: "k")
                     let reply = await script.propose(command, to: leader, in: view)
                     guard case .accepted = reply else { continue }
                     try cluster.expectNotAccepted(
                         true, by: leader, command, though: reason,
                         question: """
-                            Nothing of its own term may stand in the log before the marker, and a result can't be \
-                            known before all is executed that comes first. When is a new leader open for commands?
+                            Does a new leader refuse commands until it has executed its own marker? Before that, it \
+                            cannot know the results of earlier commands.
                             """)
                 }
             }
-            try await expectRefusal("it has not heard from a majority yet what is on record")
+            try await expectRefusal("it has not yet collected the records of a majority")
             let reading = reader.begin { try await $0.expect("1", at: "x") }
             try await cluster.sleep(for: cluster.latency * 4)
             let entries = cluster.holdLog(of: leader)
@@ -277,8 +291,8 @@ extension RecoveryTests {
             try await cluster.sleep(for: cluster.latency * 2)
             try await expectRefusal("its marker is not committed")
             entries.end()
-            cluster.servers.setClockRate(1, of: (reign.leader + 2) % 3)
-            try await cluster.expect(reading, roundTrips: 2000, since: "the new leader is open")
+            cluster.servers.setClockRate(1, of: (active.leader + 2) % 3)
+            try await cluster.expect(reading, roundTrips: 2000, since: "the new leader's view is open")
             try await client.append("x", "2")
             try await reader.expect("12", at: "x")
         }

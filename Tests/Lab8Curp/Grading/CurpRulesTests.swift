@@ -41,7 +41,7 @@ final class CurpRulesTests: XCTestCase {
         var records = Records()
         let others = [command(.get, client: 2), command(.put("1"), client: 3, at: "y"), command(.get, client: 4)]
         expect(nil) { () throws(LabFailure) in try records.check(state(others), of: 0) { _ in false } }
-        expect(.conflictOnRecord, says: "of which it matters which comes first: get 'x', and put '1' at 'x'") {
+        expect(.conflictOnRecord, says: "two conflicting commands on record: get 'x', and put '1' at 'x'") {
             () throws(LabFailure) in
             try records.check(state(others + [command(.put("1"))]), of: 0) { _ in false }
         }
@@ -52,7 +52,7 @@ final class CurpRulesTests: XCTestCase {
         let put = command(.put("1"))
         records.witness(2, didAccept: put, in: view)
         expect(nil) { () throws(LabFailure) in try records.check(state([put]), of: 2) { _ in false } }
-        expect(.lostRecord, says: "S2 told a client that it keeps this on record: put '1' at 'x'.") {
+        expect(.lostRecord, says: "S2 accepted this command: put '1' at 'x'.") {
             () throws(LabFailure) in try records.check(state(), of: 2) { _ in false }
         }
         // A newer view has cleared it, or it is executed.
@@ -68,7 +68,7 @@ final class CurpRulesTests: XCTestCase {
         expect(.viewWentBack, says: "S1 was in the view of term 3, and now is in no view") {
             () throws(LabFailure) in try Views.check(state(view: View.none, frozenFor: 3), of: 1, since: now)
         }
-        expect(.viewWentBack, says: "was frozen for the leader of term 3, and now isn't") {
+        expect(.viewWentBack, says: "was frozen for the leader of term 3, and now is not") {
             () throws(LabFailure) in try Views.check(state(), of: 1, since: now)
         }
     }
@@ -94,14 +94,17 @@ final class CurpRulesTests: XCTestCase {
             }
         }
         expect(nil) { () throws(LabFailure) in try accept(isExecuted: true) }
-        expect(.wronglyAccepted, says: "S0 has told the results of two commands") { () throws(LabFailure) in
+        expect(.wronglyAccepted, says: "S0 returned early results for two conflicting") { () throws(LabFailure) in
             try accept(isExecuted: false)
         }
     }
 
     func testACommandThatCannotBeRecovered() {
         let put = command(.put("1"))
-        expect(.notRecoverable, says: "only 2 of 3 members have it on record in the view of term 3: S0, S1. 3 must") {
+        expect(
+            .notRecoverable,
+            says: "only 2 of 3 members have it on record in the view of term 3: S0, S1. Recovery needs 3"
+        ) {
             () throws(LabFailure) in
             let commands = try completed(put, told: nil)
             let states = [0: state([put]), 1: state([put]), 2: state()]
@@ -120,7 +123,7 @@ final class CurpRulesTests: XCTestCase {
             try commands.client(9, didComplete: nil)
             try commands.checkRecords([0: state([put]), 1: state([put]), 2: state([put])]) { _ in [0, 1, 2] }
         }
-        expect(.notRecoverable, says: "nobody") { () throws(LabFailure) in
+        expect(.notRecoverable, says: "term 3: none.") { () throws(LabFailure) in
             let commands = try completed(put, told: nil)
             // On record in another view it won't be found.
             let newer = state([put], view: View(term: 4, membership: 0))
@@ -131,7 +134,7 @@ final class CurpRulesTests: XCTestCase {
     func testAResultThatChanges() {
         let get = command(.get)
         expect(
-            .resultChanged, says: "that the result of this command is '1': get 'x'. When it was executed, its result"
+            .resultChanged, says: "received the result '1' for this command: get 'x'. When it was executed, its result"
         ) {
             () throws(LabFailure) in
             var commands = try completed(get, told: "1")

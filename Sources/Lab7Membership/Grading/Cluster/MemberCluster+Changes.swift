@@ -1,28 +1,28 @@
 import Harness
 import LabKit
 
-// How a scenario changes the members.
+// Membership changes in scenarios.
 
 extension MemberCluster {
-    /// Asks a server for other members, in the place of those that it goes by.
-    /// - Returns: its answer; `notLeader` if it isn't running.
+    /// Proposes a membership to a server, as the replacement for the one that it currently uses.
+    /// - Returns: the server's answer, or `notLeader` if it is not running.
     public func propose(_ membership: Membership, at leader: Int) -> ProposalAnswer {
         guard let index = self.membership(of: leader)?.index else { return .notLeader }
         return propose(membership, at: leader, after: index)
     }
 
-    /// Asks a server for other members.
-    /// - Parameter index: the entry whose membership is to be replaced.
+    /// Proposes a membership to a server.
+    /// - Parameter index: the log index of the membership to replace.
     public func propose(_ membership: Membership, at leader: Int, after index: Int) -> ProposalAnswer {
         let answer = look(at: leader) { $0.propose(membership, after: index) }
         servers.didAsk(leader)
         rules.look(at: leader)
-        // If the power failed meanwhile, nobody hears of the answer.
+        // A server that lost power during the call never returns its answer.
         return servers.isRunning(leader) ? answer ?? .notLeader : .notLeader
     }
 
-    /// A proposal must be answered so, at once.
-    /// - Parameter reason: why, to follow "for".
+    /// Proposes a membership and checks that the server immediately gives the expected answer.
+    /// - Parameter reason: why that answer is correct. It follows "because" in the report.
     /// - Throws: `wrongProposalAnswer`, `changeOverwritten`, `lagMisjudged` or `wrongRefusalReason`.
     public func expect(
         _ expected: ProposalAnswer, to membership: Membership, at leader: Int, after index: Int? = nil,
@@ -56,12 +56,12 @@ extension MemberCluster {
         }
     }
 
-    /// A leader must refuse members that could decide without any that the last ones need.
+    /// Checks that the leader refuses a membership that is not coherent with its last one.
     /// - Throws: `wrongProposalAnswer` or `wrongRefusalReason`.
     public func expectIncoherent(_ membership: Membership, at leader: Int) throws {
         try expect(
             .notCoherent, to: membership, at: leader,
-            for: "some of these and some of the last could decide without each other")
+            for: "a quorum of the proposed voters and a quorum of the current voters can be disjoint")
     }
 
     private func wrongAnswer(
@@ -71,18 +71,18 @@ extension MemberCluster {
         LabFailure(
             kind, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
             message: """
-                S\(leader) was asked for these members: \(membership.words). It answered \(answer.words), and should \
-                have answered \(expected), for \(reason). \(situation)
+                S\(leader) received a proposal for this membership: \(membership.words). It answered \(answer.words). \
+                It should have answered \(expected), because \(reason). \(situation)
                 """,
             question: """
-                The answers stand in the order in which they are to be tried: which of them did you ask about another \
-                membership, or another log, than the leader's last?
+                Does propose test its conditions in the order of the cases of ProposalAnswer? Does each test use the \
+                last membership in the leader's log, and the current progress of each server?
                 """)
     }
 
-    /// Whoever leads must take other members, as soon as it may: when the last ones are committed, and learners that
-    /// are to vote have caught up.
-    /// - Returns: the leader, and the entry's index.
+    /// Repeats a proposal until the leader accepts it, which it must do once the last membership is committed and all
+    /// new voters have caught up.
+    /// - Returns: the leader and the index of the new entry.
     /// - Throws: `wrongProposalAnswer`.
     @discardableResult
     public func accept(
@@ -97,13 +97,13 @@ extension MemberCluster {
         }
         guard case .accepted(let index) = answer, self.membership(of: leader)?.index == index else {
             throw wrongAnswer(
-                answer, "the index of a new entry, by which it goes", to: membership, at: leader,
-                for: "there is nothing in the way any more")
+                answer, "that it appended the membership and now uses it", to: membership, at: leader,
+                for: "nothing prevents the change any longer")
         }
         return (leader, index)
     }
 
-    /// Whoever leads must take other members, and commit them.
+    /// Proposes a membership and waits until it is committed, even if the leader changes.
     /// - Throws: `wrongProposalAnswer` or `goalNotReached`.
     public func commit(_ membership: Membership, within limit: Duration = .seconds(10)) async throws {
         world.enforces(.seconds(2), .goalNotReached)
@@ -112,8 +112,8 @@ extension MemberCluster {
         let end = world.now + limit
         while world.now < end {
             let (leader, index) = try await accept(membership, within: limit)
-            // A newer leader may have removed the entry: then it is asked. If it has kept it, it commits it along with
-            // an entry of its own term.
+            // If a newer leader has removed the entry, propose it again. If that leader has kept the entry, it commits
+            // it together with an entry of its own term.
             var term = servers.status(of: leader)?.term
             try await world.wait(within: limit, lookingEvery: .milliseconds(2)) {
                 if let newest = leaders.first, let newer = servers.status(of: newest)?.term, newer != term {
@@ -127,8 +127,8 @@ extension MemberCluster {
         throw notReached(membership, within: limit)
     }
 
-    /// Brings the cluster to other members, whichever they are, and whoever leads it on the way.
-    /// - Parameter leader: who was asked for them before, and need not be asked again as long as it leads.
+    /// Moves the cluster to any membership by calling `change(to:)` on each successive leader.
+    /// - Parameter leader: a leader that already has this goal. It is not asked again during its term.
     /// - Throws: `goalNotReached`.
     public func change(
         to goal: Membership, within limit: Duration = .seconds(20), alreadyAsked leader: Int? = nil
@@ -154,14 +154,14 @@ extension MemberCluster {
         if !isDone { throw notReached(goal, within: limit) }
     }
 
-    /// Asks a server to bring the cluster to other members.
+    /// Calls `change(to:)` on a server and returns immediately.
     public func change(to goal: Membership, at leader: Int) {
         _ = look(at: leader) { $0.change(to: goal) }
         servers.didAsk(leader)
         rules.look(at: leader)
     }
 
-    /// The cluster has reached its goal, and its leader must leave it at that.
+    /// Checks that the leader appends no further membership after it has reached its goal.
     /// - Throws: `goalNotReached`.
     public func expectNoChange(for duration: Duration = .milliseconds(500)) async throws {
         let leader = try await leader()
@@ -171,29 +171,28 @@ extension MemberCluster {
         throw LabFailure(
             .goalNotReached, nodes: [leader], index: after.index, section: "6",
             message: """
-                the cluster has had the members that it was to have since index \(before.index), and nobody has asked \
-                for others. But S\(leader) goes on: it has appended a membership at index \(after.index). \(situation)
+                the cluster reached the requested membership at index \(before.index), and no other change was \
+                requested. S\(leader) still appended another membership at index \(after.index). \(situation)
                 """,
-            question: "When is the way over: does the leader compare its members with its goal before the next step?")
+            question: "Before each step, does the leader check whether its last membership already equals the goal?")
     }
 
     private func notReached(_ goal: Membership, within limit: Duration) -> LabFailure {
         LabFailure(
             .goalNotReached, nodes: leaders, section: "6",
             message: """
-                the cluster was to have these members: \(goal.words). They were not in effect, and committed, after \
-                \(limit.inSeconds) s. \(situation)
+                the test requested this membership: \(goal.words). It was not committed after \(limit.inSeconds) s. \
+                \(situation)
                 """,
             question: """
-                Which step comes next, and what does it wait for: an entry that must be committed, a learner that \
-                lacks entries, somebody else's goal? Does the way end when both the old and the new voters have \
-                decided together?
+                What is the next step waiting for: a commit, a learner that lacks entries, or an older goal? After \
+                the joint configuration is committed, does the leader go on to the new voters alone?
                 """)
     }
 }
 
 extension ProposalAnswer {
-    /// Whether to ask again may help.
+    /// Whether a retry could get a different answer.
     fileprivate var mayChange: Bool {
         switch self {
         case .notLeader, .outdated, .notYet, .lagging: true
@@ -201,15 +200,15 @@ extension ProposalAnswer {
         }
     }
 
-    /// As people say it, after "answered".
+    /// The answer in words, to follow "answered".
     var words: String {
         switch self {
-        case .notLeader: "that it doesn't lead"
-        case .outdated: "that another membership has come meanwhile"
-        case .notYet: "that something must be committed first"
-        case .notCoherent: "that these and the last ones could decide without each other"
+        case .notLeader: "that it is not the leader"
+        case .outdated: "that the proposal is outdated"
+        case .notYet: "that an earlier entry must be committed first"
+        case .notCoherent: "that the change is not coherent"
         case .lagging(let server): "that S\(server) lacks too many entries"
-        case .accepted(let index): "that they are in its log at index \(index)"
+        case .accepted(let index): "that it appended the membership at index \(index)"
         }
     }
 }

@@ -3,10 +3,10 @@ import Harness
 import LabKit
 import Simulation
 
-// What a change of members takes while a client writes and nothing goes wrong, for `labs compare`. A round trip is 10
+// Measures the cost of membership changes for `labs compare`, with one writing client, no faults and a round trip of 10
 // ms.
 
-/// What is measured, by name.
+/// The names of the metrics.
 private enum Members6 {
     static let commit = "a command is committed"
     static let join = "a fourth server joins"
@@ -29,27 +29,32 @@ private enum Members6 {
                 section: "5.3", file: "Sources/Lab2Raft/Reference/Raft.swift"),
             .init(
                 [join], and: [exchange],
-                "The way waits between its steps: propose the next membership as soon as the last is committed and the "
-                    + "learners have caught up.",
+                """
+                The leader waits too long between steps. Propose the next membership as soon as the last one is \
+                committed and the learners have caught up.
+                """,
                 section: "6", file: home + "MemberServer.swift"),
             .init(
                 [exchange], and: [pause],
-                "More steps are taken than needed: learners, then one membership in which both decide, then the "
-                    + "new one.",
+                """
+                The change takes more steps than necessary. Three are enough: add learners, enter the joint \
+                configuration, and switch to the new voters.
+                """,
                 section: "6", file: home + "Membership+Route.swift"),
             .init(
                 [pause],
-                "Nobody leads for a while: a leader that is removed leads until its successor membership is "
-                    + "committed, and "
-                    + "new voters have the log before they vote.",
+                """
+                The cluster has no leader for a while. A removed leader should keep leading until its removal is \
+                committed, and new voters should have the log before they get a vote.
+                """,
                 section: "6", file: "Sources/Lab2Raft/Reference/Raft+Membership.swift"),
             .init(
                 [requests],
-                "Servers are written to that don't take part, or each entry travels by "
-                    + "itself.", section: "6",
+                "The leader sends requests to servers that are not members, or sends each entry "
+                    + "separately.", section: "6",
                 file: "Sources/Lab2Raft/Reference/Raft+Membership.swift"),
             .init(
-                [Measured.memory], "More is kept than the log and its memberships.", section: "6",
+                [Measured.memory], "The server keeps more than the log and its memberships.", section: "6",
                 file: home + "MemberServer.swift"),
         ])
 }
@@ -83,7 +88,7 @@ extension MemberCluster: MeasuredCluster {
         return world.now - start
     }
 
-    /// Notes for how long nothing is committed, until it is cancelled.
+    /// Records the longest time without a commit, until the task is cancelled.
     private func watch(_ pauses: Pauses) async throws {
         var (last, time) = (servers.lastApplied, world.now)
         while !Task.isCancelled {

@@ -2,11 +2,11 @@ import Harness
 import LabKit
 import Simulation
 
-// Scenarios in which chance decides.
+// Randomized scenarios.
 
 extension MemberCluster {
-    /// Members change all the time, to any others, while servers crash, are parted and are slow, take snapshots, and a
-    /// client writes.
+    /// Requests random memberships while a client writes and servers crash, are partitioned, run slowly and take
+    /// snapshots.
     public func changeAtRandom(among voters: [Voters], for duration: Duration) async throws {
         servers.snapshotInterval = 25
         _ = try await settle()

@@ -1,10 +1,10 @@
 import Harness
 import LabKit
 
-// What gets need: a leader that knows that it leads.
+// Checks of `readIndex()`.
 
 extension MemberCluster {
-    /// Whoever leads must soon find out that it does, and let a get go on that sees all that was committed before.
+    /// Checks that the leader soon returns a read index that covers everything committed before the call.
     /// - Throws: `noReadIndex` or `wrongReadIndex`.
     public func read(within limit: Duration = .seconds(5)) async throws {
         world.enforces(limit, .noReadIndex)
@@ -17,10 +17,10 @@ extension MemberCluster {
         }
         throw LabFailure(
             .noReadIndex, nodes: leaders, section: "8",
-            message: "readIndex() of whoever led told no index in \(limit.inSeconds) s. \(situation)",
+            message: "no leader returned an index from readIndex() within \(limit.inSeconds) s. \(situation)",
             question: """
-                Who has to answer the leader's heartbeats, by the last membership in its log, and do they? If the \
-                quorum shrinks while a get waits, what checks that get again?
+                Does the leader wait only for a quorum of the last membership in its log? If the quorum shrinks while \
+                a get waits, does the leader check that get again?
                 """)
     }
 
@@ -29,17 +29,17 @@ extension MemberCluster {
         throw LabFailure(
             .wrongReadIndex, nodes: [leader], index: index, section: "8",
             message: """
-                readIndex() of S\(leader) told index \(index), so that a get would have been answered with what the \
-                log says up to there. But the log was committed up to \(last) before anybody asked. \(situation)
+                readIndex() on S\(leader) returned index \(index), but the log was committed up to index \(last) \
+                before the call. A get could have returned a stale value. \(situation)
                 """,
             question: """
-                Its predecessor may have committed more than a new leader knows. What must that have committed first, \
-                so that it does?
+                The previous leader may have committed more than the new leader knows. Does a new leader commit an \
+                entry of its own term before it returns a read index?
                 """)
     }
 
-    /// A leader can't know now that it still leads, and must not let a get go on.
-    /// - Parameter reason: why, to follow "because".
+    /// Checks that a leader that cannot confirm its leadership returns no read index.
+    /// - Parameter reason: why it cannot. It follows "because" in the report.
     /// - Throws: `wrongReadIndex`.
     public func expectNoRead(
         at leader: Int, for duration: Duration = .milliseconds(500), because reason: String
@@ -50,19 +50,19 @@ extension MemberCluster {
         throw LabFailure(
             .wrongReadIndex, nodes: [leader], index: index, section: "8",
             message: """
-                readIndex() of S\(leader) told index \(index), so that a get would have been answered with what the \
-                log says up to there. But S\(leader) can't know that it still leads, because \(reason). \(situation)
+                readIndex() on S\(leader) returned index \(index), so a get could have returned a stale value. \
+                S\(leader) cannot know that it is still the leader, because \(reason). \(situation)
                 """,
             question: """
-                Whose answers does the leader count when it asks whether it still leads, and by which membership? \
-                Could all others elect somebody else?
+                When the leader confirms its leadership, does it need a quorum of the last membership in its log? \
+                Does it leave out learners, and itself if it has no vote?
                 """)
     }
 
-    /// Somebody reads at a server, whatever comes of it.
+    /// Starts a read on a server and ignores the result.
     public func beginReading(at server: Int) { _ = askForRead(at: server) }
 
-    /// Asks a server, and goes on meanwhile: one that crashes never answers.
+    /// Starts a read in a separate task, because a server that crashes never returns.
     private func askForRead(at server: Int) -> ReadAnswer {
         let answer = ReadAnswer()
         if let whole = servers.group.running[server]?.replica.whole as? Server {

@@ -2,10 +2,10 @@ import Harness
 import LabKit
 import Simulation
 
-// Who leads, and whether the cluster goes on.
+// Checks of elections and progress.
 
 extension MemberCluster {
-    /// The servers that say they lead, that of the newest term first.
+    /// The servers that claim to be leader, ordered from the newest term to the oldest.
     public var leaders: [Int] {
         let terms = (0..<size).compactMap { server in
             servers.status(of: server).flatMap { $0.isLeader ? (server: server, term: $0.term) : nil }
@@ -13,8 +13,8 @@ extension MemberCluster {
         return terms.sorted { $0.term > $1.term }.map(\.server)
     }
 
-    /// Waits until one of some servers leads; all by default.
-    /// - Parameter pause: the time between two looks.
+    /// Waits until one of the candidates is leader. By default, every server is a candidate.
+    /// - Parameter pause: the polling interval.
     /// - Throws: `noLeader`.
     public func leader(
         among candidates: [Int]? = nil, within limit: Duration = .seconds(5),
@@ -35,14 +35,14 @@ extension MemberCluster {
                 \(situation)
                 """,
             question: """
-                Whose votes does a candidate need, by the last membership in its own log? Do those give it their votes \
-                who have yet to learn that they have any? And who stands for election without a vote?
+                Does a candidate count votes by the last membership in its own log? Does a server grant votes even if \
+                its own log gives it no vote? Does a server that has just lost its vote still start elections?
                 """)
     }
 
-    /// Waits until a voter leads again. The other voters can't be heard, and their clocks are slow: so they rarely vote
-    /// for themselves, and it needs no vote of the last leader, which may give none.
-    /// - Returns: what keeps the others from being heard, until it ends.
+    /// Makes a given voter the leader. The test drops the other voters' requests and slows their clocks, so they rarely
+    /// vote for themselves. The server then does not need the vote of the previous leader, which may refuse it.
+    /// - Returns: the rule that drops the other voters' requests. The caller must end it.
     /// - Throws: `noLeader`.
     public func elect(_ server: Int) async throws -> MessageRule {
         let voters = membership(of: server)?.membership.voters.servers ?? []
@@ -54,14 +54,15 @@ extension MemberCluster {
         return unheard
     }
 
-    /// Waits until the first members have a leader, and a command.
+    /// Waits until the cluster has elected a leader and committed a command.
     /// - Returns: the leader.
     public func settle() async throws -> Int {
         try await write()
         return try await leader()
     }
 
-    /// The same with some servers down that will be needed. They lack more entries than a new voter may.
+    /// Crashes the given servers, settles the cluster, and commits so many entries that those servers lag too far to
+    /// become voters.
     public func settleWithout(_ absent: [Int]) async throws -> Int {
         for server in absent { servers.crash(server) }
         let leader = try await settle()
@@ -69,9 +70,9 @@ extension MemberCluster {
         return leader
     }
 
-    /// A client writes all the time from now on, until the scenario is over: to whoever leads.
-    /// - Parameter pause: the time between two writes. A round trip takes 10 ms, and who sends one entry in each
-    ///   must be able to catch up.
+    /// Starts a client that keeps writing to the current leader until the scenario ends.
+    /// - Parameter pause: the time between writes. A round trip takes 10 ms, and a leader that sends one entry per
+    ///   round trip must be able to catch up.
     public func beginWriting(every pause: Duration = .milliseconds(20)) {
         isWriting = true
         Task {
@@ -82,10 +83,10 @@ extension MemberCluster {
         }
     }
 
-    /// A new command must soon be committed, whoever leads.
+    /// Checks that some leader soon commits a new command.
     /// - Parameters:
-    ///   - candidates: who may lead; all by default.
-    ///   - limit: how long it may take, an election included.
+    ///   - candidates: the servers that may lead; all by default.
+    ///   - limit: the time allowed, including an election.
     /// - Throws: `noAgreement`.
     public func write(among candidates: [Int]? = nil, within limit: Duration = .seconds(5)) async throws {
         world.enforces(.seconds(3), .noAgreement)
@@ -95,7 +96,7 @@ extension MemberCluster {
         while world.now - start < limit {
             let leader = try await leader(among: candidates, within: limit)
             guard let (command, place) = submit(to: leader), place.isLeader else {
-                // Who says that it leads, and takes nothing, may do so for a moment only.
+                // A leader may refuse commands briefly, for example while it transfers leadership.
                 try await sleep(for: .milliseconds(5))
                 continue
             }
@@ -107,7 +108,7 @@ extension MemberCluster {
         throw notCommitted(by: candidates ?? Array(0..<size), within: limit, since: start)
     }
 
-    /// A leader must commit a new command in time.
+    /// Checks that the given leader commits a new command within the limit.
     /// - Throws: `tooSlow` if it is late, and `noAgreement` if it is still not committed 3 s after that.
     public func write(at leader: Int, within limit: Duration) async throws {
         let (start, grace) = (world.now, Duration.seconds(3))
@@ -128,19 +129,19 @@ extension MemberCluster {
                 .tooSlow, nodes: [leader], index: place.index, section: "6",
                 message: """
                     S\(leader) could reach a quorum, but took \((world.now - start).inMilliseconds) ms to commit a \
-                    command; \(limit.inMilliseconds) ms are enough. \(situation)
+                    command. The limit is \(limit.inMilliseconds) ms. \(situation)
                     """,
-                question: "What does the leader wait for: the next heartbeat, or a server that it no longer needs?"))
+                question: "Does the leader wait for the next heartbeat, or for a server that it no longer needs?"))
     }
 
-    /// Ends a scenario that needs a leader which has lost its leadership.
+    /// Ends the scenario if the leader that it depends on has stepped down.
     /// - Throws: `unstableTerm`.
     func expectStillLeader(_ leader: Int) throws {
         guard servers.status(of: leader)?.isLeader != true else { return }
         throw world.endScenario(
             with: LabFailure(
                 .unstableTerm, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
-                message: "S\(leader) has lost its leadership, though nothing required that. \(situation)",
+                message: "S\(leader) lost its leadership, although no fault required that. \(situation)",
                 question: "Which server started an election, or why did the leader step down?"))
     }
 
@@ -154,8 +155,8 @@ extension MemberCluster {
         try await write()
     }
 
-    /// A server must soon have applied all that any other has.
-    /// - Parameter event: ends the sentence "3 s after".
+    /// Checks that a server soon applies every entry that any other server has applied.
+    /// - Parameter event: the words that follow "3 s after" in the report.
     public func expectAllApplied(on server: Int, after event: String) async throws {
         try await servers.expectApplied(upTo: servers.lastApplied, on: server, within: .seconds(3), after: event)
     }
@@ -167,14 +168,14 @@ extension MemberCluster {
             .noAgreement, nodes: leaders, since: start, section: "6",
             message: "no new command was committed in \(limit.inMilliseconds) ms. \(situation)",
             question: """
-                Whose copies does the leader need, by the last membership in its log, and are all of them sent what \
-                they lack?
+                Does the leader count replicas by the last membership in its log? Does it send every voter and \
+                learner the entries that it lacks?
                 """)
     }
 
-    /// A leader must take commands as long as it leads, though it can't commit them now. It may refuse some for a
-    /// moment, to hand over its leadership.
-    /// - Parameter reason: why it might not, to follow "though".
+    /// Checks that a leader accepts commands until it steps down, even if it cannot commit them now. It may refuse them
+    /// briefly to transfer its leadership.
+    /// - Parameter reason: why a solution might refuse them. It follows "even though" in the report.
     /// - Throws: `refusedWhileLeaving`.
     public func expectTaken(by leader: Int, though reason: String) async throws {
         world.enforces(.seconds(2), .refusedWhileLeaving)
@@ -186,14 +187,16 @@ extension MemberCluster {
             LabFailure(
                 .refusedWhileLeaving, nodes: [leader], term: servers.status(of: leader)?.term, section: "6",
                 message: """
-                    S\(leader) says that it leads, and for 2 s its start() has refused every command. It must take \
-                    them, though \(reason). \(situation)
+                    S\(leader) reports that it is the leader, but its start() refused every command for 2 s. It must \
+                    accept commands, even though \(reason). \(situation)
                     """,
-                question: "Until when does a leader lead that has no vote any more, and who takes commands meanwhile?"))
+                question: """
+                    Does a leader that has lost its vote keep accepting commands until that change is committed?
+                    """))
     }
 
-    /// A leader can't commit anything now, however long it waits.
-    /// - Parameter reason: why, to follow "because".
+    /// Checks that the leader does not commit a new command during the given time.
+    /// - Parameter reason: why it cannot commit. It follows "because" in the report.
     /// - Throws: `unexpectedCommit`.
     public func expectNoWrite(
         at leader: Int, for duration: Duration = .milliseconds(300), because reason: String
@@ -204,13 +207,12 @@ extension MemberCluster {
         throw LabFailure(
             .unexpectedCommit, nodes: [leader], term: place.term, index: place.index, section: "6",
             message: """
-                S\(leader) committed a command at index \(place.index), which can't be committed, because \(reason). \
-                \(situation)
+                S\(leader) committed a command at index \(place.index) without a quorum: \(reason). \(situation)
                 """,
-            question: "Whose copies does the leader count, and by which membership?")
+            question: "Does the leader count only the replicas of voters, by the last membership in its log?")
     }
 
-    /// What the servers are doing that take part, or think so, and by which members they go.
+    /// Describes the state of every server that is down or believes that it is a member, and the memberships in use.
     public var situation: String {
         let entries = (0..<size).map { membership(of: $0) }
         let lines = (0..<size).compactMap { server -> String? in
@@ -218,12 +220,12 @@ extension MemberCluster {
             guard entry.membership.contains(server) || state.role != .follower else { return nil }
             return """
                 S\(server)\(servers.isConnected(server) ? "" : ", cut off"): \(state.role.rawValue) in term \
-                \(state.term), log up to \(state.lastIndex), committed up to \(state.commitIndex), members of index \
-                \(entry.index).
+                \(state.term), log up to \(state.lastIndex), committed up to \(state.commitIndex), membership at \
+                index \(entry.index).
                 """
         }
         let memberships = Set(entries.compactMap(\.self)).sorted { $0.index < $1.index }.map {
-            "The members of index \($0.index): \($0.membership.words)."
+            "The membership at index \($0.index) is \($0.membership.words)."
         }
         return (lines + memberships).joined(separator: " ")
     }

@@ -3,7 +3,7 @@ import Lab2RaftGrading
 import LabKit
 import Simulation
 
-/// A cluster under test whose members change: what a scenario does to it, and what it can see of it.
+/// A cluster under test whose membership can change. A scenario uses it to inject faults and to inspect the servers.
 ///
 /// ```swift
 /// func testAThirdServerJoins() {
@@ -16,24 +16,23 @@ import Simulation
 ///     }
 /// }
 /// ```
-/// Who takes part, and whose agreement decides, is checked after every step of every server, and so are the rules of
-/// Raft.
+/// The membership invariants and Raft's invariants are checked after every step of every server.
 public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How long a message takes, unless a scenario says otherwise. A round trip is 10 ms, exactly.
+    /// The default one-way latency. A round trip takes exactly 10 ms.
     static var latency: Duration { .milliseconds(5) }
 
-    /// The servers and the network between them: crashes, partitions, snapshots, and the rules of Raft, as in Lab 2.
+    /// The servers and their network, with crashes, partitions, snapshots and Raft's invariants as in Lab 2.
     public let servers: RaftCluster<Server.Raft>
-    /// Who takes part at the beginning.
+    /// The initial membership.
     public let first: Membership
     let rules: MembershipRules
     /// How many commands were submitted.
     private var commandCount = 0
-    /// Whether a client writes all the time.
+    /// Whether the background client is writing.
     var isWriting = false
-    /// The members that the scenario is waiting for, or nil for a command, and since when.
+    /// The membership that the scenario is waiting for (nil if it waits for a command), and when it began to wait.
     var waiting: (goal: Membership?, since: VirtualTime)?
 
     package init(_ setup: Setup, in world: World) {
@@ -56,22 +55,22 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
         }
     }
 
-    /// The run: its network, its time, its randomness.
+    /// The network, clock and randomness of this run.
     public var world: World { servers.world }
-    /// How many servers there are, taking part or not.
+    /// The number of servers, including those that are not members.
     public var size: Int { servers.size }
-    /// Single messages, for scenarios that pick them. Servers have the numbers from 0.
+    /// Controls individual messages. Servers are numbered from 0.
     public var messages: MessageControl { world.messages }
 
-    /// Lets virtual time pass.
+    /// Sleeps in virtual time.
     public func sleep(for duration: Duration) async throws { try await world.sleep(for: duration) }
 
     // MARK: - Asking servers
 
-    /// The membership that a server goes by; nil if it isn't running.
+    /// The membership that a server uses, or nil if it is not running.
     public func membership(of server: Int) -> MembershipEntry? { look(at: server) { $0.membership() } }
 
-    /// Looks at a server between two of its steps, or asks it; nil if it isn't running.
+    /// Calls a server between two of its steps. Returns nil if it is not running.
     func look<Value: Sendable>(at server: Int, _ body: (isolated Server) -> Value) -> Value? {
         Self.look(at: server, of: servers, body)
     }
@@ -85,7 +84,7 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
         return servers.world.visit(whole, on: running.platform, body)
     }
 
-    /// What a server reports of itself, in words.
+    /// Describes the state that a server reports.
     private static func inspect(in world: World) -> (RaftCluster<Server.Raft>.Server, SimulatedPlatform) -> String {
         { [unowned world] server, platform in
             guard let whole = server.whole as? Server else { return "" }
@@ -93,8 +92,8 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
         }
     }
 
-    /// Gives a server a command that nobody else has.
-    /// - Returns: the command, and the server's answer; nil if it isn't running.
+    /// Submits a unique command to a server.
+    /// - Returns: the command and the server's answer, or nil if the server is not running.
     func submit(to server: Int) -> (command: String, Submission)? {
         commandCount += 1
         let command = "write \(commandCount)"

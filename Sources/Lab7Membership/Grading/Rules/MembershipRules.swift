@@ -3,23 +3,22 @@ import Lab2RaftGrading
 import LabKit
 import LabRPC
 
-/// Holds the servers of a cluster whose members change to the rules of that, after every step, and tells the rules of
-/// Raft whose agreement decides.
+/// Checks the membership invariants after every step, and supplies the current quorum to Raft's invariants.
 ///
-/// A log's entries are known by index and term. So when a leader has appended a membership, it is known for good what
-/// that entry says, and which servers have it in their logs; none is asked whether it thinks so.
+/// An index and a term identify a log entry. Once a leader has appended a membership, this class therefore knows which
+/// logs contain it, without trusting what the other servers report.
 package final class MembershipRules: Electorate, StepObserver, LifeObserver {
-    /// What a look into a server shows.
+    /// The observed state of a server.
     struct Sight {
         let state: RaftState
         let entry: MembershipEntry
     }
 
-    /// An entry that changes the members.
+    /// A log entry that contains a membership.
     private struct Change {
         let entry: MembershipEntry
         let term: Int
-        /// In which step of the simulation it was first seen.
+        /// The simulation step in which it was first seen.
         let step: Int
         var isCommitted = false
     }
@@ -28,27 +27,27 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     private let world: World
     private let see: (_ server: Int) -> Sight?
     private let logTerm: (_ server: Int, _ index: Int) -> Int?
-    /// By index; of one index, in the order in which they were seen.
+    /// Sorted by index, and for equal indexes in the order in which they were seen.
     private var changes: [Change] = []
     /// Whether the members have ever changed.
     var hasSeenChanges: Bool { !changes.isEmpty }
-    /// Whether some server has committed that an entry makes these the members.
+    /// Whether some server has committed this membership at this index.
     func isCommitted(_ index: Int, _ membership: Membership) -> Bool {
         changes.contains { $0.entry == MembershipEntry(index: index, membership: membership) && $0.isCommitted }
     }
 
-    /// The members that an entry has made, though others may have come since: of two that had its index, the committed
-    /// one. Nil if none was seen there.
+    /// The membership at an index, or nil if none was seen there. If several entries had that index, the committed one
+    /// is preferred.
     package func membership(at index: Int) -> Membership? {
         let candidates = changes.filter { $0.entry.index == index }
         return (candidates.last(where: \.isCommitted) ?? candidates.last)?.entry.membership
     }
 
-    /// Each server as it was seen last.
+    /// The last observed state of each server.
     private var sights: [Int: Sight] = [:]
     /// Since when each server has known that the last membership in its log is committed.
     private var settled: [Int: VirtualTime] = [:]
-    /// How often a leader has sent something to a server that doesn't take part.
+    /// How many requests each leader has sent to each non-member.
     private var disturbances: [Disturbance: Int] = [:]
 
     private struct Disturbance: Hashable {
@@ -58,9 +57,9 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     }
 
     /// - Parameters:
-    ///   - first: who takes part as long as no log says otherwise.
+    ///   - first: the initial membership.
     ///   - world: the run.
-    ///   - see: looks into a server; nil if it isn't running.
+    ///   - see: inspects a server; nil if it is not running.
     ///   - logTerm: the term of a server's entry at an index; nil if it has none there.
     init(
         first: Membership, in world: World, see: @escaping (_ server: Int) -> Sight?,
@@ -72,13 +71,13 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         self.logTerm = logTerm
     }
 
-    // MARK: - Steps and lives
+    // MARK: - Steps and restarts
 
     package func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
     package func serverDidStart(_ server: Int, isRestart: Bool) { look(at: server) }
     package func serverDidCrash(_ server: Int) { (sights[server], settled[server]) = (nil, nil) }
 
-    /// Holds a server to the rules, as it is now.
+    /// Checks the invariants on a server's current state.
     func look(at server: Int) {
         guard let sight = see(server) else { return }
         let last = sights.updateValue(sight, forKey: server)
@@ -100,22 +99,24 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         }
     }
 
-    /// A server goes by an entry: it is in its log, and the same as everywhere.
+    /// Records the membership that a server uses, and checks that all servers agree on the contents of that entry.
     private func note(_ sight: Sight, of server: Int) throws(LabFailure) {
         let (state, entry) = (sight.state, sight.entry)
-        // What a snapshot has replaced has no term any more, and was seen before.
+        // A compacted entry has no term any more, and was checked earlier.
         guard entry.index > state.snapshotIndex, let term = logTerm(server, entry.index) else { return }
         if let known = changes.first(where: { $0.entry.index == entry.index && $0.term == term }) {
             guard known.entry != entry else { return }
             throw wrong(
                 sight, server,
-                "says that the entry at index \(entry.index) makes it \(entry.membership.words), but that entry says "
-                    + "\(known.entry.membership.words).")
+                """
+                reports the membership at index \(entry.index) as \(entry.membership.words), but that entry contains \
+                \(known.entry.membership.words).
+                """)
         }
         let previous = lastChange(in: sight, of: server)
         let place = changes.lastIndex { $0.entry.index <= entry.index }.map { $0 + 1 } ?? 0
         changes.insert(Change(entry: entry, term: term, step: world.simulator.steps), at: place)
-        // Else the leader lost its power in the very step in which it appended this.
+        // Otherwise the leader lost power in the same step in which it appended the entry.
         guard state.role == .leader, state.term == term else { return }
         try judge(sight, of: server, after: previous?.entry ?? MembershipEntry(index: 0, membership: first))
     }
@@ -128,33 +129,32 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         }
     }
 
-    // MARK: - The rules
+    // MARK: - Invariants
 
-    /// A leader sends nothing to a server that doesn't take part. To ask such a server for its vote is of no use, and
-    /// does no harm.
+    /// Checks that a leader sends no requests to non-members. Asking a non-member for its vote is useless but harmless.
     package func handlerWillBegin(at server: Int, from caller: Int?, _ method: any Method.Type, arguments: [UInt8]) {
         guard let caller, caller != server, let sight = sights[caller], sight.state.role == .leader,
             isStranger(server) || isOutside(server, by: caller) && isOutside(server, by: server),
-            // Raft's own requests have a term. A service above it may ask whom it likes: in Lab 8 a new leader asks all
-            // others what they have on record.
+            // Only Raft's own requests carry a term. A service may contact any server, as a new leader does in Lab 8 to
+            // collect records.
             (method as? any LabelledMethod.Type)?.terms(in: arguments).isEmpty == false
         else { return }
-        // What it sent as a candidate may be late, but nobody asks for one vote so often.
+        // Vote requests from its candidacy may arrive late, but not five of them.
         let disturbance = Disturbance(leader: caller, term: sight.state.term, server: server)
         disturbances[disturbance, default: 0] += 1
         guard disturbances[disturbance] == 5 else { return }
-        let since = isStranger(server) ? "never did" : "both have known that for more than a second"
+        let since = isStranger(server) ? "never was one" : "both servers have known that for more than a second"
         world.violate(
             LabFailure(
                 .outsiderDisturbed, nodes: [caller, server], term: sight.state.term, section: "6",
                 message: """
-                    S\(caller), which leads term \(sight.state.term), sends \(method.name) to S\(server) again and \
-                    again, though S\(server) takes no part, and \(since). These are the members: \
+                    S\(caller), the leader of term \(sight.state.term), keeps sending \(method.name) to S\(server), \
+                    although S\(server) is not a member and \(since). The membership is \
                     \(sight.entry.membership.words).
                     """,
                 question: """
-                    A server knows more peers than there are members: does a leader ask the last membership in its log \
-                    whom to send to?
+                    The peers array includes servers that are not members. Does the leader send only to the voters \
+                    and learners of the last membership in its log?
                     """))
     }
 
@@ -163,13 +163,14 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         !first.contains(server) && !changes.contains { $0.entry.membership.contains(server) }
     }
 
-    /// Whether somebody has known for long that a server takes no part. Until then it may be told of that.
+    /// Whether `witness` has known for over a second that `server` is not a member. Until then, the leader may still be
+    /// informing that server of its removal.
     private func isOutside(_ server: Int, by witness: Int) -> Bool {
         guard let time = settled[witness], let sight = sights[witness] else { return false }
         return world.now - time > .seconds(1) && !sight.entry.membership.contains(server)
     }
 
-    /// Who takes part follows from the log: its last entry that changes it counts, whether it is committed or not.
+    /// Checks that a server uses the last membership in its log, committed or not.
     private func expectLast(_ sight: Sight, of server: Int) throws(LabFailure) {
         let expected = lastChange(in: sight, of: server)?.entry ?? MembershipEntry(index: 0, membership: first)
         guard expected != sight.entry else { return }
@@ -177,8 +178,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         throw wrong(
             sight, server,
             """
-            goes by the membership \(place(sight.entry.index)), \(sight.entry.membership.words). The last one in its \
-            log is the one \(place(expected.index)): \(expected.membership.words).
+            uses the membership \(place(sight.entry.index)), \(sight.entry.membership.words). The last one in its log \
+            is the one \(place(expected.index)): \(expected.membership.words).
             """)
     }
 
@@ -187,13 +188,12 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
             .wrongMembership, nodes: [server], term: sight.state.term, index: sight.entry.index, section: "6",
             message: "S\(server), with a log up to index \(sight.state.lastIndex), \(fact)",
             question: """
-                A server uses the latest configuration in its log, committed or not. What changes a log: appending, \
-                entries from a leader, removing those that conflict, a snapshot, a restart? Does each bring the \
-                membership along?
+                Does the server update its membership whenever its log changes? Check appending as leader, appending \
+                as follower, removing conflicting entries, installing a snapshot and restarting.
                 """)
     }
 
-    /// Only who has a vote stands for election, or has just lost it, and doesn't know yet whether that is committed.
+    /// Checks that a candidate is a voter, or has just lost its vote and does not know whether that is committed.
     private func expectVote(_ sight: Sight, since last: Sight?, of server: Int) throws(LabFailure) {
         guard let last, sight.state.role != .follower, sight.state.term > last.state.term,
             !sight.entry.membership.voters.contains(server)
@@ -204,29 +204,35 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         throw LabFailure(
             .candidateWithoutVote, nodes: [server], term: sight.state.term, section: "6",
             message: """
-                S\(server) stands for election in term \(sight.state.term), though it has no vote by the last \
+                S\(server) started an election in term \(sight.state.term), although it has no vote in the last \
                 membership in its log, at index \(sight.entry.index): \(sight.entry.membership.words).
                 """,
-            question: "Who has no vote waits, however long it hears nothing: what does its election timer ask first?")
+            question: "When the election timer expires, does the server first check whether it may be a candidate?")
     }
 
-    /// A leader has appended a membership. Could it?
+    /// Checks that a leader was allowed to append its newest membership.
     private func judge(_ sight: Sight, of leader: Int, after last: MembershipEntry) throws(LabFailure) {
         let (state, new) = (sight.state, sight.entry)
         func violation(_ kind: LabFailure.Kind, _ fact: String, _ question: String) -> LabFailure {
             LabFailure(
                 kind, nodes: [leader], term: state.term, index: new.index, section: "6",
                 message:
-                    "S\(leader), which leads term \(state.term), appended a membership at index \(new.index), \(fact)",
+                    """
+                    S\(leader), the leader of term \(state.term), appended a membership at index \(new.index), \
+                    \(fact)
+                    """,
                 question: question)
         }
         if last.index > state.commitIndex {
             throw violation(
                 .twoChanges,
-                "though it has committed only up to \(state.commitIndex), and the last one is at index \(last.index).",
                 """
-                If two changes are under way, a newer leader may take back one of them, or both: each alone has \
-                quorums in common with the members before it, but the second with those before the first?
+                but the previous one, at index \(last.index), is not committed: its commit index is \
+                \(state.commitIndex).
+                """,
+                """
+                Does propose return notYet until the last membership is committed? With two changes in progress, the \
+                quorums before the first and after the second need not overlap.
                 """)
         }
         if logTerm(leader, state.commitIndex) != state.term {
@@ -234,26 +240,28 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
                 .changedTooSoon,
                 "but has committed nothing of its own term yet: its commit index is \(state.commitIndex).",
                 """
-                Another leader may have appended a membership that this one has never seen, and commit with it. What \
-                must a leader have committed, and with whom, so that the other can't any more?
+                Does propose return notYet until the leader has committed an entry of its own term? Until then, an \
+                earlier leader may still commit a membership that this leader has never seen.
                 """)
         }
         if !last.membership.voters.overlaps(new.membership.voters) {
             throw violation(
                 .incoherentChange,
-                "\(new.membership.voters.words). Some of these can decide without any that the last members need: "
-                    + "\(last.membership.voters.words).",
                 """
-                As long as some go by the old members and some by the new ones, both could elect a leader. Is there a \
-                set of servers that is a quorum of the old, while all others are one of the new?
+                \(new.membership.voters.words). A quorum of these voters can be disjoint from a quorum of the \
+                previous ones: \(last.membership.voters.words).
+                """,
+                """
+                Does propose refuse the change if some set of servers is a quorum of the old voters while the \
+                remaining servers are a quorum of the new ones? Both sets could elect a leader.
                 """)
         }
     }
 
     // MARK: - Electorate
 
-    /// The memberships by which a server may have decided in the step that is over: it may have appended the last one
-    /// after that.
+    /// The voters that a server may have counted in its last step. There are two sets if it appended a membership in
+    /// that step.
     private func voters(of server: Int) -> [Voters] {
         guard let sight = see(server) else { return [first.voters] }
         do throws(LabFailure) { try note(sight, of: server) } catch { world.violate(error) }

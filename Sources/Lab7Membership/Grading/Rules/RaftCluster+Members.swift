@@ -2,10 +2,11 @@ import Lab2RaftGrading
 import LabKit
 
 extension RaftCluster {
-    /// Holds the servers to the rules of clusters whose members change from now on: quorums are those of their members.
+    /// Starts checking the membership invariants. From now on, Raft's invariants use the quorums of each server's
+    /// membership.
     /// - Parameters:
-    ///   - first: who takes part as long as no log says otherwise.
-    ///   - membership: the membership that a server goes by; nil if it isn't running.
+    ///   - first: the initial membership.
+    ///   - membership: returns the membership that a server uses, or nil if it is not running.
     @discardableResult
     package func followMembers(
         from first: Membership, _ membership: @escaping (_ server: Int) -> MembershipEntry?

@@ -3,8 +3,8 @@ import KeyValueClients
 import LabKit
 import Simulation
 
-/// One client of the store: it does one thing after the other. What it asks and hears is recorded, and whatever it
-/// takes for complete is held to the rules at that moment.
+/// A client that runs one operation at a time. Its requests and results go into the history, and the invariants are
+/// checked whenever an operation returns.
 public final class CurpClient<Clerk: CurpClerk>: StoreClient, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -18,10 +18,10 @@ public final class CurpClient<Clerk: CurpClerk>: StoreClient, @unchecked Sendabl
         self.world = world
     }
 
-    /// The number of its machine.
+    /// The ID of the client's machine.
     public var machine: Int { client.machineNumber }
 
-    /// Asks for a key's value.
+    /// Returns a key's value.
     @discardableResult
     public func get(_ key: String) async throws -> String {
         let value = try await client.get(key)
@@ -29,26 +29,26 @@ public final class CurpClient<Clerk: CurpClerk>: StoreClient, @unchecked Sendabl
         return value
     }
 
-    /// Replaces a key's value; an empty one deletes the key.
+    /// Replaces a key's value. An empty value deletes the key.
     public func put(_ key: String, _ value: String) async throws {
         try await client.put(key, value)
         rules.client(machine, didComplete: nil)
     }
 
-    /// Adds to a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         try await client.append(key, value)
         rules.client(machine, didComplete: nil)
     }
 
-    /// A key must have this value.
+    /// Reads a key and checks its value.
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String, at key: String) async throws {
         try await client.expect(expected, at: key)
         rules.client(machine, didComplete: expected)
     }
 
-    /// Does something while the test goes on. Until it is over the client can do nothing else.
+    /// Starts `body` in the background. Do not use the client for anything else until it finishes.
     public func begin(_ body: @escaping @Sendable (CurpClient) async throws -> Void) -> Attempt {
         let attempt = Attempt(by: machine, start: world.now)
         Task {
@@ -63,16 +63,16 @@ public final class CurpClient<Clerk: CurpClerk>: StoreClient, @unchecked Sendabl
     }
 }
 
-/// Something that a client has begun.
+/// An operation that a client runs in the background.
 public final class Attempt: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     let client: Int
-    /// When it began.
+    /// The start time.
     public let start: VirtualTime
-    /// When it was over; nil if it isn't.
+    /// The finish time, or nil if it has not finished.
     public fileprivate(set) var end: VirtualTime?
-    /// What was wrong with it.
+    /// The failure that it threw, if any.
     fileprivate(set) var failure: LabFailure?
 
     init(by client: Int, start: VirtualTime) {
@@ -80,6 +80,6 @@ public final class Attempt: @unchecked Sendable {
         self.start = start
     }
 
-    /// Whether it is over.
+    /// Whether it has finished.
     public var isOver: Bool { end != nil }
 }

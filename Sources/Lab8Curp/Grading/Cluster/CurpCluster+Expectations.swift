@@ -7,23 +7,26 @@ import Simulation
 extension CurpCluster {
     // MARK: - Clients
 
-    /// What a client has begun can't be over.
-    /// - Parameter reason: why, to follow "because".
+    /// Checks that a background operation has not finished.
+    /// - Parameter reason: why it cannot have finished. It follows "but" in the report.
     /// - Throws: `unexpectedAnswer`.
     public func expectOpen(_ attempt: Attempt, because reason: String) throws {
         guard attempt.isOver else { return }
         throw LabFailure(
             .unexpectedAnswer, nodes: [attempt.client], section: "3.2.1",
-            message: "\(world.names[attempt.client]) goes on as if its command were complete, but \(reason).",
-            question: "Whose answers does the clerk need, and can it do without the leader's?")
+            message: "\(world.names[attempt.client]) treated its command as complete, but \(reason).",
+            question: """
+                Does the clerk wait for the leader's result and a superquorum of distinct servers, all in the same \
+                view?
+                """)
     }
 
     // MARK: - The log
 
-    /// So many entries at most may have come to a leader's log.
+    /// Checks that the leader's log has grown by at most the given number of entries.
     /// - Parameters:
-    ///   - last: the index of its last entry before.
-    ///   - event: what has happened since, to follow "after".
+    ///   - last: the previous last index of the log.
+    ///   - event: what has happened since. It follows "after" in the report.
     /// - Throws: `tooManyRPCs`.
     public func expect(entries most: Int, since last: Int, at leader: Int, after event: String) throws {
         let added = lastIndex(at: leader) - last
@@ -32,13 +35,12 @@ extension CurpCluster {
             LabFailure(
                 .tooManyRPCs, nodes: [leader], section: "3.2",
                 message: """
-                    the log of S\(leader) has \(added) more entries after \(event). \
-                    \(most == 0 ? "None is" : "\(most) are") needed.
+                    the log of S\(leader) grew by \(added) entries after \(event). The limit is \(most).
                     """,
                 question: """
-                    A get leaves nothing in the log, and a command one entry. What does the leader do with a get when \
-                    a write to its key isn't executed yet: does it wait, or does it refuse, so that the clerk makes a \
-                    command of it?
+                    A get needs no log entry, and a command needs one. If a write to the key is pending, does the \
+                    leader wait for it before answering a get? If it refuses instead, the clerk resends the get as a \
+                    command.
                     """
             ).citing("8A.13"))
     }
@@ -48,10 +50,10 @@ extension CurpCluster {
 
     // MARK: - Witnesses
 
-    /// Whether no running server has anything on record.
+    /// Whether the records of all running servers are empty.
     var isQuiet: Bool { servers.runningServers.allSatisfy { inspect($0)?.commands.isEmpty ?? true } }
 
-    /// Soon nothing is on record any more, and no server remembers more than the last result of each client.
+    /// Checks that the records of all running servers become empty within a second.
     /// - Throws: `memoryGrows`.
     public func expectQuiet() async throws {
         world.enforces(.seconds(1), .memoryGrows)
@@ -62,20 +64,20 @@ extension CurpCluster {
             LabFailure(
                 .memoryGrows, nodes: [server], section: "3.5",
                 message: """
-                    nobody has asked for anything for a second, and S\(server) still has \(commands.count) on record, \
-                    first of all this: \(commands.first?.oneLine ?? ""). Nothing that conflicts with it takes one \
-                    round trip.
+                    after one second without requests, the record of S\(server) is not empty. It has \
+                    \(commands.count) in all, starting with this command: \(commands.first?.oneLine ?? ""). The \
+                    witness refuses every command that conflicts with it.
                     """,
                 question: """
-                    What takes a command off the record: its execution, on every server? What if it comes only after \
-                    that, or if its client asked the witnesses and never reached the leader?
+                    Does every server remove a command from its record when it executes it? Does it avoid recording a \
+                    command that it has already executed? Does it report commands that never reached the leader?
                     """))
     }
 
-    /// A server must not accept a command.
+    /// Checks that a server did not accept a command.
     /// - Parameters:
-    ///   - isAccepted: whether it has.
-    ///   - reason: why it must not, to follow "though".
+    ///   - isAccepted: whether the server accepted it.
+    ///   - reason: why it had to refuse. It follows "although" in the report.
     /// - Throws: `wronglyAccepted`.
     public func expectNotAccepted(
         _ isAccepted: Bool, by server: Int, _ command: CurpCommand, though reason: String, question: String
@@ -83,26 +85,26 @@ extension CurpCluster {
         guard isAccepted else { return }
         throw LabFailure(
             .wronglyAccepted, nodes: [server], section: "3.4",
-            message: "S\(server) accepted this command, though \(reason): \(command.oneLine). \(situation)",
+            message: "S\(server) accepted this command, although \(reason): \(command.oneLine). \(situation)",
             question: question)
     }
 
-    /// A script's command is complete: the leader and all other members have it on record.
-    /// - Parameter missing: a server that is not asked.
+    /// Sends a scripted command to the leader and all other members, and checks that they all accept it.
+    /// - Parameter missing: a server to leave out.
     /// - Throws: `wronglyRefused`.
     public func complete(
-        _ command: CurpCommand, by script: ScriptedClient, in reign: Reign, without missing: Int? = nil
+        _ command: CurpCommand, by script: ScriptedClient, in active: LeaderView, without missing: Int? = nil
     ) async throws {
         world.enforces(ScriptedClient.patience, .wronglyRefused)
-        let members = membership(of: reign.leader)
-        let witnesses = others(than: reign.leader).filter { $0 != missing && members?.contains($0) != false }
-        async let proposal = script.propose(command, to: reign.leader, in: reign.view)
-        let records = await script.record(command, at: witnesses, in: reign.view)
-        guard case .accepted = await proposal else { throw refused(command, by: reign.leader) }
+        let members = membership(of: active.leader)
+        let witnesses = others(than: active.leader).filter { $0 != missing && members?.contains($0) != false }
+        async let proposal = script.propose(command, to: active.leader, in: active.view)
+        let records = await script.record(command, at: witnesses, in: active.view)
+        guard case .accepted = await proposal else { throw refused(command, by: active.leader) }
         if let place = records.firstIndex(where: { $0 != .accepted }) { throw refused(command, by: witnesses[place]) }
     }
 
-    /// Runs commands that commute, and that no later step needs on record. To refuse one of them only costs time.
+    /// Runs commands that commute and that no later step needs on record, so a refusal only costs efficiency.
     /// - Throws: `tooSlow`.
     package func expectNoFalseConflict(_ body: () async throws -> Void) async throws {
         do {
@@ -120,14 +122,17 @@ extension CurpCluster {
         LabFailure(
             .wronglyRefused, nodes: [server], section: "3.2",
             message: """
-                S\(server) didn't accept this command within a round trip, though it conflicts with nothing and names \
-                the right view: \(command.oneLine). \(situation)
+                S\(server) did not accept this command within a round trip, although it has no conflict and names the \
+                current view: \(command.oneLine). \(situation)
                 """,
-            question: "What does a witness compare a command with, and what a leader?")
+            question: """
+                Do the witness and the leader use CurpCommand.conflicts(with:) to detect conflicts? Do they reply \
+                without waiting for a commit?
+                """)
     }
 
-    /// A leader was deposed, and whoever has asked it before must hear something, if only that it doesn't lead.
-    /// - Parameter event: how it has lost its leadership, to follow its name.
+    /// Checks that a former leader replies to every request that was waiting in it, if only with a refusal.
+    /// - Parameter event: how it lost its leadership. It follows the server's name in the report.
     /// - Throws: `unanswered`.
     public func expect(
         _ answered: MessageRule, toReach asked: MessageRule, by leader: Int, who event: String = "was deposed"
@@ -137,20 +142,19 @@ extension CurpCluster {
         throw LabFailure(
             .unanswered, nodes: [leader], section: "3.2.3",
             message: """
-                S\(leader) \(event), and has known it for 5 s. A client had asked it before: \
-                \(asked.count - answered.count) of these requests still have no answer, not even that it doesn't lead. \
-                \(situation)
+                S\(leader) \(event), and has known that for 5 s. It still has not replied to \
+                \(asked.count - answered.count) of a client's earlier requests, not even with a refusal. \(situation)
                 """,
             question: """
-                Somebody waits in a leader until a command is executed. What ends the waiting when it isn't the leader \
-                any more? And what if two wait for the same command?
+                When a leader steps down, does it refuse all requests that are waiting for a command to be executed? \
+                Does that also work if two requests wait for the same command?
                 """
         ).citing("8B.10")
     }
 
     // MARK: - Members
 
-    /// A leader was asked for one more member long ago, when it led an earlier term, and must not let it in now.
+    /// Checks that a leader does not add a member that was requested in one of its earlier terms.
     /// - Throws: `goalNotReached`.
     public func expectNoMember(_ stranger: Int, by leader: Int) async throws {
         let isMember = try await world.wait(within: .seconds(1)) {
@@ -160,16 +164,16 @@ extension CurpCluster {
         throw LabFailure(
             .goalNotReached, nodes: [leader, stranger], section: "6",
             message: """
-                S\(leader) was asked to let S\(stranger) in before its view was open, and lost its leadership. Now it \
-                leads again, and S\(stranger) is a member, though nobody has asked for that since. \(situation)
+                S\(leader) was asked to add S\(stranger) before its view was open, and then lost its leadership. Now \
+                it is the leader again and has added S\(stranger) without a new request. \(situation)
                 """,
-            question: "What becomes of a change that has to wait, if its leader is deposed meanwhile?")
+            question: "Does a leader discard a waiting membership change when it steps down?")
     }
 
     // MARK: - Stores
 
-    /// When a new leader opens its view, it has executed what was complete before. A witness may tell it later what it
-    /// has missed, as if that were an orphan; but others may have read by then.
+    /// Checks that a new leader has executed a completed command by the time it opens its view. Receiving the command
+    /// later as an orphan is not enough, because clients may have read the key by then.
     /// - Throws: `wrongValue`, or `notRecovered` if no view is opened.
     public func expectRecovered(_ value: String, at key: String, after last: View) async throws {
         var leader: Int?
@@ -184,47 +188,50 @@ extension CurpCluster {
         guard isOpen else {
             throw LabFailure(
                 .notRecovered, nodes: [leader], section: "3.4",
-                message: "the leader crashed, and 5 s later S\(leader) leads but has not opened a view. \(situation)",
-                question: "What does a new leader wait for before it puts its marker into the log?")
+                message: """
+                    the leader crashed, and 5 s later S\(leader) is the leader but has not opened a view. \
+                    \(situation)
+                    """,
+                question: "Does a new leader append its marker as soon as a majority has replied to Collect?")
         }
         throw LabFailure(
             .wrongValue, nodes: [leader], section: "3.4",
             message: """
-                S\(leader) has opened a view, and '\(key)' is '\(found)' there. It was '\(value)' when its last leader \
-                crashed: enough witnesses had that on record in \(last.oneLine). \(situation)
+                S\(leader) opened a view in which '\(key)' is '\(found)'. The value was '\(value)' when the previous \
+                leader crashed, because a superquorum had recorded that write in \(last.oneLine). \(situation)
                 """,
             question: """
-                Witnesses may answer from different views, and the new leader itself may be in an older one. Which \
-                answers does it look at, and with how many does it compare?
+                Does recovery use the newest view among the replies, even if the new leader is in an older one? Is \
+                the threshold computed from the number of that view's members that replied?
                 """)
     }
 
-    /// A command that was executed long ago comes again, and its client must be told the same result.
+    /// Resends a command that was executed long ago, and checks that it returns the same result.
     /// - Throws: `resultChanged`.
     public func expect(
-        _ result: String, asResultOf command: CurpCommand, by script: ScriptedClient, in reign: Reign
+        _ result: String, asResultOf command: CurpCommand, by script: ScriptedClient, in active: LeaderView
     ) async throws {
-        guard case .executed(let told) = await script.propose(command, to: reign.leader, in: reign.view),
-            told != result
+        guard case .executed(let returned) = await script.propose(command, to: active.leader, in: active.view),
+            returned != result
         else { return }
         throw LabFailure(
-            .resultChanged, nodes: [reign.leader], section: "3.3",
+            .resultChanged, nodes: [active.leader], section: "3.3",
             message: """
-                this command came again, and S\(reign.leader) said that its result is '\(told)': \(command.oneLine). \
-                When it was executed, its result was '\(result)', and its client has never said that it has it. \
-                \(situation)
+                S\(active.leader) returned '\(returned)' for a duplicate of this command: \(command.oneLine). \
+                The original result was '\(result)', and the client has not acknowledged it. \(situation)
                 """,
-            question: "What must a server still know of a command after a restart, or when a snapshot has come?")
+            question: "Do unacknowledged results survive a restart, and are they included in snapshots?")
     }
 
-    /// A command comes again each millisecond while it is committed and executed, and has the same result each time.
+    /// Resends a command every millisecond while it is committed and executed, and checks that its result never
+    /// changes.
     /// - Throws: `resultChanged`.
-    public func repeatWhileItIsExecuted(by script: ScriptedClient, in reign: Reign) async throws {
+    public func repeatWhileItIsExecuted(by script: ScriptedClient, in active: LeaderView) async throws {
         let swap = script.command(.compareAndSwap(old: "", new: "1"), at: "again")
-        let log = holdLog(of: reign.leader)
+        let log = holdLog(of: active.leader)
         var attempts: [Task<Propose.Reply?, Never>] = []
         for number in 0..<30 {
-            attempts.append(Task { await script.propose(swap, to: reign.leader, in: reign.view) })
+            attempts.append(Task { await script.propose(swap, to: active.leader, in: active.view) })
             if number == 10 { log.end() }
             try await sleep(for: .milliseconds(1))
         }
@@ -232,22 +239,22 @@ extension CurpCluster {
             let reply = await attempt.value
             guard reply == .accepted(result: "1") || reply == .executed(result: "1") else { continue }
             throw LabFailure(
-                .resultChanged, nodes: [reign.leader], section: "3.3",
+                .resultChanged, nodes: [active.leader], section: "3.3",
                 message: """
-                    this command came again and again while it was committed: \(swap.oneLine). Its result is '', and \
-                    once S\(reign.leader) said that it is '1', which the command itself has written. \(situation)
+                    this command was resent repeatedly while it was being committed: \(swap.oneLine). Its result is \
+                    '', but S\(active.leader) once returned '1', the value that the command itself wrote. \(situation)
                     """,
                 question: """
-                    A leader looks whether a command is executed, and whether it waits in the log. What if it is \
-                    executed between the two: is there an await?
+                    The leader checks whether a command is executed, and then whether it is pending. Is there an \
+                    await between the two checks, during which the command could be executed?
                     """)
         }
     }
 
-    /// A value is replaced only if it is the very one that was expected: not if it comes before or after that in the
-    /// alphabet, nor if one begins with the other.
+    /// Checks that compare-and-swap fails unless the value is exactly the expected one. It tries smaller and larger
+    /// strings, a prefix and an extension.
     /// - Throws: `wrongValue`.
-    public func swapInVain() async throws {
+    public func expectMismatchedSwapsToFail() async throws {
         let clerk = makeClerk()
         try await clerk.put("kept", "b")
         for old in ["", "a", "bb", "c"] {
@@ -257,16 +264,19 @@ extension CurpCluster {
             throw LabFailure(
                 .wrongValue, section: "3.2",
                 message: """
-                    'kept' was 'b', and a clerk asked to make it 'z' if it is '\(old)'. It was told \(hasSwapped), and \
-                    the value is '\(value)' now.
+                    'kept' was 'b', and a clerk asked to replace it with 'z' if it equals '\(old)'. The call returned \
+                    \(hasSwapped), and the value is now '\(value)'.
                     """,
-                question: "With what does the store compare the value, and how does the clerk know what came of it?")
+                question: """
+                    Does the store compare the values for equality? Does the clerk compare the result with the \
+                    expected value?
+                    """)
         }
     }
 
-    /// A server's log has grown far beyond what it was told to keep.
+    /// Checks that a server has taken a snapshot after its log grew far beyond the limit.
     /// - Parameters:
-    ///   - event: what has filled it, to follow "after".
+    ///   - event: what filled the log. It follows "after" in the report.
     ///   - limit: its `maxRaftState`, in bytes.
     /// - Throws: `stateTooLarge` if it has no snapshot.
     public func expectSnapshot(on server: Int, after event: String, limit: Int) throws {
@@ -274,14 +284,16 @@ extension CurpCluster {
         try world.report(
             LabFailure(
                 .stateTooLarge, nodes: [server], section: "3.3",
-                message: "S\(server) has taken no snapshot after \(event), though its maxRaftState is \(limit) bytes.",
+                message: """
+                    S\(server) has taken no snapshot after \(event), although its maxRaftState is \(limit) bytes.
+                    """,
                 question:
-                    "Who looks how large Raft's state is (node.disk.raftState), and hands Raft the store, as in Lab 3B?"
+                    "Does the server check the size of node.disk.raftState and give Raft a snapshot, as in Lab 3B?"
             ))
     }
 
-    /// A server was down when a view was opened, and is back. It must soon be in that view, or in a newer one, though
-    /// the marker may be in no log any more.
+    /// Checks that a server that was down when a view opened soon enters that view or a newer one, even if the marker
+    /// has been compacted.
     /// - Throws: `notRecovered`.
     public func expect(_ view: View, bySnapshotAt server: Int) async throws {
         world.enforces(.seconds(5), .notRecovered)
@@ -289,19 +301,20 @@ extension CurpCluster {
         throw LabFailure(
             .notRecovered, nodes: [server], section: "3.4",
             message: """
-                S\(server) was down when the others entered \(view.oneLine). It has been back for 5 s, its Raft has a \
-                snapshot up to index \(servers.inspect(server)?.snapshotIndex ?? 0), and it still isn't in that view. \
-                \(situation)
+                S\(server) was down when the others entered \(view.oneLine). It has been running again for 5 s and \
+                has a snapshot up to index \(servers.inspect(server)?.snapshotIndex ?? 0), but it is still not in \
+                that view. \(situation)
                 """,
             question: """
-                A snapshot carries the last marker, and may stand for nothing else. Does a server take every snapshot \
-                that ends beyond what it has executed, also if that is nothing yet, and does it enter its view?
+                Does the server install every snapshot that ends after its last executed entry, even one that covers \
+                only a marker? Does it then enter the snapshot's view?
                 """)
     }
 
-    /// Within a second Raft's state must take at most eight times `maxRaftState` on every server, as in Lab 3B.
+    /// Checks that Raft's state shrinks to at most eight times `maxRaftState` on every server within a second, as in
+    /// Lab 3B.
     /// - Parameters:
-    ///   - event: what has filled the logs, to follow "after".
+    ///   - event: what filled the logs. It follows "after" in the report.
     ///   - limit: their `maxRaftState`, in bytes.
     /// - Throws: `stateTooLarge`.
     public func expectShortLogs(after event: String, limit: Int) async throws {
@@ -314,14 +327,16 @@ extension CurpCluster {
             LabFailure(
                 .stateTooLarge, nodes: [server], section: "3.3",
                 message: """
-                    a second after \(event), Raft's state takes \(servers.raftStateSize(of: server)) bytes on \
-                    S\(server), though its maxRaftState is \(limit) bytes.
+                    one second after \(event), Raft's state on S\(server) is \(servers.raftStateSize(of: server)) \
+                    bytes, although maxRaftState is \(limit) bytes.
                     """,
                 question:
-                    "Does a server take a snapshot also when one entry has taken Raft's state far beyond the limit?"))
+                    """
+                    Does the server also take a snapshot when a single entry takes Raft's state far beyond the limit?
+                    """))
     }
 
-    /// A witness has just executed a marker, and so has nothing on record of the view before.
+    /// Checks that a witness that has just executed a marker no longer has a command of the previous view on record.
     /// - Throws: `memoryGrows`.
     public func expectOffTheRecord(_ command: CurpCommand, at witness: Int) throws {
         guard let state = inspect(witness), state.commands.contains(where: { $0.id == command.id }) else { return }
@@ -329,46 +344,46 @@ extension CurpCluster {
             LabFailure(
                 .memoryGrows, nodes: [witness], section: "3.4",
                 message: """
-                    S\(witness) is in \(state.view.oneLine), and still has on record what it was asked for in the view \
-                    before: \(command.oneLine).
+                    S\(witness) is in \(state.view.oneLine), but still has this command of the previous view on \
+                    record: \(command.oneLine).
                     """,
-                question: "What wasn't recovered can't have been complete. What does a marker leave on the record?"))
+                question: "Does the witness clear its record when it enters a new view?"))
     }
 
-    /// A witness has just accepted a command that no leader knows, and must have it on record.
-    /// - Parameter later: a command of the same client, with a higher number, that is executed.
+    /// Checks that a witness has recorded a command that it just accepted and that no leader knows.
+    /// - Parameter later: an executed command of the same client with a higher sequence number.
     /// - Throws: `lostRecord`.
     public func expectOnRecord(_ command: CurpCommand, at witness: Int, after later: CurpCommand) throws {
         guard let state = inspect(witness), !state.commands.contains(where: { $0.id == command.id }) else { return }
         throw LabFailure(
             .lostRecord, nodes: [witness], section: "3.2.2",
             message: """
-                S\(witness) said "accepted", and doesn't have this on record, though nobody has executed it: \
+                S\(witness) replied "accepted" but did not record this command, which no server has executed: \
                 \(command.oneLine). It had executed a later command of the same client: \(later.oneLine).
                 """,
             question: """
-                A client may have several commands under way, and they may come in any order. By what does a witness \
-                know that this very command is executed?
+                A client may have several commands in progress, and they may arrive in any order. Does the witness \
+                check whether this exact command was executed, instead of comparing with the highest sequence number?
                 """)
     }
 
-    /// A clerk can't have replaced a value that wasn't there any more when it could first reach anybody who leads.
+    /// Checks that a compare-and-swap failed, because the key had a value before the command could first be committed.
     /// - Throws: `resultChanged`.
     public func expectNoSwap(_ hasSwapped: Bool, at key: String) throws {
         guard hasSwapped else { return }
         throw LabFailure(
             .resultChanged, section: "3.2.1",
             message: """
-                a clerk was told that it has replaced the value of '\(key)', because there was none. It had reached \
-                only a leader that was cut off; when its command could first be committed, there was a value.
+                compareAndSwap on '\(key)' returned true, as if the key had no value. That result came from a \
+                partitioned leader. By the time the command could be committed, the key had a value.
                 """,
             question: """
-                What a leader tells early counts only with the other answers to the same attempt. Does the clerk keep \
-                it longer?
+                An early result is valid only together with the records of the same attempt. Does the clerk discard \
+                it before it retries?
                 """)
     }
 
-    /// A client writes a key and deletes it. Soon nothing is left of it at any server.
+    /// Writes and deletes a key, and checks that no server keeps it.
     /// - Throws: `memoryGrows`.
     public func expectNoTrace(ofWhatIsDeletedBy client: CurpClient<Clerk>) async throws {
         for value in ["1", ""] { try await client.put("deleted", value) }
@@ -379,31 +394,30 @@ extension CurpCluster {
             LabFailure(
                 .memoryGrows, nodes: [server], section: "3.5",
                 message: """
-                    a key was written and deleted, and values() of S\(server) still names it. It must be as if it had \
-                    never been written.
+                    a key was written and then deleted, but values() on S\(server) still contains it.
                     """,
-                question: "What does a store remember of each key that was ever deleted?"
+                question: "Does a delete remove the key, instead of storing an empty value?"
             ).citing("8A.19"))
     }
 
-    /// A client was told a key's value. If that is not the empty one, somebody must have executed the write: else it
-    /// can still be lost.
+    /// Checks that some server has executed the write that a get returned. Otherwise the write could still be lost.
     /// - Throws: `wrongValue`.
     public func expectExecuted(_ value: String, at key: String) throws {
         guard !value.isEmpty, !servers.runningServers.contains(where: { values(of: $0)?[key] == value }) else { return }
         throw LabFailure(
             .wrongValue, section: "3.2",
             message: """
-                a client was told that '\(key)' is '\(value)', and no server has executed that write. Only the leader \
-                knows it: if it crashes now, the write is lost, and the next client is told the old value. \(situation)
+                a get of '\(key)' returned '\(value)', but no server has executed that write. Only the leader has it. \
+                If the leader crashed now, the write would be lost and the next get would return the old value. \
+                \(situation)
                 """,
             question: """
-                A put is told its result early, and that counts only with the witnesses' answers. A get has none of \
-                these: for which writes does the leader wait before it answers one?
+                Does the leader wait until all pending writes to the key are executed, and then answer the get from \
+                the store?
                 """)
     }
 
-    /// Soon all servers have executed the same log, and a key has this value everywhere.
+    /// Checks that a key soon has the given value on every running server.
     /// - Throws: `storesDiffer`, or `noAgreement` if the servers with another value are merely behind.
     public func expectEverywhere(_ value: String, at key: String) async throws {
         world.enforces(.seconds(3), .noAgreement)
@@ -418,21 +432,20 @@ extension CurpCluster {
             throw LabFailure(
                 .noAgreement, nodes: servers.runningServers, section: "3.3",
                 message: """
-                    after 3 s, not all servers have executed the log that makes '\(key)' '\(value)'. It is \
-                    \(found.joined(separator: ", ")). \(situation)
+                    after 3 s, not all servers have executed the entries that set '\(key)' to '\(value)'. The values \
+                    are \(found.joined(separator: ", ")). \(situation)
                     """,
                 question: "Has a leader opened its view, and does every server execute what is committed?")
         }
         throw LabFailure(
             .storesDiffer, nodes: servers.runningServers, section: "3.3",
             message: """
-                '\(key)' should be '\(value)' at all servers by now. It is \(found.joined(separator: ", ")). \
+                '\(key)' should be '\(value)' on all servers by now. The values are \(found.joined(separator: ", ")). \
                 \(situation)
                 """,
             question: """
-                Which commands must a new leader find and put into its log? And by what does a server know one that it \
-                has executed before: also if a later one of the same client came first, and if the client has its \
-                result?
+                Does a new leader recover every command that may be complete? Does duplicate detection work when a \
+                client's commands arrive out of order, and after their results are acknowledged?
                 """)
     }
 

@@ -1,57 +1,59 @@
 import Harness
 import LabKit
 
-// Who leads, in which view, and what becomes of the log.
+// Leaders, views and the log.
 
 extension CurpCluster {
-    /// A leader, and the view that it has opened.
-    public struct Reign: Sendable {
+    /// A leader and the view that it has opened.
+    public struct LeaderView: Sendable {
         /// The leader.
         public let leader: Int
-        /// Its view.
+        /// The leader's view.
         public let view: View
     }
 
-    /// All that run are in the leader's view, a client knows that view, and nothing is on record.
-    public func settle(_ client: CurpClient<Clerk>) async throws -> Reign {
-        let reign = try await waitForView(after: .none)
+    /// Waits until all running servers are in the leader's view, the client knows that view, and all records are empty.
+    public func settle(_ client: CurpClient<Clerk>) async throws -> LeaderView {
+        let active = try await waitForView(after: .none)
         try await client.put("settled", "\(client.machine)")
         try await expectQuiet()
-        return reign
+        return active
     }
 
-    /// Waits until a leader has opened a newer view, and all that run are in it.
+    /// Waits until a leader has opened a view newer than `last` and all running members are in it.
     /// - Throws: `notRecovered` if that takes over 5 s.
-    public func waitForView(after last: View) async throws -> Reign {
+    public func waitForView(after last: View) async throws -> LeaderView {
         world.enforces(.seconds(5), .notRecovered)
-        var reign: Reign?
+        var active: LeaderView?
         try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(2)) {
-            reign = self.reign(after: last)
-            return reign != nil
+            active = self.leaderView(after: last)
+            return active != nil
         }
-        if let reign { return reign }
+        if let active { return active }
         throw LabFailure(
             .notRecovered, nodes: servers.runningServers, section: "3.4",
-            message: "in 5 s no leader has opened a view that all servers are in. \(situation)",
+            message: "within 5 s, no leader opened a view that all running members entered. \(situation)",
             question: """
-                What does a new leader wait for before it puts its marker into the log, and what does each server do \
-                that executes it?
+                Does a new leader append its marker without waiting for servers that are down? Does every server \
+                enter the view when it executes the marker?
                 """)
     }
 
-    /// A leader, and the view that it is in now.
-    public func reign(of leader: Int) -> Reign { Reign(leader: leader, view: inspect(leader)?.view ?? .none) }
+    /// The given leader and its current view.
+    public func leaderView(of leader: Int) -> LeaderView {
+        LeaderView(leader: leader, view: inspect(leader)?.view ?? .none)
+    }
 
-    private func reign(after last: View) -> Reign? {
+    private func leaderView(after last: View) -> LeaderView? {
         let running = servers.runningServers.filter { servers.isConnected($0) }
         guard let leader = newestLeader(among: running), let view = inspect(leader)?.view, view > last,
             view.term == servers.status(of: leader)?.term,
             running.allSatisfy({ inspect($0)?.view == view || membership(of: leader)?.contains($0) == false })
         else { return nil }
-        return Reign(leader: leader, view: view)
+        return LeaderView(leader: leader, view: view)
     }
 
-    /// The one of these servers that leads the newest term; nil if none leads.
+    /// The candidate that is leader in the newest term, or nil if none is a leader.
     public func newestLeader(among candidates: [Int]) -> Int? {
         let leaders = candidates.compactMap { server in
             servers.status(of: server).flatMap { $0.isLeader ? (server: server, term: $0.term) : nil }
@@ -59,11 +61,10 @@ extension CurpCluster {
         return leaders.max { $0.term < $1.term }?.server
     }
 
-    /// Waits until one of these servers has been elected and asks what is on record, and until some have told it: their
-    /// answers are held.
-    /// - Parameter reports: holds the answers to `Collect`.
+    /// Waits until one of the candidates is elected and at least one reply to its `Collect` is being held.
+    /// - Parameter reports: the rules that hold the replies to `Collect`.
     /// - Returns: the new leader.
-    /// - Throws: `notRecovered` if nobody asks in 5 s.
+    /// - Throws: `notRecovered` if no leader sends `Collect` within 5 s.
     public func waitForQuestions(among candidates: [Int], _ reports: [MessageRule]) async throws -> Int {
         world.enforces(.seconds(5), .notRecovered)
         let haveAsked = try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(2)) {
@@ -73,17 +74,15 @@ extension CurpCluster {
         throw LabFailure(
             .notRecovered, nodes: candidates, section: "3.4",
             message: """
-                the leader is gone, and in 5 s no new one has asked the others what they have on record (Collect). \
-                \(situation)
+                the leader is gone, and no new leader sent Collect to the other servers within 5 s. \(situation)
                 """,
-            question: "How does a server notice that Raft has made it the leader?")
+            question: "Does the server notice that Raft has made it the leader, and then collect the records?")
     }
 
-    /// Somebody is elected and opens a view. One server gets the marker, and nothing after that: it doesn't know that
-    /// this is committed, and so is in the view before.
-    /// - Returns: the leader and its view, that server, and what keeps it from hearing more, and from standing for
-    ///   election.
-    public func openViewUnseenByOne() async throws -> (reign: Reign, late: Int, silence: [MessageRule]) {
+    /// Makes a new leader open a view. One server receives the marker but does not learn that it is committed, so it
+    /// stays in the previous view.
+    /// - Returns: the leader and its view, that server, and the rules that block its entries and its vote requests.
+    public func openViewUnseenByOne() async throws -> (reign: LeaderView, late: Int, silence: [MessageRule]) {
         let first = try await settle(makeClient())
         let reports = messages.hold(.replies(to: Collect.self))
         servers.restart(first.leader)
@@ -102,31 +101,31 @@ extension CurpCluster {
         }
         let view = inspect(leader)?.view ?? .none
         try await wait(for: view, without: late)
-        return (Reign(leader: leader, view: view), late, [entries, votes])
+        return (LeaderView(leader: leader, view: view), late, [entries, votes])
     }
 
-    /// Waits, for at most a second, until all servers but one are in a view.
+    /// Waits up to one second until all servers except `late` are in the view.
     public func wait(for view: View, without late: Int) async throws {
         try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
             (0..<size).allSatisfy { $0 == late || inspect($0)?.view == view }
         }
     }
 
-    /// From now on nobody gets anything from a leader, and nothing more is committed. It lasts until the rule ends, and
-    /// others stand for election when they have heard nothing for long.
+    /// Holds all requests from the leader to other servers until the returned rule ends, so nothing more is committed.
+    /// The followers start an election if this lasts too long.
     public func holdLog(of leader: Int) -> MessageRule {
         messages.hold(.requests(from: [leader], to: Set(others(than: leader))))
     }
 
-    /// All servers but one.
+    /// All servers except the given one.
     public func others(than server: Int) -> [Int] { (0..<size).filter { $0 != server } }
 
-    /// Who takes part by a server's log, where members change; nil if it isn't running.
+    /// The last membership in a server's log, or nil if the server is not running.
     public func membership(of server: Int) -> Membership? {
         look(at: server) { $0.membership() }.flatMap { $0?.membership }
     }
 
-    /// What every server is doing.
+    /// Describes the state of every server.
     public var situation: String {
         let records = (0..<size).compactMap { server in
             inspect(server).map { state in

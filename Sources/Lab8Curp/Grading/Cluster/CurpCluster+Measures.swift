@@ -3,26 +3,26 @@ import Harness
 import LabKit
 import Simulation
 
-/// A command in a situation that decides how long it takes.
+/// The situations in which the latency of an operation is measured.
 public enum CurpCase: String, CaseIterable, Sendable {
-    /// Nothing conflicts with it.
+    /// The write has no conflict.
     case write = "a write"
-    /// Another client's write to the same key is under way, and the leader has it.
+    /// The leader has another client's pending write to the same key.
     case writeInConflict = "a write in conflict with another"
-    /// A witness has something on record that no leader knows of.
+    /// One witness has a conflicting command that the leader does not know.
     case writeAgainstAWitness = "a write, and one witness refuses"
-    /// Nobody writes to the key.
+    /// No write to the key is pending.
     case read = "a read"
-    /// A write to the same key is complete, and not executed.
+    /// A write to the same key is complete but not yet executed.
     case readAfterWrite = "a read right after a write"
     /// One server is down.
     case writeWithoutAFollower = "a write, and a follower is down"
     /// One server is down.
     case readWithoutAFollower = "a read, and a follower is down"
 
-    /// How many round trips it takes at least, with so many servers, all messages taking the same time, and a leader
-    /// that sends each entry at once.
-    /// - Parameter servers: how many servers there are.
+    /// The minimum number of round trips, if all messages take equally long and the leader sends each entry
+    /// immediately.
+    /// - Parameter servers: the number of servers.
     public func roundTrips(servers: Int) -> Double {
         switch self {
         case .write, .read, .readWithoutAFollower: 1
@@ -37,8 +37,8 @@ extension CurpCluster {
     public func measureRoundTrips() async throws -> [CurpCase: Double] {
         let (client, other, script) = (makeClient(), makeClient(), makeScript())
         _ = try await settle(client)
-        let reign = try await settle(other)
-        let follower = others(than: reign.leader)[0]
+        let active = try await settle(other)
+        let follower = others(than: active.leader)[0]
         var times: [CurpCase: Double] = [:]
         func measure(_ kind: CurpCase, _ body: () async throws -> Void) async throws {
             let start = world.now
@@ -52,7 +52,7 @@ extension CurpCluster {
         try await sleep(for: latency * 0.1)
         try await measure(.writeInConflict) { try await client.put("b", "2") }
         try await expect(first, roundTrips: 1, since: "nothing came before it")
-        _ = await script.record(script.command(.put("0"), at: "c"), at: [follower], in: reign.view)
+        _ = await script.record(script.command(.put("0"), at: "c"), at: [follower], in: active.view)
         try await measure(.writeAgainstAWitness) { try await client.put("c", "1") }
         try await other.put("d", "1")
         try await measure(.readAfterWrite) { try await client.get("d") }
@@ -71,13 +71,13 @@ extension CurpCluster: MeasuredCluster {
     package static var yardstick: Yardstick {
         let rows = measuredSetups.flatMap { setup in CurpCase.allCases.map { name($0, setup.servers) } }
         return Yardstick(
-            subject: "What a command takes", figures: rows.map { Yardstick.Figure($0, "round trips", grain: 0.5) },
+            subject: "Latency of a command", figures: rows.map { Yardstick.Figure($0, "round trips", grain: 0.5) },
             reasons: rows.map { row in
                 Yardstick.Reason(
                     [row], and: [],
                     """
-                    \(row): the clerk waits for something that it need not wait for, or too few witnesses accept, or \
-                    the leader doesn't tell a result that it knows.
+                    \(row): the clerk waits for a reply that it does not need, too few witnesses accept the command, \
+                    or the leader does not return an early result.
                     """, section: "3.2", file: "Sources/Lab8Curp/Reference/Clerk.swift")
             })
     }

@@ -4,24 +4,25 @@ import LabKit
 // Scenarios in which the members change.
 
 extension CurpCluster {
-    /// A leader sets out for other members, and the new ones stay learners. A client knows the view of that time.
-    /// - Returns: what keeps them from their votes, until it ends.
+    /// Starts a membership change and keeps the new servers as learners. The client learns the view of that moment.
+    /// - Returns: the rule that holds the learners' replies. They can become voters once it ends.
     public func holdLearners(
-        onTheWayTo goal: [Int], in reign: Reign, _ client: CurpClient<Clerk>
+        onTheWayTo goal: [Int], in active: LeaderView, _ client: CurpClient<Clerk>
     ) async throws -> MessageRule {
-        // Who lacks over 100 entries gets no vote (Lab 7), and they do as long as the leader hears nothing else.
+        // A server that lacks over 100 entries gets no vote (Lab 7). Without replies, the leader must assume that it
+        // does.
         for number in 1...110 { try await client.put("y", "\(number)") }
-        let learners = goal.filter { membership(of: reign.leader)?.contains($0) == false }
-        let progress = messages.hold(.replies(from: Set(learners), to: [reign.leader]))
-        change(to: goal, at: reign.leader)
-        // There may be a view for it, or none before they have their votes.
-        try await world.wait(within: .seconds(1)) { inspect(reign.leader)?.view ?? .none > reign.view }
+        let learners = goal.filter { membership(of: active.leader)?.contains($0) == false }
+        let progress = messages.hold(.replies(from: Set(learners), to: [active.leader]))
+        change(to: goal, at: active.leader)
+        // A solution may or may not open a view before the learners become voters.
+        try await world.wait(within: .seconds(1)) { inspect(active.leader)?.view ?? .none > active.view }
         try await client.put("y", "now it knows that view")
         return progress
     }
 
-    /// The members are changing, so a client must not go on as long as the leader can't commit its command.
-    /// - Parameter interlude: what happens before the leader hears the others again.
+    /// Checks that during a membership change a command does not complete until the leader can commit it.
+    /// - Parameter interlude: runs before the followers' replies are released.
     /// - Throws: `unexpectedAnswer`.
     public func expectNoFastPath(
         for client: CurpClient<Clerk>, at leader: Int, then interlude: () -> Void = {}
@@ -29,39 +30,40 @@ extension CurpCluster {
         let answers = messages.hold(.replies(from: Set(others(than: leader)), to: [leader]))
         let attempt = client.begin { try await $0.append("x", "\(self.lastIndex(at: leader)) ") }
         try await sleep(for: latency * 6)
-        try expectOpen(attempt, because: "its command isn't committed, and the change of the members isn't over")
+        try expectOpen(attempt, because: "its command is not committed, and the membership change has not finished")
         interlude()
         answers.end()
         try await world.wait(within: .seconds(10)) { attempt.isOver }
-        try await expect(attempt, roundTrips: 1000, since: "all servers can talk again")
+        try await expect(attempt, roundTrips: 1000, since: "all servers can communicate again")
     }
 
-    /// Servers were replaced: who goes by the old members is refused.
+    /// Checks that, after a membership change, all members refuse commands for the previous view.
     /// - Throws: `wronglyAccepted`.
-    public func expectOnlyNewMembers(_ script: ScriptedClient, in reign: Reign, after last: View) async throws {
+    public func expectOnlyNewMembers(_ script: ScriptedClient, in active: LeaderView, after last: View) async throws {
         func expectRefusal(_ isAccepted: Bool, by server: Int, _ command: CurpCommand) throws {
             try expectNotAccepted(
                 isAccepted, by: server, command, though: "its client named the view of the old members",
                 question: """
-                    A client that knows the old members counts those. What makes a view another one, besides its term?
+                    A clerk in the old view counts a superquorum of the old members. Does the server compare the \
+                    view's membership index as well as its term?
                     """)
         }
         let command = script.command(.put("1"), at: "old members")
-        for witness in others(than: reign.leader) where membership(of: reign.leader)?.contains(witness) == true {
+        for witness in others(than: active.leader) where membership(of: active.leader)?.contains(witness) == true {
             let reply = await script.record(command, at: [witness], in: last)[0]
             try expectRefusal(reply == .accepted, by: witness, command)
         }
-        guard case .accepted = await script.propose(command, to: reign.leader, in: last) else { return }
-        try expectRefusal(true, by: reign.leader, command)
+        guard case .accepted = await script.propose(command, to: active.leader, in: last) else { return }
+        try expectRefusal(true, by: active.leader, command)
     }
 
-    /// A leader removes itself. A command comes after the last change, and isn't committed with it. The leader steps
-    /// down, and hears of no newer term: whoever waits there must be told all the same.
+    /// A leader removes itself while a later command is waiting in it. It steps down without seeing a newer term, and
+    /// must still reply to the waiting requests.
     /// - Throws: `unanswered`.
     public func waitInALeaderThatLeaves(members: [Int]) async throws {
         defer { messages.endAll() }
         guard let leader = newestLeader(among: members) else { return }
-        let (reign, script) = (reign(of: leader), makeScript())
+        let (active, script) = (leaderView(of: leader), makeScript())
         let rest = members.filter { $0 != leader }
         messages.drop(.requests(from: Set(others(than: leader)), to: [leader]))
         change(to: rest, at: leader)
@@ -73,13 +75,14 @@ extension CurpCluster {
         let asked = messages.count(.requests(from: [script.machine], to: [leader]))
         let answered = messages.count(.replies(from: [leader], to: [script.machine]))
         let command = script.command(.put("1"), at: "left")
-        _ = await script.propose(command, to: leader, in: reign.view)
+        _ = await script.propose(command, to: leader, in: active.view)
         Task { await script.sync(command.id, at: leader) }
         try await sleep(for: latency * 2)
         agreement.end()
-        // Who needs more than these answers to step down still leads, and there is nothing to see.
+        // A solution that needs more replies to step down is still the leader, so there is nothing to check.
         guard try await world.wait(within: .seconds(1), until: { servers.status(of: leader)?.isLeader == false })
         else { return }
-        try await expect(answered, toReach: asked, by: leader, who: "has removed itself and stepped down in its term")
+        try await expect(
+            answered, toReach: asked, by: leader, who: "removed itself and stepped down without a term change")
     }
 }

@@ -2,13 +2,13 @@ import Harness
 import LabKit
 import Simulation
 
-// How long commands may take, and what it means if they take longer.
+// Latency checks.
 
 extension CurpCluster {
-    /// Something may take only so many round trips.
+    /// Checks that `body` finishes within the given number of round trips.
     /// - Parameters:
-    ///   - most: how many.
-    ///   - reason: why they are enough, to follow "since".
+    ///   - most: the number of round trips allowed.
+    ///   - reason: why that is enough. It follows "because" in the report.
     /// - Throws: `tooSlow`.
     public func expect(roundTrips most: Int, since reason: String, _ body: () async throws -> Void) async throws {
         let (start, term) = (world.now, newestTerm)
@@ -19,8 +19,9 @@ extension CurpCluster {
         try world.report(failure)
     }
 
-    /// What a client has begun may take only so many round trips. A thousand or more mean that it must merely end.
-    /// - Throws: `tooSlow`, `unanswered`, or what was wrong with it.
+    /// Checks that a background operation finishes within the given number of round trips. A limit of 1,000 or more
+    /// only checks that it finishes.
+    /// - Throws: `tooSlow`, `unanswered`, or the operation's own failure.
     public func expect(_ attempt: Attempt, roundTrips most: Int, since reason: String) async throws {
         let grace = Duration.seconds(10)
         world.enforces(grace, .unanswered)
@@ -38,13 +39,16 @@ extension CurpCluster {
         throw LabFailure(
             .unanswered, nodes: [attempt.client], since: attempt.start, section: "3.2",
             message: """
-                \(world.names[attempt.client]) had no answer to its command for \(duration(of: attempt).inSeconds) s, \
-                though \(reason). \(situation)
+                \(world.names[attempt.client]) had no result for its command after \(duration(of: attempt).inSeconds) \
+                s, although \(reason). \(situation)
                 """,
-            question: "If too few have a command on record, does the clerk ask for its result, and ask again?")
+            question: """
+                If too few witnesses accept a command, does the clerk get the result with Sync? Does it retry after a \
+                timeout?
+                """)
     }
 
-    /// A command must complete in one round trip while the test keeps its leader from committing anything.
+    /// Checks that a command completes in one round trip while the test prevents the leader from committing.
     /// - Throws: `tooSlow`, or `noFastPath` if only another leader completes it.
     package func expectFastPath(since reason: String, _ body: () async throws -> Void) async throws {
         // Leftover records are a slip of their own, and may rightly conflict with the command.
@@ -55,18 +59,18 @@ extension CurpCluster {
             throw LabFailure(
                 .noFastPath, since: start, section: "3.2",
                 message: """
-                    a command had no result while its leader could not commit, though \(reason) and every member \
-                    could be reached. It completed only after an election, \((world.now - start).inMilliseconds) ms \
+                    a command did not complete while its leader could not commit, although \(reason) and every member \
+                    was reachable. It completed only after an election, \((world.now - start).inMilliseconds) ms \
                     later. \(situation)
                     """,
                 question: """
-                    Does the leader return a result before the command is committed, do the witnesses accept it, and \
-                    does the clerk go on with a superquorum?
+                    Does the leader return a result before the command is committed? Do the witnesses accept the \
+                    command? Does the clerk return as soon as it has a superquorum?
                     """)
         }
     }
 
-    /// A superquorum has been sent a command, and the leader cannot commit it: the client must go on.
+    /// Checks that a command completes once it has reached a superquorum, although the leader cannot commit it.
     /// - Throws: `tooSlow`.
     func expectEnoughRecords(for attempt: Attempt, at key: String) async throws {
         let holders = (0..<size).filter { inspect($0)?.commands.contains { $0.key == key } == true }
@@ -80,7 +84,7 @@ extension CurpCluster {
                 \(holders.count) of \(size) servers had recorded \(world.names[attempt.client])'s command \
                 (\(holders.isEmpty ? "none" : servers.names(holders))), and \(enough) of \(size) are enough, the \
                 leader included. The test let the command reach \(enough) servers and held back the leader's log. The \
-                client did not go on: it \(attempt.isOver ? "took" : "was still waiting after") \
+                client did not return in time: it \(attempt.isOver ? "took" : "was still waiting after") \
                 \(duration(of: attempt).inMilliseconds) ms.
                 """,
             question: holders.count < enough
@@ -93,7 +97,7 @@ extension CurpCluster {
         throw world.endScenario(with: failure)
     }
 
-    /// The failure if something took more than so many round trips; nil if it did not.
+    /// A failure if the duration exceeds the given number of round trips; otherwise nil.
     /// - Parameter requirement: by default that of the fast path for one round trip, and else that of the slow path.
     func slowness(
         _ duration: Duration, roundTrips most: Int, since reason: String, nodes: [Int] = [],
@@ -106,11 +110,11 @@ extension CurpCluster {
             .tooSlow, nodes: nodes, section: "3.2",
             message: """
                 a command took \((duration / (latency * 2)).formatted(.number.precision(.fractionLength(1)))) round \
-                trips; \(most == 1 ? "one is" : "\(most) are") enough, since \(reason). \(situation)
+                trips; \(most == 1 ? "one is" : "\(most) are") enough, because \(reason). \(situation)
                 """,
             question: """
-                Are the leader and all witnesses asked at the same time? What does the clerk wait for then that it \
-                need not wait for, and when does it know that too few have the command on record?
+                Does the clerk send to the leader and all witnesses at the same time? Does it return as soon as it \
+                has a superquorum? Does it start the slow path without waiting for silent witnesses?
                 """
         ).citing(requirement)
     }
@@ -127,7 +131,7 @@ extension CurpCluster {
         return late > 2
     }
 
-    /// Whoever waits for one more message takes half a round trip longer, at least.
+    /// Waiting for one more message adds at least half a round trip.
     private func exceeds(_ duration: Duration, roundTrips most: Int) -> Bool {
         duration / (latency * 2) > Double(most) + 0.4
     }
@@ -137,7 +141,7 @@ extension CurpCluster {
     private var newestTerm: Int { (0..<size).compactMap { servers.status(of: $0)?.term }.max() ?? 0 }
 
     /// - Returns: whether the attempt is over.
-    /// - Throws: what was wrong with it.
+    /// - Throws: the attempt's own failure.
     @discardableResult
     private func wait(for attempt: Attempt, within limit: Duration) async throws -> Bool {
         try await world.wait(within: limit, lookingEvery: .milliseconds(1)) {

@@ -2,49 +2,52 @@ import Harness
 import LabKit
 import Simulation
 
-// Scenarios that several tests play, with other numbers of servers or in other weather.
+// Scenarios that several tests share, with different cluster sizes or fault profiles.
 
 extension CurpCluster {
-    /// What conflicts with nothing takes one round trip, no more messages than it must, and one entry of the log. Nor
-    /// do fifty commands conflict that are on record together, each at a key of its own.
+    /// Checks that a command without conflicts takes one round trip, one log entry and no unnecessary requests. Then
+    /// checks that fifty commands on different keys can be on record together.
     public func completeInOneRoundTrip() async throws {
         let client = makeClient()
-        let reign = try await settle(client)
+        let active = try await settle(client)
         for number in 1...5 {
-            let entries = servers.inspect(reign.leader)?.lastIndex ?? 0
+            let entries = servers.inspect(active.leader)?.lastIndex ?? 0
             let requests = messages.count(.requests(from: [client.machine], to: Set(0..<size)))
             try await expect(roundTrips: 1, since: "nothing conflicts with it") {
                 try await client.append("x", "\(number) ")
             }
             try await expectQuiet()
             requests.end()
-            let added = (servers.inspect(reign.leader)?.lastIndex ?? 0) - entries
-            // One to each server, and one for those who ask for the result in any case.
+            let added = (servers.inspect(active.leader)?.lastIndex ?? 0) - entries
+            // One request per server, plus one for clerks that always send `Sync`.
             world.enforces(size + 1, "requests", .tooManyRPCs, citing: "8A.5")
             if requests.count > size + 1 || added != 1 {
                 try world.report(
                     LabFailure(
                         .tooManyRPCs, nodes: [client.machine], section: "3.2",
                         message: """
-                            for one append to \(size) servers the clerk sent \(requests.count) requests, and the log \
-                            has \(added) more entries. \(size + 1) requests and one entry are enough.
+                            for one append on \(size) servers, the clerk sent \(requests.count) requests and the log \
+                            grew by \(added) entries. The limits are \(size + 1) requests and exactly one entry.
                             """,
-                        question: "Who is asked twice, and what is put into the log that is there already?"
+                        question: """
+                            Does the clerk ask any server twice? Does the leader append a command that is already in \
+                            its log?
+                            """
                     ).citing("8A.5"))
             }
         }
-        let last = lastIndex(at: reign.leader)
+        let last = lastIndex(at: active.leader)
         try await client.expect("1 2 3 4 5 ", at: "x")
         try await client.expect("", at: "never written")
-        try expect(entries: 0, since: last, at: reign.leader, after: "two gets")
+        try expect(entries: 0, since: last, at: active.leader, after: "two gets")
 
         let script = makeScript()
-        let log = holdLog(of: reign.leader)
+        let log = holdLog(of: active.leader)
         try await expectNoFalseConflict {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for number in 1...50 {
                     let command = script.command(.put("1"), at: "x\(number)")
-                    group.addTask { try await self.complete(command, by: script, in: reign) }
+                    group.addTask { try await self.complete(command, by: script, in: active) }
                 }
                 try await group.waitForAll()
             }
@@ -53,17 +56,17 @@ extension CurpCluster {
         try await expectQuiet()
     }
 
-    /// Records arrive one after the other, while nothing can be committed: the command is complete with the
-    /// superquorum, not before, and never without the leader's word.
+    /// Delivers the records one at a time while nothing can be committed. The command must complete exactly when a
+    /// superquorum has it, and never without the leader's reply.
     public func needSuperquorum() async throws {
         let client = makeClient()
-        let reign = try await settle(client)
-        let witnesses = others(than: reign.leader).shuffled(using: &world.random)
-        var log = holdLog(of: reign.leader)
+        let active = try await settle(client)
+        let witnesses = others(than: active.leader).shuffled(using: &world.random)
+        var log = holdLog(of: active.leader)
         let records = witnesses.map { messages.hold(.requests(Record.self, from: [client.machine], to: [$0])) }
         let first = client.begin { try await $0.append("x", "1") }
         try await sleep(for: latency * 3)
-        // The rules see to it that it isn't complete too soon.
+        // The invariants catch a clerk that returns too early.
         for record in records.prefix(superquorum(of: size) - 1) {
             record.end()
             try await sleep(for: latency * 1.5)
@@ -73,29 +76,30 @@ extension CurpCluster {
         log.end()
         try await expectQuiet()
 
-        log = holdLog(of: reign.leader)
-        let word = messages.hold(.replies(to: Propose.self, from: [reign.leader]))
+        log = holdLog(of: active.leader)
+        let word = messages.hold(.replies(to: Propose.self, from: [active.leader]))
         let second = client.begin { try await $0.append("y", "2") }
         try await sleep(for: latency * 6)
-        try expectOpen(second, because: "the leader has not answered yet, and it alone knows what comes before")
+        try expectOpen(
+            second, because: "the leader has not replied, and only the leader knows which commands come first")
         word.end()
         try await sleep(for: latency)
         log.end()
-        try await expect(second, roundTrips: 5, since: "the leader's answer is there")
+        try await expect(second, roundTrips: 5, since: "the leader's reply has arrived")
     }
 
-    /// A follower is down.
-    /// - Parameter roundTrips: how many a write takes then.
+    /// Crashes a follower and checks the latency of writes and gets.
+    /// - Parameter roundTrips: the number of round trips allowed for a write.
     public func goOnWithoutAFollower(roundTrips: Int) async throws {
         let client = makeClient()
-        let reign = try await settle(client)
-        servers.crash(others(than: reign.leader)[servers.random(below: size - 1)])
+        let active = try await settle(client)
+        servers.crash(others(than: active.leader)[servers.random(below: size - 1)])
         var (writes, reads): ([Duration], [Duration]) = ([], [])
         for number in 1...5 {
             let start = world.now
             try await client.append("x", "\(number) ")
             writes.append(world.now - start)
-            // Some followers learn only with the next heartbeat that it is committed, and keep it on record until then.
+            // A follower may keep the command on record until the next heartbeat reports the commit.
             try await expectQuiet()
             try await sleep(for: latency * 4)
             let middle = world.now
@@ -111,11 +115,11 @@ extension CurpCluster {
             writes.min()!, roundTrips: roundTrips, since: reason, nodes: [client.machine],
             citing: roundTrips == 1 ? "8A.12" : nil)
         {
-            let isRaftsFault = roundTrips > 1 ? try await isRaftSlow(at: reign.leader) : false
+            let isRaftsFault = roundTrips > 1 ? try await isRaftSlow(at: active.leader) : false
             try world.report(isRaftsFault ? failure.citing("2B.19") : failure)
         }
         if let failure = slowness(
-            reads.min()!, roundTrips: 1, since: "a majority can tell the client that the leader still leads",
+            reads.min()!, roundTrips: 1, since: "a majority can confirm the leader's term to the clerk",
             nodes: [client.machine], citing: "8A.12")
         {
             try world.report(failure)
@@ -123,16 +127,16 @@ extension CurpCluster {
         try await client.expect("1 2 3 4 5 ", at: "x")
     }
 
-    /// A command is complete, and nobody but the leader has it in its log. The leader crashes, and a witness if there
-    /// are enough.
+    /// Completes a command that is only in the leader's log, crashes the leader, and checks that the command survives.
+    /// With more than three servers, one witness crashes too.
     public func loseTheLeader() async throws {
         let (client, other) = (makeClient(), makeClient())
         _ = try await settle(client)
-        let reign = try await settle(other)
-        let log = holdLog(of: reign.leader)
+        let active = try await settle(other)
+        let log = holdLog(of: active.leader)
         try await expectFastPath(since: "nothing conflicts with it") { try await client.append("x", "1 ") }
-        servers.crash(reign.leader)
-        if size > 3 { servers.crash(others(than: reign.leader)[servers.random(below: size - 1)]) }
+        servers.crash(active.leader)
+        if size > 3 { servers.crash(others(than: active.leader)[servers.random(below: size - 1)]) }
         log.lose()
         log.end()
         try await other.expect("1 ", at: "x")
@@ -142,35 +146,34 @@ extension CurpCluster {
         try await expectEverywhere("1 2 ", at: "x")
     }
 
-    /// A command is complete, and nobody but the leader has it in its log. The leader crashes, and the next one is a
-    /// server that is in the view before.
+    /// Completes a command that is only in the leader's log, crashes the leader, and elects a server that is still in
+    /// the previous view.
     /// - Parameters:
-    ///   - late: that server. All others are in the leader's view.
-    ///   - deafness: has kept it from hearing more, and from standing for election.
-    ///   - script: whose command it is.
-    /// - Throws: `wrongValue` if the next leader doesn't find the command.
+    ///   - late: the server to elect. All others are in the leader's view.
+    ///   - isolation: the rules that have blocked its entries and its vote requests.
+    ///   - script: the client that sends the command.
+    /// - Throws: `wrongValue` if the next leader does not recover the command.
     public func lose(
-        _ reign: Reign, to late: Int, whoWasDeafBy deafness: [MessageRule], _ script: ScriptedClient
+        _ active: LeaderView, to late: Int, isolatedBy isolation: [MessageRule], _ script: ScriptedClient
     ) async throws {
-        let log = holdLog(of: reign.leader)
-        try await complete(script.command(.append("1 "), at: "k"), by: script, in: reign, without: late)
-        // Nobody else can ask for votes.
-        let others = Set(others(than: reign.leader)).subtracting([late])
+        let log = holdLog(of: active.leader)
+        try await complete(script.command(.append("1 "), at: "k"), by: script, in: active, without: late)
+        // No other server can request votes.
+        let others = Set(others(than: active.leader)).subtracting([late])
         let silence = messages.hold(.requests(from: others, to: Set(0..<size)))
-        servers.crash(reign.leader)
-        for rule in deafness + [log] {
+        servers.crash(active.leader)
+        for rule in isolation + [log] {
             rule.lose()
             rule.end()
         }
         _ = try await servers.waitForLeader(among: [late], within: .seconds(5))
         silence.lose()
         silence.end()
-        try await expectRecovered("1 ", at: "k", after: reign.view)
+        try await expectRecovered("1 ", at: "k", after: active.view)
     }
 
-    /// A client reads at a leader that was cut off while another was elected, just when that hears of the new term, and
-    /// before it hears anything else.
-    /// - Throws: `wrongValue` if the client doesn't see what was written since.
+    /// Reads from a deposed leader just after it has learned the new term, and before it receives any new entries.
+    /// - Throws: `wrongValue` if the client misses a newer write.
     public func read(
         _ expected: String, at key: String, by client: CurpClient<Clerk>, whenDeposed leader: Int
     ) async throws {
@@ -178,7 +181,7 @@ extension CurpCluster {
         let log = messages.hold(.requests(from: others, to: [leader]))
         let news = messages.hold(.replies(from: others, to: [leader]))
         servers.heal()
-        // The next time that it asks for anything it is told the term.
+        // The reply to its next request carries the new term.
         try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) { news.heldCount > 0 }
         let questions = messages.hold(.requests(from: [client.machine], to: [leader]))
         let attempt = client.begin { try await $0.expect(expected, at: key) }
@@ -192,8 +195,8 @@ extension CurpCluster {
         log.end()
     }
 
-    /// A clerk wants to give a key a value if it has none, and reaches only a part of the servers.
-    /// - Returns: whether it was told that it has done so, some time; and the rule that keeps it from the others.
+    /// Starts a compare-and-swap that expects no value, from a clerk that cannot reach the given servers.
+    /// - Returns: the task that returns whether it swapped, and the rule that drops the clerk's requests.
     public func beginSwap(
         at key: String, withoutReaching others: [Int]
     ) -> (hasSwapped: Task<Bool, any Error>, road: MessageRule) {
@@ -202,61 +205,59 @@ extension CurpCluster {
         return (Task { try await clerk.compareAndSwap(key, old: "", new: "swapped") }, road)
     }
 
-    /// Clients count together: each adds one to a number if nobody else has meanwhile, and is told whether it has. Who
-    /// has sees that at once.
+    /// Several clients increment a counter with compare-and-swap. Each must see its own increments, and the total must
+    /// equal the number of successful swaps.
     /// - Parameters:
-    ///   - count: how many clients.
-    ///   - attempts: how often each tries.
-    /// - Throws: `wrongValue` if more or fewer were told so than the number says, or one doesn't see its own.
+    ///   - count: the number of clients.
+    ///   - attempts: the number of attempts per client.
+    /// - Throws: `wrongValue` if the total is wrong, or a client misses its own increment.
     public func countTogether(clients count: Int, attempts: Int) async throws {
         let clerks = (0..<count).map { _ in makeClerk() }
-        let told = try await withThrowingTaskGroup(of: Int.self) { group in
+        let swaps = try await withThrowingTaskGroup(of: Int.self) { group in
             for clerk in clerks {
                 group.addTask {
-                    var told = 0
+                    var swaps = 0
                     for _ in 0..<attempts {
                         let value = try await clerk.get("count")
                         let next = (Int(value) ?? 0) + 1
                         guard try await clerk.compareAndSwap("count", old: value, new: "\(next)") else { continue }
-                        told += 1
+                        swaps += 1
                         let seen = try await clerk.get("count")
                         if Int(seen) ?? 0 < next { throw Self.missed(next, seen) }
                     }
-                    return told
+                    return swaps
                 }
             }
             return try await group.reduce(0, +)
         }
         let total = try await clerks[0].get("count")
-        guard total != "\(told)" else { return }
+        guard total != "\(swaps)" else { return }
         throw LabFailure(
             .wrongValue, section: "3.2.1",
             message: """
-                \(count) clients were told \(told) times that they had added one to a number, and it is '\(total)' at \
-                the end.
+                \(count) clients incremented a counter with \(swaps) successful swaps, but its final value is \
+                '\(total)'.
                 """,
             question: """
-                Which result does a client get whose command comes twice, and which one if it was in conflict with \
-                another's?
+                Does a duplicate command return its original result? Does a command with a conflict get its result \
+                from the log?
                 """)
     }
 
     private static func missed(_ number: Int, _ seen: String) -> LabFailure {
         LabFailure(
             .wrongValue, section: "3.2",
-            message: "a client was told that it had made a number \(number). Then it read it, and was told '\(seen)'.",
+            message: "a client successfully swapped a counter to \(number), but its next get returned '\(seen)'.",
             question: """
-                The swap was complete, and not executed yet. For which operations does the leader wait before it \
-                answers a get?
+                Does a get wait for every pending write to its key, including compare-and-swap?
                 """)
     }
 
-    /// Clients write and read a few keys, some at the same time, while servers crash and are parted if the test wants
-    /// it.
+    /// Runs concurrent clients that read and write three keys at random.
     /// - Parameters:
-    ///   - count: how many clients.
-    ///   - duration: for how long.
-    ///   - isChaotic: whether anything happens to the servers.
+    ///   - count: the number of clients.
+    ///   - duration: how long they run.
+    ///   - isChaotic: whether servers crash and are partitioned meanwhile.
     public func useAtRandom(clients count: Int, for duration: Duration, isChaotic: Bool) async throws {
         try await makeClient().put("0", "begin")
         let end = world.now + duration
@@ -272,7 +273,8 @@ extension CurpCluster {
         try await work
     }
 
-    /// The same, and all the time somebody asks whoever leads for other members: two, three or four of all servers.
+    /// Runs random clients during crashes and partitions, and keeps asking the leader for a random membership of two to
+    /// four servers.
     public func useWhileMembersChange(clients count: Int, for duration: Duration) async throws {
         let end = world.now + duration
         async let use: Void = useAtRandom(clients: count, for: duration, isChaotic: true)

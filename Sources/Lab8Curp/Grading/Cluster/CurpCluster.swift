@@ -5,7 +5,7 @@ import Lab7MembershipGrading
 import LabKit
 import Simulation
 
-/// A store under test that answers most commands in one round trip: what a scenario does to it, and what clients saw.
+/// A CURP store under test. A scenario uses it to create clients, inject faults and inspect the servers.
 ///
 /// ```swift
 /// func testOneRoundTrip() {
@@ -16,15 +16,15 @@ import Simulation
 ///     }
 /// }
 /// ```
-/// Whatever a client takes for complete, and whatever a witness has on record, is held to the rules at every step, and
-/// so are the servers to those of Raft. When the scenario is over, what clients saw must be linearizable.
+/// The invariants of CURP and Raft are checked at every step. When the scenario ends, the clients' history must be
+/// linearizable.
 public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How long a message takes, unless a scenario says otherwise. A round trip is 10 ms, exactly.
+    /// The default one-way latency. A round trip takes exactly 10 ms.
     public var latency: Duration { .milliseconds(5) }
 
-    /// The servers and the network between them: crashes, partitions, pauses, and the rules of Raft, as in Lab 2.
+    /// The servers and their network, with crashes, partitions, pauses and Raft's invariants as in Lab 2.
     public let servers: RaftCluster<Server.Raft>
     let clients: KVClients<RecordedClerk<Clerk>>
     let rules: CurpRules
@@ -54,9 +54,9 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
             RecordedClerk(Clerk(node: node, servers: Self.peers(of: node, setup.servers, in: world)))
         }
         clients.questionOfOrder = """
-            Which commands did not conflict, and so were answered in one round trip, and which leader has put them \
-            into its log since, in which order? And a get that is no command: how did the client know that the leader \
-            still led, and had the leader executed all writes to that key that may be complete?
+            Does recovery append exactly the commands that may be complete, before the marker? For a get that \
+            bypasses the log, does the clerk confirm the leader's term? Does the leader first execute all pending \
+            writes to that key?
             """
         clients.sectionOfOrder = "3.2"
         if setup.hasWeather {
@@ -66,22 +66,22 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
         }
     }
 
-    /// The run: its network, its time, its randomness.
+    /// The network, clock and randomness of this run.
     public var world: World { servers.world }
-    /// How many servers there are.
+    /// The number of servers.
     public var size: Int { servers.size }
-    /// Single messages, for scenarios that pick them. Servers have the numbers from 0.
+    /// Controls individual messages. Servers are numbered from 0.
     public var messages: MessageControl { world.messages }
 
-    /// Lets virtual time pass.
+    /// Sleeps in virtual time.
     public func sleep(for duration: Duration) async throws { try await world.sleep(for: duration) }
 
     // MARK: - Clients
 
-    /// A new client on a machine of its own.
+    /// Creates a client on its own machine.
     public func makeClient() -> CurpClient<Clerk> { CurpClient(clients.make(), rules, in: world) }
 
-    /// A client that the test plays.
+    /// Creates a client whose individual requests the test controls.
     public func makeScript() -> ScriptedClient {
         let platform = makeMachine()
         let node = Node(platform: platform)
@@ -89,10 +89,10 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
             machine: platform.machine.number, node: node, servers: Self.peers(of: node, size, in: world))
     }
 
-    /// A clerk whose commands are in no history.
+    /// Creates a clerk whose operations are not part of the history.
     public func makeClerk() -> Clerk { makeClerkAndMachine().clerk }
 
-    /// The same, and the number of its machine.
+    /// Creates such a clerk, and also returns the ID of its machine.
     func makeClerkAndMachine() -> (clerk: Clerk, machine: Int) {
         let platform = makeMachine()
         let node = Node(platform: platform)
@@ -111,13 +111,13 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
 
     // MARK: - Servers
 
-    /// A look inside a server; nil if it isn't running.
+    /// The state of a server, or nil if it is not running.
     public func inspect(_ server: Int) -> CurpState? { look(at: server) { $0.inspect() } }
 
-    /// The keys and their values, as far as a server has executed the log; nil if it isn't running.
+    /// The keys and values on a server, or nil if it is not running.
     public func values(of server: Int) -> [String: String]? { look(at: server) { $0.values() } }
 
-    /// Asks a server to bring the cluster to other members. Does nothing if it isn't running.
+    /// Calls `change(to:)` on a server. Does nothing if the server is not running.
     public func change(to members: [Int], at leader: Int) {
         look(at: leader) { $0.change(to: members) }
         servers.didAsk(leader)
@@ -155,7 +155,7 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
             members: { changes?.membership(at: $0.membership)?.voters.servers ?? members })
     }
 
-    /// What a server reports of itself, in words.
+    /// Describes the state that a server reports.
     private static func inspect(in world: World) -> (RaftCluster<Server.Raft>.Server, SimulatedPlatform) -> String {
         { [unowned world] server, platform in
             guard let whole = server.whole as? Server else { return "" }

@@ -1,7 +1,7 @@
 import LabKit
 
-/// A clerk that can do what a history of gets, puts and appends can hold: a key without a value reads as an empty text,
-/// so to write one is to delete the key.
+/// Adapts a clerk to a history of gets, puts and appends. A missing key reads as the empty string, so a put of the
+/// empty string becomes a delete.
 public actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
     /// The client's machine.
     public nonisolated let node: Node
@@ -12,14 +12,14 @@ public actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
         self.clerk = clerk
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if it has none.
     public func get(_ key: String) async throws -> String { try await clerk.get(key) }
 
-    /// Replaces a key's value, or takes it away.
+    /// Replaces a key's value, or deletes the key if the value is empty.
     public func put(_ key: String, _ value: String) async throws {
         if value.isEmpty { try await clerk.delete(key) } else { try await clerk.put(key, value) }
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
 }

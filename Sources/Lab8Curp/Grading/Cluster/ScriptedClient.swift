@@ -1,15 +1,15 @@
 import Harness
 import LabKit
 
-/// A client that the test plays: it asks whom it likes, in any view, and gives up when it likes. What it does is in no
-/// history, so use keys for it that no other client touches.
+/// A client that the test controls: it can send any request to any server, in any view. Its commands are not part of
+/// the history, so use keys that no other client touches.
 public final class ScriptedClient: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How long a server may take that can answer at once.
+    /// The timeout for a request that a server can answer immediately.
     static let patience = Duration.milliseconds(15)
 
-    /// The number of its machine.
+    /// The ID of the client's machine.
     public let machine: Int
     private let servers: [Peer]
     private let id: UInt64
@@ -21,8 +21,8 @@ public final class ScriptedClient: @unchecked Sendable {
         id = UInt64(machine)
     }
 
-    /// Its next command.
-    /// - Parameter firstIncomplete: the first of its commands whose result it doesn't have; by default all are missing.
+    /// Creates the client's next command.
+    /// - Parameter firstIncomplete: the lowest sequence number without a result. The default acknowledges nothing.
     public func command(
         _ operation: CurpCommand.Operation, at key: String, firstIncomplete: Int = 1
     ) -> CurpCommand {
@@ -32,14 +32,14 @@ public final class ScriptedClient: @unchecked Sendable {
             operation: operation)
     }
 
-    /// Asks a leader.
-    /// - Returns: its answer; nil if there is none within a round trip, as when it waits for something.
+    /// Sends `Propose` to a server.
+    /// - Returns: the reply, or nil if none arrives within a round trip, for example because the leader is waiting.
     public func propose(_ command: CurpCommand, to leader: Int, in view: View) async -> Propose.Reply? {
         await servers[leader].call(Propose(command: command, view: view), timeout: Self.patience)
     }
 
-    /// Asks witnesses, all at once.
-    /// - Returns: their answers, in the same order; nil for those that say nothing.
+    /// Sends `Record` to several witnesses at once.
+    /// - Returns: their replies in the same order, with nil for each timeout.
     public func record(_ command: CurpCommand, at witnesses: [Int], in view: View) async -> [Record.Reply?] {
         await withTaskGroup(of: (Int, Record.Reply?).self) { group in
             for (place, witness) in witnesses.enumerated() {
@@ -54,19 +54,18 @@ public final class ScriptedClient: @unchecked Sendable {
         }
     }
 
-    /// Asks a leader for the result of a command that it may not know.
-    /// - Returns: its answer; nil if there is none in a second.
+    /// Sends `Sync` for a command that the leader may not know.
+    /// - Returns: the reply, or nil if none arrives within a second.
     public func sync(_ id: CommandID, at leader: Int) async -> Sync.Reply? {
         await servers[leader].call(Sync(id: id), timeout: .seconds(1))
     }
 
-    /// Tells a leader of a command that it may not know, as a witness does.
+    /// Sends `ReportOrphan` to the leader, as a witness would.
     public func report(_ orphan: CurpCommand, to leader: Int) async {
         _ = await servers[leader].call(ReportOrphan(command: orphan), timeout: Self.patience)
     }
 
-    /// Asks witnesses what they have on record, as the leader of that term has done before: messages come late, and
-    /// twice.
+    /// Sends `Collect` for an earlier term, to imitate a delayed or duplicated request.
     public func repeatQuestions(ofTerm term: Int, to witnesses: [Int]) async {
         for witness in witnesses {
             _ = await servers[witness].call(Collect(leadership: term), timeout: Self.patience)

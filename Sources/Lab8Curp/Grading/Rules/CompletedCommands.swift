@@ -1,22 +1,22 @@
 import Harness
 import LabKit
 
-/// What a client was told is complete stays so: any new leader finds it, and it is executed once, with that result,
-/// after the marker of the view in which it was accepted.
+/// Checks that a completed command stays complete: any new leader can recover it, and it is executed once, with the
+/// same result, after the marker of the view in which it was accepted.
 struct CompletedCommands {
     private struct Entry {
         let command: CurpCommand
         let client: Int
         /// The newest view in which it was proposed.
         var view: View
-        /// The result that a leader has told before it was executed, and in which view.
+        /// The early result that a leader returned, and the view in which it did so.
         var early: (result: String, view: View)?
         var isComplete = false
-        /// What the client was told; nil if that can't be known.
+        /// The result that the client received, or nil if it is unknown.
         var result: String?
     }
 
-    /// What was proposed and isn't both complete and executed, in that order.
+    /// The proposed commands that are not yet both complete and executed, in order of proposal.
     private var open: [Entry] = []
     /// The command that each client proposed last, as long as it isn't complete.
     private var current: [Int: CommandID] = [:]
@@ -26,17 +26,17 @@ struct CompletedCommands {
     /// Whether any server has executed a command.
     func isExecuted(_ id: CommandID) -> Bool { executed[id] != nil }
 
-    /// Whether any command is complete that nobody has executed.
+    /// Whether some command is complete but not executed by any server.
     var hasEarlyCompletions: Bool { open.contains { $0.isComplete } }
 
-    /// A server has executed commands, and nobody has seen with which results.
+    /// Marks commands as executed with unknown results.
     mutating func assumeExecuted(_ ids: [CommandID]) {
         for id in ids where !isExecuted(id) { executed[id] = .some(nil) }
     }
 
     // MARK: - Messages
 
-    /// A client asks a leader.
+    /// Records a client's `Propose`.
     mutating func client(_ client: Int, didPropose command: CurpCommand, in view: View) {
         current[client] = command.id
         if let place = open.firstIndex(where: { $0.command.id == command.id }) {
@@ -47,7 +47,7 @@ struct CompletedCommands {
         }
     }
 
-    /// A leader tells a result before the command is executed.
+    /// Records a leader's early result, and checks it against the other early results.
     /// - Parameter isExecuted: whether that leader has executed a command.
     mutating func leader(
         _ leader: Int, didAccept command: CurpCommand, in view: View, result: String,
@@ -60,25 +60,25 @@ struct CompletedCommands {
         throw LabFailure(
             .wronglyAccepted, nodes: [leader], term: view.term, section: "3.2.3",
             message: """
-                S\(leader) has told the results of two commands of which it matters which comes first, and has \
-                executed neither: \(other.command.oneLine), and \(command.oneLine).
+                S\(leader) returned early results for two conflicting commands, and has executed neither: \
+                \(other.command.oneLine), and \(command.oneLine).
                 """,
             question: """
-                The second one's result depends on the first, which may never be committed. With what does a leader \
-                compare a command before it tells a result?
+                Before it returns an early result, does the leader check the command against every unexecuted command \
+                in its log?
                 """)
     }
 
     // MARK: - Clients
 
-    /// A client goes on: what it proposed last is complete.
-    /// - Parameter result: what it was told; nil if that can't be known.
+    /// Marks the client's last proposed command as complete.
+    /// - Parameter result: the result that the client received, or nil if it is unknown.
     mutating func client(_ client: Int, didComplete result: String?) throws(LabFailure) {
         guard let id = current.removeValue(forKey: client) else { return }
         if let actual = executed[id] {
             // The command itself is forgotten if it was executed when it was proposed again.
             guard let place = open.firstIndex(where: { $0.command.id == id }) else { return }
-            try expect(actual, for: open.remove(at: place), told: result)
+            try expect(actual, for: open.remove(at: place), received: result)
         } else if let place = open.firstIndex(where: { $0.command.id == id }) {
             open[place].isComplete = true
             open[place].result = result ?? open[place].early?.result
@@ -87,7 +87,7 @@ struct CompletedCommands {
 
     // MARK: - Servers
 
-    /// A server has executed more of the log: is something in it that is open?
+    /// Checks the open commands that a server has now executed.
     mutating func server(
         _ server: Int, _ state: CurpState, outcome: (CommandID) -> CommandOutcome
     ) throws(LabFailure) {
@@ -98,27 +98,30 @@ struct CompletedCommands {
                 continue
             }
             executed[entry.command.id] = .some(result)
-            // Who is frozen for a newer leader lets the markers of older ones pass.
+            // A server that is frozen for a newer leader ignores the markers of older leaders.
             if let early = entry.early, early.view > state.view, state.frozenFor <= early.view.term {
                 throw beforeMarker(entry, server, early.view, state.view)
             }
-            if entry.isComplete { try expect(result, for: entry, told: entry.result) } else { remaining.append(entry) }
+            if entry.isComplete {
+                try expect(result, for: entry, received: entry.result)
+            } else {
+                remaining.append(entry)
+            }
         }
         open = remaining
     }
 
-    private func expect(_ actual: String?, for entry: Entry, told: String?) throws(LabFailure) {
-        guard let actual, let told, actual != told else { return }
+    private func expect(_ actual: String?, for entry: Entry, received: String?) throws(LabFailure) {
+        guard let actual, let received, actual != received else { return }
         throw LabFailure(
             .resultChanged, nodes: [entry.client], section: "3.2.1",
             message: """
-                a client was told that the result of this command is \(oneLine(bytes: Array(told.utf8))): \
+                a client received the result \(oneLine(bytes: Array(received.utf8))) for this command: \
                 \(entry.command.oneLine). When it was executed, its result was \(oneLine(bytes: Array(actual.utf8))).
                 """,
             question: """
-                A leader may tell a result early only if nothing that comes before in the log can change it. With what \
-                does it compare the command: with all that isn't executed, or with less? And in which order does a \
-                new leader put into the log what it finds?
+                Before it returns an early result, does the leader check the command against every unexecuted command \
+                in its log? Does a new leader append the recovered commands before any others?
                 """)
     }
 
@@ -130,18 +133,17 @@ struct CompletedCommands {
                 view: it is still in \(older.oneLine). The command: \(entry.command.oneLine).
                 """,
             question: """
-                The marker says that all that was completed in earlier views stands before it. When does a new leader \
-                begin to take commands?
+                Does a new leader refuse commands until it has executed its own marker?
                 """)
     }
 
     // MARK: - Witnesses
 
-    /// Whatever is complete and not executed must be found by any new leader: so many must have it on record in its
-    /// view.
+    /// Checks that every complete but unexecuted command is on a superquorum of records in its view, so that any new
+    /// leader can recover it.
     /// - Parameters:
-    ///   - states: each server as it was seen last; what is down still has its disk.
-    ///   - members: who takes part in a view.
+    ///   - states: the last observed state of each server. A server that is down still has its disk.
+    ///   - members: returns the members of a view.
     func checkRecords(_ states: [Int: CurpState], members: (View) -> [Int]) throws(LabFailure) {
         for entry in open where entry.isComplete && !isExecuted(entry.command.id) {
             let members = members(entry.view)
@@ -152,18 +154,18 @@ struct CompletedCommands {
             }
             let needed = superquorum(of: members.count)
             guard holders.count < needed else { continue }
-            let names = holders.isEmpty ? "nobody" : holders.map { "S\($0)" }.joined(separator: ", ")
+            let names = holders.isEmpty ? "none" : holders.map { "S\($0)" }.joined(separator: ", ")
             throw LabFailure(
                 .notRecoverable, nodes: holders, term: entry.view.term, section: "3.4",
                 message: """
-                    a client goes on as if this were complete: \(entry.command.oneLine). No server has executed it, \
+                    a client treated this command as complete: \(entry.command.oneLine). No server has executed it, \
                     and only \(holders.count) of \(members.count) members have it on record in \(entry.view.oneLine): \
-                    \(names). \(needed) must, the leader among them, so that a new leader finds it.
+                    \(names). Recovery needs \(needed), including the leader.
                     """,
                 question: """
-                    Whose answers did the clerk count, were all of them for one view, and was the leader's among them? \
-                    And has anybody taken the command off the record too soon, or let new members in before it was in \
-                    the log?
+                    Does the clerk count a superquorum of replies from one view, including the leader's? Does a \
+                    witness keep the command until it is executed? Does a new leader wait for its view to open before \
+                    it changes the members?
                     """)
         }
     }

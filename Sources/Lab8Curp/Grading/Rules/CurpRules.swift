@@ -2,22 +2,22 @@ import Harness
 import LabKit
 import LabRPC
 
-/// Holds servers and clerks to the rules of CURP, at every message and after every step.
+/// Checks the invariants of CURP at every message and after every step.
 final class CurpRules {
-    /// How the rules look into a server that runs.
+    /// The functions that inspect a running server.
     struct Probe {
         let state: (_ server: Int) -> CurpState?
         let outcome: (_ server: Int, _ id: CommandID) -> CommandOutcome
         let values: (_ server: Int) -> [String: String]?
-        /// What would be on record if it crashed now and started again.
+        /// The record that a server would have if it restarted now.
         let recordsOnDisk: (_ server: Int) -> [CurpCommand]
-        /// Who takes part in a view.
+        /// The members of a view.
         let members: (_ view: View) -> [Int]
     }
 
     private let world: World
     private let probe: Probe
-    /// Each server as it was seen last.
+    /// The last observed state of each server.
     private(set) var states: [Int: CurpState] = [:]
     private var commands = CompletedCommands()
     private var records = Records()
@@ -33,8 +33,8 @@ final class CurpRules {
     /// Whether any leader has opened a view.
     var hasSeenViews: Bool { states.values.contains { $0.view != .none } }
 
-    /// A client goes on.
-    /// - Parameter result: what it was told; nil if that can't be known.
+    /// Notes that a client's operation has returned.
+    /// - Parameter result: the result that the client received, or nil if it is unknown.
     func client(_ client: Int, didComplete result: String?) {
         check { () throws(LabFailure) in
             try commands.client(client, didComplete: result)
@@ -61,15 +61,15 @@ final class CurpRules {
         commands.isExecuted(id) || probe.outcome(server, id) != .unknown
     }
 
-    /// A server tells a client that it has a command on record: it must be on its disk by now.
+    /// Checks that a command is on a server's disk when the server accepts it.
     private func server(_ server: Int, didAccept command: CurpCommand, in view: View) throws(LabFailure) {
         guard !isExecuted(command.id, at: server) else { return }
         records.witness(server, didAccept: command, in: view)
-        // To read a disk takes the longer the more is on it. Whoever saves too late does so from the beginning.
+        // Reading the disk is slow, so sample it. A solution that saves too late does so from the start.
         let count = records.acceptances[server] ?? 0
         guard count <= 6 || count.isMultiple(of: 50) else { return }
         if probe.recordsOnDisk(server).contains(where: { $0.id == command.id }) { return }
-        throw records.lost(command, by: server, "isn't on its disk, so that a crash right now would make it forget")
+        throw records.lost(command, by: server, "has not saved it to disk, so a crash now would lose it")
     }
 
     private func check(_ body: () throws(LabFailure) -> Void) {
@@ -81,7 +81,7 @@ extension CurpRules: StepObserver, LifeObserver {
     func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
     func serverWillLosePower(_ server: Int) { powerless.insert(server) }
     func serverDidStart(_ server: Int, isRestart: Bool) {
-        // It may have executed a command in that step, and saved that it is off the record: nobody has seen the end.
+        // In its last, unobserved step, it may have executed a command and saved a record without it.
         if powerless.remove(server) != nil, let state = probe.state(server) {
             commands.assumeExecuted(records.missing(in: state, of: server))
         }

@@ -1,18 +1,18 @@
 import Harness
 import LabKit
 
-/// Servers that have executed the same log have the same values (the Raft paper, section 5.4.3, State Machine Safety):
-/// leaders too, which tell results before anything is committed.
+/// Checks that servers that have executed the same log have the same values (State Machine Safety, Raft paper section
+/// 5.4.3). This includes leaders, which return results before a commit.
 struct EqualStores {
-    /// The first that was seen with the log executed up to an index, and its values.
+    /// For each index, the first server that was seen there, and its values.
     private var first: [Int: (server: Int, values: [String: String])] = [:]
     private var lastIndex = 0
 
-    /// Compares a server with those that came as far before.
+    /// Compares a server with the first one that reached the same index.
     mutating func check(_ values: [String: String], of server: Int, at index: Int) throws(LabFailure) {
         guard let other = first[index] else {
             first[index] = (server, values)
-            // Who is further behind gets there by a snapshot or one step after the other, and is compared then.
+            // Keep only recent indexes. A server that is further behind is compared when it catches up.
             if index > lastIndex { (lastIndex, first[index - 500]) = (index, nil) }
             return
         }
@@ -22,8 +22,8 @@ struct EqualStores {
         let fact =
             other.server == server
             ? """
-            S\(server) has executed the log up to index \(index) again after a restart, and now '\(key)' has \
-            \(value(values)). Before it had \(value(other.values)).
+            S\(server) executed the log up to index \(index) again after a restart, and now '\(key)' has \
+            \(value(values)). Before the restart it had \(value(other.values)).
             """
             : """
             S\(other.server) and S\(server) have both executed the log up to index \(index), and '\(key)' has \
@@ -32,9 +32,8 @@ struct EqualStores {
         throw LabFailure(
             .storesDiffer, nodes: Set([other.server, server]).sorted(), index: index, section: "3.2.1", message: fact,
             question: """
-                What changes the values besides committed entries, in the order of the log? A result that is told \
-                early must be found without changing anything, and who executes twice has more than the others. And \
-                does a snapshot hold all that was executed up to its index, and nothing after it?
+                Does the leader compute early results without changing the store? Is each command executed only once? \
+                Does a snapshot contain exactly the entries up to its index?
                 """)
     }
 }

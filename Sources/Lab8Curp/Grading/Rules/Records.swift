@@ -1,28 +1,28 @@
 import Harness
 import LabKit
 
-/// What a witness keeps on record: nothing that conflicts, and all that it has accepted, until it is executed or a
-/// newer view begins (NSDI '19, section 3.2.2).
+/// Checks that a witness records no conflicting commands, and keeps each accepted command until it is executed or a
+/// newer view begins (CURP paper, section 3.2.2).
 struct Records {
-    /// What each witness has told it keeps, and in which view.
+    /// The commands that each witness has accepted, with their views.
     private var told: [Int: [CommandID: (command: CurpCommand, view: View)]] = [:]
 
     /// How often each witness has accepted something.
     private(set) var acceptances: [Int: Int] = [:]
 
-    /// A witness tells a client that it keeps a command.
+    /// Notes that a witness has accepted a command.
     mutating func witness(_ witness: Int, didAccept command: CurpCommand, in view: View) {
         told[witness, default: [:]][command.id] = (command, view)
         acceptances[witness, default: 0] += 1
     }
 
-    /// What a witness has told it keeps in this view, and has no record of.
+    /// The commands that a witness accepted in its current view but no longer has on record.
     func missing(in state: CurpState, of witness: Int) -> [CommandID] {
         let kept = Set(state.commands.map(\.id))
         return (told[witness] ?? [:]).filter { $0.value.view == state.view && !kept.contains($0.key) }.map(\.key)
     }
 
-    /// Looks at a witness.
+    /// Checks a witness's record.
     /// - Parameter isExecuted: whether any server has executed a command.
     mutating func check(
         _ state: CurpState, of witness: Int, isExecuted: (CommandID) -> Bool
@@ -32,12 +32,11 @@ struct Records {
             throw LabFailure(
                 .conflictOnRecord, nodes: [witness], section: "3.2.2",
                 message: """
-                    S\(witness) has two commands on record of which it matters which comes first: \(other.oneLine), \
-                    and \(command.oneLine).
+                    S\(witness) has two conflicting commands on record: \(other.oneLine), and \(command.oneLine).
                     """,
                 question: """
-                    What is on record may be executed in any order after a crash. What does a witness compare a new \
-                    command with before it accepts it?
+                    Recorded commands may be recovered in any order. Does the witness check a new command against \
+                    every command on its record?
                     """)
         }
         guard let promises = told[witness], !promises.isEmpty else { return }
@@ -47,23 +46,22 @@ struct Records {
                 told[witness]?[id] = nil
                 continue
             }
-            throw lost(promise.command, by: witness, "has no record of it any more")
+            throw lost(promise.command, by: witness, "no longer has it on record")
         }
     }
 
-    /// A witness has lost a command.
-    /// - Parameter fact: what is wrong, to follow its name.
+    /// The failure for a witness that has lost a command.
+    /// - Parameter fact: what is wrong. It follows "It" in the report.
     func lost(_ command: CurpCommand, by witness: Int, _ fact: String) -> LabFailure {
         LabFailure(
             .lostRecord, nodes: [witness], section: "3.2.2",
             message: """
-                S\(witness) told a client that it keeps this on record: \(command.oneLine). It \(fact), and nobody has \
-                executed the command yet.
+                S\(witness) accepted this command: \(command.oneLine). It \(fact), and no server has executed the \
+                command yet.
                 """,
             question: """
-                The client goes on because enough witnesses would remember. When may one forget: when the command is \
-                in its log, when it is committed, or when it is executed? And what must be on disk (node.disk.save) \
-                before it says "accepted"?
+                Does the witness save the record (node.disk.save) before it replies "accepted"? Does it keep the \
+                command until it is executed, and not only until it is in the log?
                 """)
     }
 }

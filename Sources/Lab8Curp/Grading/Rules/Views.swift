@@ -1,9 +1,9 @@
 import Harness
 import LabKit
 
-/// A witness never goes back to an older view, and a frozen one stays frozen, whatever crashes.
+/// Checks that a witness never returns to an older view or forgets that it was frozen, even after a crash.
 enum Views {
-    /// Compares a server with how it was seen before.
+    /// Compares a server's state with its previous state.
     static func check(_ state: CurpState, of server: Int, since last: CurpState) throws(LabFailure) {
         let fact: String
         if state.view < last.view {
@@ -11,7 +11,7 @@ enum Views {
         } else if state.frozenFor < last.frozenFor {
             fact =
                 "was frozen for the leader of term \(last.frozenFor), and now "
-                + (state.frozenFor == 0 ? "isn't" : "for that of term \(state.frozenFor)")
+                + (state.frozenFor == 0 ? "is not frozen" : "is frozen for the leader of term \(state.frozenFor)")
         } else {
             return
         }
@@ -19,8 +19,8 @@ enum Views {
             .viewWentBack, nodes: [server], term: last.view.term, section: "3.4",
             message: "S\(server) \(fact).",
             question: """
-                A new leader counts on it that nothing is added to what a witness has shown it. Do a late marker and a \
-                late question leave it as it is? Is all of it on disk?
+                Does the witness ignore a marker or a Collect from an older leader? Are its view and the term for \
+                which it is frozen saved to disk?
                 """)
     }
 }

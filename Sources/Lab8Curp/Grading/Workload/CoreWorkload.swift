@@ -1,36 +1,37 @@
 import Foundation
 
-/// YCSB's core workloads A, B and C (B. F. Cooper et al., *Benchmarking Cloud Serving Systems with YCSB*, SoCC 2010):
-/// what clients ask of a store that holds so many records.
+/// Generates the requests of YCSB's core workloads A, B and C (B. F. Cooper et al., *Benchmarking Cloud Serving Systems
+/// with YCSB*, SoCC 2010).
 ///
 /// ```swift
 /// let requests = CoreWorkload.a(.zipfian)
 /// let request = requests.next(using: &world.random)        // (key: "user8517097267634966620", isRead: true)
 /// ```
 public struct CoreWorkload: Sendable {
-    /// Which records are asked for.
+    /// How requests are distributed over the records.
     public enum Distribution: String, Sendable, CaseIterable {
-        /// All equally often.
+        /// All records are equally likely.
         case uniform
-        /// Few very often: the n-th in proportion to 1 / n^0.99. Which these are is scattered over all records.
+        /// The n-th most popular record has a probability proportional to 1 / n^0.99. Popular records are scattered
+        /// over the key space.
         case zipfian
     }
 
-    /// What is asked for.
+    /// One request.
     public struct Request: Sendable, Equatable {
         /// The key.
         public let key: String
-        /// Whether it is read, and not written.
+        /// Whether the request is a read. If not, it is a write.
         public let isRead: Bool
     }
 
-    /// Its letter.
+    /// The workload's letter.
     public let name: String
-    /// Which share of the requests are reads; all others write one record.
+    /// The fraction of requests that are reads. Each other request writes one record.
     public let readShare: Double
-    /// Which records are asked for.
+    /// How requests are distributed over the records.
     public let distribution: Distribution
-    /// How many records there are.
+    /// The number of records.
     public let records: Int
 
     private init(_ name: String, readShare: Double, _ distribution: Distribution, records: Int) {
@@ -45,7 +46,7 @@ public struct CoreWorkload: Sendable {
         CoreWorkload("A", readShare: 0.5, distribution, records: records)
     }
 
-    /// One in twenty is a write.
+    /// One request in twenty is a write.
     public static func b(_ distribution: Distribution, records: Int = 1000) -> CoreWorkload {
         CoreWorkload("B", readShare: 0.95, distribution, records: records)
     }
@@ -66,24 +67,24 @@ public struct CoreWorkload: Sendable {
         return Request(key: Self.key(of: record), isRead: isRead)
     }
 
-    /// The key of a record, as YCSB names them unless it is told to keep their order.
+    /// The key of a record, as YCSB names it by default (hashed insert order).
     public static func key(of record: Int) -> String { "user\(scatter(record))" }
 }
 
-/// Numbers of which the n-th comes in proportion to 1 / n^θ, found without a table (J. Gray et al., *Quickly Generating
-/// Billion-Record Synthetic Databases*, SIGMOD 1994).
+/// Draws the n-th number with a probability proportional to 1 / n^θ, without a table (J. Gray et al., *Quickly
+/// Generating Billion-Record Synthetic Databases*, SIGMOD 1994).
 struct Zipfian {
     /// How many numbers there are.
     let count: Double
-    /// θ: the larger, the more the first ones stand out.
+    /// The exponent θ. A larger value makes the distribution more skewed.
     let exponent: Double
     /// The sum of 1 / n^θ for all n up to the count.
     let sum: Double
 
-    /// YCSB's: always of so many numbers, however few records there are, so that the sum is known beforehand.
+    /// YCSB's parameters. The count does not depend on the number of records, so the sum is a constant.
     static let popular = Zipfian(count: 1e10, exponent: 0.99, sum: 26.469_028_201_783_02)
 
-    /// The number that belongs to a random one.
+    /// Maps a uniform random value to a Zipfian number.
     /// - Parameter random: from 0 up to, but not including, 1.
     /// - Returns: a number from 0 on; the smallest comes most often.
     func number(_ random: Double) -> Int {
@@ -95,11 +96,11 @@ struct Zipfian {
         return Int(count * pow(slope * random - slope + 1, 1 / (1 - exponent)))
     }
 
-    /// The same, over fewer records, and with the popular ones anywhere among them.
+    /// Maps a uniform random value to a record, scattering the popular ones.
     func scattered(_ random: Double, over records: Int) -> Int { scatter(number(random)) % records }
 }
 
-/// YCSB's way to scatter numbers: FNV's hash of their eight bytes, without its sign.
+/// YCSB's hash: FNV over the number's eight bytes, without the sign.
 private func scatter(_ number: Int) -> Int {
     var hash: UInt64 = 0xcbf2_9ce4_8422_2325
     for place in 0..<8 {

@@ -1,7 +1,7 @@
 import Lab4ShardMaster
 import LabKit
 
-/// A client's way to the sharded key/value service.
+/// The client side of the sharded key/value service.
 public actor Clerk: ShardKVClerk {
     /// The client's machine.
     public nonisolated let node: Node
@@ -15,7 +15,7 @@ public actor Clerk: ShardKVClerk {
         master = Lab4ShardMaster.Clerk(node: node, servers: masters)
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or an empty string if the key was never written.
     public func get(_ key: String) async throws -> String {
         try await execute(.get(key: key), on: key)
     }
@@ -25,13 +25,14 @@ public actor Clerk: ShardKVClerk {
         _ = try await execute(.put(key: key, value: value), on: key)
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         _ = try await execute(.append(key: key, value: value), on: key)
     }
 
     private func execute(_ command: ShardStore.Command, on key: String) async throws -> String {
-        // 4B: ask the group that has the key's shard; and if it refuses, ask the shard master again.
+        // 4B: Call the group that owns the key's shard. If that fails, fetch the latest configuration and retry.
+        // Sources/Lab4ShardKV/HANDOUT.md#step-1-serve-clients-in-one-group
         let config = try await master.query(-1)
         let servers = (config.groups[config.shards[config.shard(of: key)]] ?? []).map(connect)
         if case .done(let value) = await servers.first?.call(ShardKVRequest(command: command)) { return value }

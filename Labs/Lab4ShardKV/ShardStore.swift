@@ -2,14 +2,15 @@ import LabKit
 
 /// The state machine of one group.
 ///
-/// 4B: what must it remember besides the keys and values of its shards? Snapshots hold all of it.
+/// 4B: Store the shards here, and everything that a migration needs, so that a snapshot contains all of it.
+/// Sources/Lab4ShardKV/HANDOUT.md#step-3-survive-crashes
 struct ShardStore: Codable, Sendable {
-    /// What stands in the log.
+    /// The type of the commands in the log.
     enum Command: Codable, Sendable {
         case get(key: String)
         case put(key: String, value: String)
         case append(key: String, value: String)
-        // 4B: configurations, and shards that come and go, change the state too, and so go through the log.
+        // 4B: Add commands for a new configuration and for the steps of a migration, which also change the state.
     }
 
     private let group: Int
@@ -20,9 +21,10 @@ struct ShardStore: Codable, Sendable {
         self.group = group
     }
 
-    /// - Returns: the value that a get finds; nil if the key's shard is not served here.
+    /// Executes a command.
+    /// - Returns: the key's value for a get, or nil if this group does not serve the key's shard.
     mutating func apply(_ command: Command) -> String? {
-        // 4B
+        // 4B: Execute a client's command only if this group serves its shard (4B.1).
         nil
     }
 }

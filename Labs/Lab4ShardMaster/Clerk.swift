@@ -1,8 +1,8 @@
 import LabKit
 
-/// An administrator's way to the shard master: it finds the leader, and asks until it has an answer.
+/// The client side of the shard master. It finds the leader, and retries each request until it has an answer.
 public actor Clerk: ShardMasterClerk {
-    /// The machine it runs on.
+    /// The machine that this actor runs on.
     public nonisolated let node: Node
     private let servers: [Peer]
 
@@ -22,18 +22,19 @@ public actor Clerk: ShardMasterClerk {
         _ = try await execute(.leave(groups: groups))
     }
 
-    /// Gives one shard to a group.
+    /// Assigns one shard to a group.
     public func move(shard: Int, to group: Int) async throws {
         _ = try await execute(.move(shard: shard, group: group))
     }
 
-    /// The configuration of this number; -1, or one that is too large, for the latest.
+    /// Returns the configuration with this number, or the latest one if the number is -1 or too large.
     public func query(_ number: Int) async throws -> ShardConfig {
         try await execute(.query(number: number))
     }
 
     private func execute(_ command: ConfigurationHistory.Command) async throws -> ShardConfig {
-        // 4A: ask one server after the other, and again, until one has done it; as in Lab 3.
+        // 4A: As in Lab 3, try one server after another until one of them executes the command (4A.10).
+        // Sources/Lab4ShardMaster/HANDOUT.md#step-2-replicate-the-configurations
         let reply = await servers[0].call(ShardMasterRequest(command: command))
         if let config = reply?.config { return config }
         try await node.clock.sleep(for: .milliseconds(100))

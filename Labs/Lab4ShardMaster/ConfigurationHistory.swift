@@ -1,26 +1,28 @@
 import LabKit
 
-/// The state machine of the shard master: all configurations there ever were.
+/// The state machine of the shard master: the list of all configurations so far.
 struct ConfigurationHistory: Codable, Sendable {
-    /// What an administrator asks.
+    /// An administrator's request.
     enum Command: Codable, Sendable {
         case join(groups: [Int: [String]])
         case leave(groups: [Int])
         case move(shard: Int, group: Int)
-        /// The configuration of this number; the latest if there is none.
+        /// Reads the configuration with this number, or the latest one if there is none.
         case query(number: Int)
     }
 
     private(set) var configurations: [ShardConfig]
 
-    /// - Parameter shards: how many shards there are.
+    /// - Parameter shards: the number of shards.
     init(shards: Int) {
         configurations = [ShardConfig(shards: shards)]
     }
 
-    /// - Returns: the configuration that was asked for, or for other commands the one they led to.
+    /// Executes a command.
+    /// - Returns: the requested configuration for a query, and the latest configuration for any other command.
     mutating func apply(_ command: Command) -> ShardConfig {
-        // 4A
+        // 4A: Answer a query, or append the configuration that the command produces (4A.2, 4A.4).
+        // Sources/Lab4ShardMaster/HANDOUT.md#step-2-replicate-the-configurations
         configurations[0]
     }
 }

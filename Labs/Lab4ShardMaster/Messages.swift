@@ -1,12 +1,12 @@
 import LabKit
 
-/// "Do this for me": what a clerk sends a server of the shard master.
+/// The RPC that a clerk sends to a server of the shard master.
 struct ShardMasterRequest: RPC {
-    // 4A: what else must a server know, to execute it once?
+    // 4A: Add the fields that let a server recognise a duplicate of this request (4A.2).
     var command: ConfigurationHistory.Command
 
     struct Reply: Codable, Sendable {
-        /// nil: ask another server.
+        /// The result, or nil if the clerk should try another server.
         var config: ShardConfig?
     }
 }

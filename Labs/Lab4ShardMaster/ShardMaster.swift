@@ -1,26 +1,27 @@
 import Lab2Raft
 import LabKit
 
-/// A server of the shard master: this is where Lab 4A happens, with `ConfigurationHistory` and `Clerk`. HANDOUT.md,
-/// chapter "Lab 4A", is the guide.
+/// A server of the shard master.
 ///
-/// What you wrote for Lab 3 needn't be written again: make public there what you need here, and `import Lab3KVRaft`.
+/// You can reuse your code from Lab 3: make the types that you need public there, and `import Lab3KVRaft`.
+/// See Sources/Lab4ShardMaster/HANDOUT.md#the-interface
 public actor ShardMaster: ShardMasterServer {
-    /// The machine it runs on.
+    /// The machine that this actor runs on.
     public nonisolated let node: Node
-    /// The Raft server inside.
+    /// The server's Raft instance.
     public nonisolated let raft: Raft
     private var history: ConfigurationHistory
 
-    /// Creates a server, new or restarted.
+    /// Creates a server, either new or after a restart.
     public init(node: Node, peers: [Peer], me: Int, shards: Int) {
         self.node = node
         history = ConfigurationHistory(shards: shards)
-        // 4A: what is committed must be executed, as in Lab 3.
+        // 4A: Execute the committed commands, as in Lab 3.
+        // Sources/Lab4ShardMaster/HANDOUT.md#step-2-replicate-the-configurations
         raft = Raft(node: node, peers: peers, me: me, apply: { _ in })
     }
 
-    /// The server's life.
+    /// Serves clerks until the machine crashes.
     public func run() async throws {
         node.serve(ShardMasterRequest.self) { await self.handle($0) }
         try await raft.run()
@@ -31,13 +32,13 @@ public actor ShardMaster: ShardMasterServer {
         return ShardMasterRequest.Reply(config: nil)
     }
 
-    /// A look inside, for checks.
+    /// Reports the server's state to the graders.
     public func inspect() -> ShardMasterState {
-        // 4A: also the entries of the duplicate table, and the requests that wait.
+        // 4A: Also report the size of the duplicate table and the number of waiting requests (4A.11).
         ShardMasterState(configurations: history.configurations, duplicateTableEntries: 0, waitingRequests: 0)
     }
 
-    /// Divides the shards among groups.
+    /// Divides the shards among the groups.
     public static func rebalanced(_ shards: [Int], among groups: [Int: [String]]) -> [Int] {
         shards.rebalanced(among: groups.keys.sorted())
     }

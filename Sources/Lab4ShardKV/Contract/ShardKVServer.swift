@@ -1,7 +1,7 @@
-/// Makes a peer of a server's name in a configuration.
+/// Turns a server's name in a configuration into a peer.
 public typealias Connect = @Sendable (_ name: String) -> Peer
 
-/// Lab 4B's contract: one server of one group of the sharded key/value service.
+/// The server side of Lab 4B: one server of one group of the sharded key/value service.
 ///
 /// ```swift
 /// public actor ShardKV: ShardKVServer {
@@ -16,40 +16,40 @@ public typealias Connect = @Sendable (_ name: String) -> Peer
 /// }
 /// ```
 public protocol ShardKVServer: RaftService {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a server. After a restart, its saved state is on `node.disk`.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers of the group, in the same order everywhere; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - maxRaftState: take a snapshot when Raft's state on the disk comes near so many bytes; nil to take none.
-    ///   - group: the group's number, from 1 on.
+    ///   - node: the machine that this server runs on.
+    ///   - peers: all servers of the group, in the same order on every server; `peers[me]` is this server.
+    ///   - me: this server's index in `peers`.
+    ///   - maxRaftState: take a snapshot when Raft's saved state approaches this many bytes; nil disables snapshots.
+    ///   - group: the group's number, which is at least 1.
     ///   - masters: the shard master's servers.
-    ///   - connect: makes a peer of a server's name in a configuration.
+    ///   - connect: turns a server's name in a configuration into a peer.
     init(
         node: Node, peers: [Peer], me: Int, maxRaftState: Int?, group: Int, masters: [Peer],
         connect: @escaping Connect)
 
-    /// A look inside. The graders take one whenever the server has sent something, so it must be cheap and tell the
-    /// truth.
+    /// Reports the server's state. The graders call this whenever the server has sent a message, so it must be cheap
+    /// and accurate.
     func inspect() -> ShardKVState
 }
 
-/// What a server of a group has, as far as it has executed the log.
+/// The state of a group's server after the commands that it has executed.
 public struct ShardKVState: Sendable, Equatable {
-    /// The configuration that the group is in.
+    /// The group's current configuration.
     public var configuration: ShardConfig
-    /// The shards that it serves: a command on one of their keys that were executed now would be done, and not refused.
+    /// The shards that the server serves: a command on one of their keys would succeed if it were executed now.
     public var serves: [Int]
-    /// How many entries all its duplicate tables have.
+    /// The total number of entries in the server's duplicate tables.
     public var duplicateTableEntries: Int
-    /// How many requests of clients wait in it for an answer.
+    /// The number of client requests that are waiting for a result.
     public var waitingRequests: Int
 
     /// - Parameters:
-    ///   - configuration: the configuration that the group is in.
-    ///   - serves: the shards that it serves.
-    ///   - duplicateTableEntries: how many entries all its duplicate tables have.
-    ///   - waitingRequests: how many requests of clients wait in it for an answer.
+    ///   - configuration: the group's current configuration.
+    ///   - serves: the shards that the server serves.
+    ///   - duplicateTableEntries: the total number of entries in the server's duplicate tables.
+    ///   - waitingRequests: the number of client requests that are waiting for a result.
     public init(configuration: ShardConfig, serves: [Int], duplicateTableEntries: Int, waitingRequests: Int) {
         self.configuration = configuration
         self.serves = serves
@@ -58,8 +58,8 @@ public struct ShardKVState: Sendable, Equatable {
     }
 }
 
-/// Lab 4B's other half: a client's way to the service. It asks the shard master who has a key's shard, and then that
-/// group, and tries again until it has an answer.
+/// The client side of Lab 4B. A clerk learns from the shard master which group owns a key's shard, calls that group,
+/// and retries until it has a result.
 ///
 /// ```swift
 /// public actor Clerk: ShardKVClerk {
@@ -75,6 +75,6 @@ public protocol ShardKVClerk: KeyValueOperations {
     /// - Parameters:
     ///   - node: the client's machine.
     ///   - masters: the shard master's servers, in any order.
-    ///   - connect: makes a peer of a server's name in a configuration.
+    ///   - connect: turns a server's name in a configuration into a peer.
     init(node: Node, masters: [Peer], connect: @escaping Connect)
 }

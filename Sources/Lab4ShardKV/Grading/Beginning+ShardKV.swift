@@ -4,15 +4,15 @@ import Lab3KVRaftGrading
 import Lab4ShardMasterGrading
 
 extension Beginning {
-    /// No group follows the shard master.
+    /// No group has applied a configuration.
     static let migration = Beginning(
-        part: "Lab 4B", fact: "no group has followed a configuration yet",
+        part: "Lab 4B", fact: "no group has applied a configuration yet",
         place: "begin with run() in Lab4ShardKV/ShardKV.swift",
-        advice: "where the leader asks the shard master for the next configuration")
+        advice: "where the leader should poll the shard master for the next configuration")
 }
 
 extension ShardCluster {
-    /// In which parts something is written: what has happened that can't happen without them.
+    /// The parts that the solution has begun, judging by events that could not happen without them.
     package var begun: Set<Beginning> {
         master.begun.union(groupNumbers.contains { reached(by: $0) > 0 } ? [.migration] : [])
     }

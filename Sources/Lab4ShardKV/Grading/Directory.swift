@@ -5,7 +5,7 @@ import Lab4ShardMasterGrading
 import LabKit
 import Simulation
 
-/// Where the servers are whose names stand in a configuration.
+/// Maps the server names in a configuration to machines.
 final class Directory: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -17,18 +17,15 @@ final class Directory: @unchecked Sendable {
         self.world = world
     }
 
-    /// What makes peers of names, for a node.
+    /// Returns the `Connect` function of a node.
     func connect(from node: Node) -> Connect {
         { [unowned self] name in
             if addresses[name] == nil {
                 world.fail(
                     LabFailure(
                         .misuse,
-                        message: """
-                            \(node.name) called connect with '\(name)', but no server has this name: pass the names as \
-                            they stand in a configuration's groups.
-                            """,
-                        question: "Where does this name come from?"))
+                        message: "\(node.name) called connect with '\(name)', but no server has this name.",
+                        question: "Does the name come unchanged from the groups of a configuration?"))
             }
             return Peer(from: node, to: addresses[name] ?? MachineNames.tester, name: name)
         }

@@ -7,7 +7,7 @@ public enum ShardedTypes<
 >: ShardedSolution {}
 
 extension LabTestCase {
-    /// Runs a scenario against a sharded service that is given as its four types.
+    /// Runs a scenario against a sharded service that is given as four separate types.
     @available(*, deprecated, message: "name the four types in a ShardedSolution, and pass that")
     public func shardKV<
         Master: ShardMasterServer, MasterClerk: ShardMasterClerk, Server: ShardKVServer, Clerk: ShardKVClerk

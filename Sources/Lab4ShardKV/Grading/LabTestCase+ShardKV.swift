@@ -5,16 +5,17 @@ import Lab4ShardMasterGrading
 import LabKit
 
 extension LabTestCase {
-    /// Runs a scenario against a new shard master, three groups, and their clients for every seed.
+    /// Runs a scenario against a new shard master, three groups and their clients, once for each seed.
     /// - Parameters:
-    ///   - solution: what is under test.
-    ///   - extraServers: how many servers the last group has beyond the three that each has.
+    ///   - solution: the types under test.
+    ///   - extraServers: the number of servers that the last group has beyond the usual three.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - maxRaftState: near how many bytes of Raft's state a server takes a snapshot; nil for never.
-    ///   - isTimed: whether it can't stand weather that makes clients wait.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over (MIT: 120 s).
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - maxRaftState: the size of Raft's state, in bytes, near which a server takes a snapshot; nil disables
+    ///     snapshots.
+    ///   - isTimed: whether to skip the fault profiles that delay clients.
+    ///   - points: the points that the test earns if all its seeds pass.
+    ///   - timeLimit: the virtual time within which the scenario must finish (MIT allows 120 s).
+    ///   - body: the scenario, which throws a `LabFailure` when a check fails.
     public func shardKV<Solution: ShardedSolution>(
         _ solution: Solution.Type, extraServers: Int = 0, isUnreliable: Bool = false, maxRaftState: Int? = nil,
         isTimed: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
@@ -28,7 +29,7 @@ extension LabTestCase {
 }
 
 extension ShardCluster: Cluster {
-    /// What a scenario chooses about a sharded service.
+    /// The parameters of a sharded service that a scenario chooses.
     package struct Setup: Sendable {
         let groups: Int
         var servers: Int
@@ -39,13 +40,14 @@ extension ShardCluster: Cluster {
         let isChecked: Bool
 
         /// - Parameters:
-        ///   - groups: how many groups there are.
-        ///   - servers: how many servers each has.
-        ///   - extraServers: how many more the last one has.
-        ///   - shards: how many shards there are.
-        ///   - maxRaftState: near how many bytes of Raft's state a server takes a snapshot; nil for never.
-        ///   - isTimed: whether the scenario can't stand weather that makes clerks wait.
-        ///   - isChecked: whether the servers are held to the rules at every step.
+        ///   - groups: the number of groups.
+        ///   - servers: the number of servers in each group.
+        ///   - extraServers: the number of additional servers in the last group.
+        ///   - shards: the number of shards.
+        ///   - maxRaftState: the size of Raft's state, in bytes, near which a server takes a snapshot; nil disables
+        ///     snapshots.
+        ///   - isTimed: whether to skip the fault profiles that delay clerks.
+        ///   - isChecked: whether to check the invariants at every step.
         package init(
             groups: Int = 3, servers: Int = 3, extraServers: Int = 0, shards: Int = ShardConfig.shardCount,
             maxRaftState: Int? = nil, isTimed: Bool = false, isChecked: Bool = true

@@ -5,14 +5,14 @@ import Lab4ShardMasterGrading
 import LabKit
 import Simulation
 
-// What must hold of a sharded key/value service whatever a scenario does.
+// Checks that apply to a sharded key/value service in every scenario.
 
 extension ShardCluster {
     // MARK: - Sizes
 
-    /// Raft's state on each disk may take eight times `maxRaftState` (MIT's bound); without that there are no
-    /// snapshots.
-    /// - Throws: `stateTooLarge`, or `unrequestedSnapshot`.
+    /// Checks that Raft's saved state takes at most eight times `maxRaftState` (MIT's bound), or that there are no
+    /// snapshots if `maxRaftState` is nil.
+    /// - Throws: `stateTooLarge` or `unrequestedSnapshot`.
     public func expectSizes() throws {
         world.enforces(8, "times", .stateTooLarge, citing: "4B.12")
         for group in groupNumbers {
@@ -27,29 +27,30 @@ extension ShardCluster {
                 LabFailure(
                     .stateTooLarge, nodes: [number], section: "7",
                     message: """
-                        \(world.names[number])'s Raft state takes \(bytes) bytes on its disk; \(8 * maxRaftState) are \
-                        allowed, since the service takes snapshots.
+                        \(world.names[number])'s Raft state takes \(bytes) bytes on its disk; the limit is \
+                        \(8 * maxRaftState), eight times maxRaftState.
                         """,
-                    question: "Is a snapshot taken after every command that made the log long, also in a migration?"
+                    question: """
+                        Does the server check whether a snapshot is due after every command, including the commands of \
+                        a migration?
+                        """
                 ).citing("4B.12"))
         }
         if maxRaftState == nil, group.snapshotSize(of: server) > 0 {
             try world.report(
                 LabFailure(
                     .unrequestedSnapshot, nodes: [number], section: "7",
-                    message: """
-                        \(world.names[number]) saved a snapshot, though maxRaftState is nil: then it should take none.
-                        """,
-                    question: "When does the server take a snapshot, and what does it do if nobody gave it a limit?"
+                    message: "\(world.names[number]) saved a snapshot, although maxRaftState is nil.",
+                    question: "Does the server skip snapshots when maxRaftState is nil?"
                 ))
         }
     }
 
-    /// All servers' disks together may hold only so many bytes (challenge 1), and must hold what clients wrote.
+    /// Checks that all disks together hold what the clients wrote, and not much more (challenge 1).
     /// - Parameters:
-    ///   - bounds: how many they may hold.
-    ///   - question: what a tutor asks if they hold more, in place of the usual question.
-    /// - Throws: `stateTooLarge`, or `stateTooSmall`.
+    ///   - bounds: the allowed total, in bytes.
+    ///   - question: replaces the usual question in the report if the total is too large.
+    /// - Throws: `stateTooLarge` or `stateTooSmall`.
     public func expectTotalSize(within bounds: ClosedRange<Int>, question: String? = nil) throws {
         let sizes = groupNumbers.flatMap { group in
             (0..<self[group].size).map { server in
@@ -67,12 +68,12 @@ extension ShardCluster {
             throw LabFailure(
                 .stateTooSmall, nodes: sizes.map(\.0), section: "Figure 2",
                 message: """
-                    all servers together keep \(total) bytes on their disks, and what clients wrote can't be kept by a \
-                    majority of each group in fewer than \(bounds.lowerBound): \(words).
+                    all disks together hold \(total) bytes, but a majority of each group needs at least \
+                    \(bounds.lowerBound) to store what the clients wrote: \(words).
                     """,
                 question: """
-                    What a client was told is done must survive when all servers crash: where is it, if not in the log \
-                    or the snapshot on the disk?
+                    Is every acknowledged write in the log or the snapshot on disk, so that it survives a crash of all \
+                    servers?
                     """)
         }
         let bound = bounds.upperBound
@@ -81,17 +82,17 @@ extension ShardCluster {
             LabFailure(
                 .stateTooLarge, nodes: sizes.filter { $0.1 > bound / sizes.count }.map(\.0),
                 message: """
-                    all servers together keep \(total) bytes on their disks; \(bound) are allowed, since every key \
-                    belongs to one group only: \(words).
+                    all disks together hold \(total) bytes; the limit is \(bound), because only one group needs each \
+                    key: \(words).
                     """,
                 question: question ?? """
-                    A group that has handed over a shard needs it no more. Who deletes it, and when, so that it is \
-                    gone from all servers, and yet never lost?
+                    Does a group delete a shard once the new owner has it? Does the deletion go through the log, \
+                    so that every server performs it?
                     """))
     }
 
-    /// When no client waits, no server may remember more than it needs.
-    /// - Parameter count: how many clients there ever were, each of which wrote to one shard.
+    /// Checks that no server keeps more than it needs. Call it when no client is waiting.
+    /// - Parameter count: the number of clients so far, each of which wrote to one shard.
     public func expectBoundedMemory(clients count: Int) throws {
         for group in groupNumbers {
             for server in 0..<self[group].size {
@@ -104,10 +105,12 @@ extension ShardCluster {
                         message: """
                             \(world.names[number])'s duplicate tables have \(state.duplicateTableEntries) entries for \
                             \(count) clients, each of which wrote to one shard, and \(state.waitingRequests) requests \
-                            wait in it, though every client has its answer.
+                            are waiting there, although every client has its answer.
                             """,
-                        question:
-                            "One entry for each client and shard is enough: what else is remembered, and who waits?"
+                        question: """
+                            Do the tables keep only one entry for each client and shard? Does the server remove a \
+                            request when it stops waiting?
+                            """
                     ))
             }
         }
@@ -115,14 +118,14 @@ extension ShardCluster {
 
     // MARK: - Liveness
 
-    /// How long a client may wait while no group gets on: no fault of a scenario lasts as long. Groups that take one
-    /// configuration after the other are slow, perhaps, but not stuck.
+    /// How long a client may wait while no group makes progress. No fault in a scenario lasts this long. Groups that
+    /// keep applying configurations may be slow, but they are not stuck.
     private static var patience: Duration { .seconds(20) }
 
-    /// Looks every second whether a client waits in vain.
+    /// Checks every second whether a client is stuck.
     /// - Parameters:
-    ///   - progress: how far the groups were at the last look.
-    ///   - since: since when they are there.
+    ///   - progress: the groups' progress at the previous check.
+    ///   - since: the time at which that progress last changed.
     func failIfClientsWait(progress: Int = 0, since: VirtualTime = .zero) {
         world.enforces(Self.patience, .unanswered, citing: "4B.7")
         world.after(.seconds(1)) { [weak self] in
@@ -132,7 +135,8 @@ extension ShardCluster {
             if let waiting = self.clients.longestWaiting {
                 self.didWait?(waiting.machineNumber, self.world.now - waiting.since)
                 let standstill = max(waiting.since, since)
-                // MIT's tester has no such limit: in its profile the client may wait until the test's time is up.
+                // MIT's tester has no such limit, so in the mit profile the client may wait until the test's time
+                // limit.
                 if self.world.now - standstill > Self.patience {
                     return self.world.violate(self.unanswered(waiting, sinceStandstill: standstill))
                 }
@@ -146,7 +150,7 @@ extension ShardCluster {
         let latest = master.configurations.log.latest
         let shard = latest.shard(of: waiting.input.key)
         let owner = latest.shards[shard]
-        // Who is behind holds up the others; if nobody is, it is the key's group that doesn't answer.
+        // A group that is behind holds up the others. If none is, the key's own group is not answering.
         let stands = groupNumbers.map { (group: $0, number: furthest(in: $0)?.configuration.number ?? 0) }
         let behind = stands.min { ($0.number, $0.group == owner ? 0 : 1) < ($1.number, $1.group == owner ? 0 : 1) }
         let isBehind = behind.map { $0.number < latest.number } ?? false
@@ -155,46 +159,47 @@ extension ShardCluster {
             .unanswered,
             nodes: [waiting.machineNumber] + (group.flatMap { groups[$0]?.numbers } ?? []), since: standstill,
             message: """
-                \(world.names[waiting.machineNumber]) has waited \(Int((world.now - waiting.since) / .seconds(1))) \
-                seconds for an answer about key '\(waiting.input.key)' of shard \(shard), which is \
-                \(owner == ShardConfig.nobody ? "nobody's" : "group \(owner)'s"), and in the last 20 no group has \
-                taken a configuration or got a shard. \(situation) \
-                \(isBehind ? "Group \(group ?? 0) is furthest behind; the events are its own." : "")
+                \(world.names[waiting.machineNumber]) has waited \(Int((world.now - waiting.since) / .seconds(1))) s \
+                for an answer about key '\(waiting.input.key)' of shard \(shard), which belongs to \
+                \(owner == ShardConfig.nobody ? "no group" : "group \(owner)"). In the last 20 s, no group has applied \
+                a configuration or received a shard. \(situation) \
+                \(isBehind ? "Group \(group ?? 0) is furthest behind, so the report shows its events." : "")
                 """,
             question: furthest(in: owner)?.serves.contains(shard) == true
                 ? """
-                The group serves the shard: what does it answer the clerk, and does it take the command for one that \
-                it has executed already? Where does the clerk ask next?
+                The group serves the shard. Does it mistake the command for a duplicate? What does it reply, \
+                and which server does the clerk try next?
                 """
                 : """
-                The group doesn't serve the shard: which group waits for which, and for what? Who deleted a shard that \
-                had not arrived?
+                The group does not serve the shard. What is the group that is furthest behind waiting for? \
+                Does a new leader commit a command of its own? Did a group delete a shard before it had \
+                arrived?
                 """)
-        // The cause lies where the groups came to a standstill, not here.
+        // The relevant events are those around the time when progress stopped.
         failure.lastEvent = standstill + .seconds(2)
         return failure
     }
 
-    /// The client or administrator that has waited longest when the test's time is up.
+    /// The failure for the client or administrator that has waited longest when the test reaches its time limit.
     package var whatWasWaitedFor: LabFailure? {
         let administrator = master.whatWasWaitedFor
         guard let waiting = clients.longestWaiting, waiting.since < administrator?.since ?? world.now else {
             return administrator
         }
-        // After a shorter wait the request was not forgotten: everything was slow.
+        // A shorter wait means that the request was not lost, and the run as a whole was slow.
         let isForgotten = world.now - waiting.since > Self.patience
         return LabFailure(
             isForgotten ? .unanswered : .init(rawValue: "timeLimit"), nodes: [waiting.machineNumber],
             since: waiting.since,
             message: """
-                the time of the test is up, and \(world.names[waiting.machineNumber]) has waited since \
+                the test reached its time limit, and \(world.names[waiting.machineNumber]) has waited since \
                 \(waiting.since) for an answer about key '\(waiting.input.key)'. \(situation)
                 """,
-            question: "Which group has the key's shard, what does it answer, and which server does the clerk ask next?"
+            question: "Which group owns the key's shard, and what does it reply? Which server does the clerk try next?"
         ).citing(isForgotten ? "4B.7" : nil)
     }
 
-    /// Lets clients work, and reports a failure if they are not done in time. If the run goes on, they finish.
+    /// Runs clients, and reports a failure if they do not finish in time. If the run continues, it waits for them.
     package func expect(
         within limit: Duration, _ body: @escaping @Sendable () async throws -> Void, orReport failure: () -> LabFailure
     ) async throws {
@@ -213,8 +218,8 @@ extension ShardCluster {
         try await work.value
     }
 
-    /// Ends every fault, lets all groups join, and waits until a new client can write and read every shard.
-    /// - Throws: `notRecovered` with what stands in the way.
+    /// Ends every fault, adds all groups, and waits until a new client can write and read every shard.
+    /// - Throws: `notRecovered`, with the state of the groups.
     package func recover() async throws {
         endFaults()
         try await master.recover()
@@ -232,19 +237,19 @@ extension ShardCluster {
         throw LabFailure(
             .notRecovered, nodes: machines(of: groupNumbers), section: "8",
             message: """
-                all faults of the scenario have ended, all servers run and are connected, and all groups have joined, \
-                but a new client could not write and read a key of each shard in 15 seconds. \(situation)
+                all faults have ended, all servers are running and connected, and all groups have joined, but a new \
+                client could not write and read a key of each shard within 15 s. \(situation)
                 """,
             question: """
-                Which group waits for a shard, from whom, and what does that group wait for? Does anybody give up \
-                after a message was lost, or a server restarted?
+                Which group is waiting for a shard, and what is the previous owner waiting for? Is a hand-over retried \
+                after a lost message and after a restart?
                 """)
     }
 
-    /// When nothing moves any more, the servers must report that their groups serve what belongs to them: the rules
-    /// rest on it.
+    /// Checks that, once no shard is moving, each group reports that it serves its own shards. The invariants depend on
+    /// these reports.
     private func expectHonesty() async throws {
-        // Without rules nobody has looked at a configuration.
+        // Without the invariants, no configuration has been recorded.
         guard master.configurations.areChecked else { return }
         let latest = master.configurations.log.latest
         var silent: (group: Int, shard: Int)?
@@ -260,11 +265,14 @@ extension ShardCluster {
         throw LabFailure(
             .misuse, nodes: machines(of: [silent.group]),
             message: """
-                all groups have joined, and a client is answered for a key of each shard; but no server's inspect() \
-                reports that group \(silent.group) serves shard \(silent.shard), which is its own in configuration \
-                \(latest.number). Let it report what the state machine decides by. \(situation)
+                all groups have joined, and a client gets answers for every shard, but no server's inspect() reports \
+                that group \(silent.group) serves shard \(silent.shard), which it owns in configuration \
+                \(latest.number). \(situation)
                 """,
-            question: "From which variables does inspect() take its shards, and from which does the state machine?"
+            question: """
+                Does inspect() compute the served shards from the same state that the state machine uses to accept a \
+                command?
+                """
         ).citing("4B.24")
     }
 
@@ -281,27 +289,27 @@ extension ShardCluster {
         for group in groupNumbers { self[group].startAll() }
     }
 
-    /// What every group is doing, in a sentence each.
+    /// The state of each group, in one sentence each.
     public var situation: String {
         let latest = master.configurations.log.latest
         let groups = groupNumbers.map { group in
             guard let state = furthest(in: group) else { return "Group \(group) is down." }
             let owned = latest.shards.indices.filter { latest.shards[$0] == group }
             return """
-                Group \(group) is in configuration \(state.configuration.number) and serves \(list(state.serves)); its \
-                own by the latest are \(list(owned)).
+                Group \(group) is in configuration \(state.configuration.number) and serves \(list(state.serves)); \
+                in the latest configuration it owns \(list(owned)).
                 """
         }
         return "The latest configuration is number \(latest.number). " + groups.joined(separator: " ")
     }
 
-    /// The state of the server of a group that is furthest; nil if none runs.
+    /// The state of the group's server with the newest configuration, or nil if no server is running.
     private func furthest(in group: Int) -> ShardKVState? {
         let states = (0..<self[group].size).compactMap { self[group].look(at: $0) { $0.inspect() } }
         return states.max { $0.configuration.number < $1.configuration.number }
     }
 
     private func list(_ shards: [Int]) -> String {
-        shards.isEmpty ? "no shard" : "shards " + shards.map(String.init).joined(separator: " ")
+        shards.isEmpty ? "no shards" : "shards " + shards.map(String.init).joined(separator: " ")
     }
 }

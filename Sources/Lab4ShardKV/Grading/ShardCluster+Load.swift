@@ -4,10 +4,10 @@ import Lab3KVRaftGrading
 import Lab4ShardMasterGrading
 import LabKit
 
-// What clients do in scenarios, alone or all the time.
+// Client workloads.
 
 extension ShardCluster {
-    /// A random word of so many letters and digits.
+    /// Returns a random string of letters and digits.
     public func word(_ length: Int) -> String { world.randomWord(length: length) }
 
     /// Puts random values at the keys `0`, `1` and so on.
@@ -21,18 +21,18 @@ extension ShardCluster {
         return values
     }
 
-    /// Every key must have its value.
+    /// Checks that every key has its expected value.
     public func expect(_ values: [String], by client: KVClient<Clerk>) async throws {
         for (key, value) in values.enumerated() { try await client.expect(value, at: "\(key)") }
     }
 
-    /// A duplicate table may well keep each client's last answer, also to gets, and one for each shard. After this they
-    /// are short, and no disk is large for them.
+    /// Reads a missing key in each shard. A duplicate table may keep each client's last result for each shard, even for
+    /// a get, and this makes those results too short to affect the size of a disk.
     public func shortenLastAnswers(to client: KVClient<Clerk>) async throws {
         for digit in 0..<10 { try await client.expect("", at: "\(digit) isn't there") }
     }
 
-    /// Every key must have its value; then a random word is appended to each.
+    /// Checks every key's value, and then appends a random string to it.
     public func expectAndAppend(_ values: inout [String], by client: KVClient<Clerk>, length: Int = 20) async throws {
         for key in values.indices {
             try await client.expect(values[key], at: "\(key)")
@@ -42,11 +42,11 @@ extension ShardCluster {
         }
     }
 
-    /// Ten clients append to a key each, again and again, while something else happens; in the end every key must hold
-    /// what was appended, in order.
+    /// Lets ten clients keep appending to one key each while `body` runs, and then checks that every key holds its
+    /// appends in order.
     /// - Parameters:
-    ///   - pause: the longest time that a client thinks between two operations.
-    ///   - body: what happens meanwhile.
+    ///   - pause: the longest pause between two operations of a client.
+    ///   - body: the scenario that runs concurrently.
     public func appendAllTheTime(
         pause: Duration = .milliseconds(300), while body: () async throws -> Void
     ) async throws {
@@ -67,8 +67,8 @@ extension ShardCluster {
         try await expect(values, by: makeClient())
     }
 
-    /// Ten clients put, append and get at random keys, again and again, while something else happens. What they see is
-    /// checked when the run is over.
+    /// Lets ten clients keep putting, appending and getting random keys while `body` runs. Their history is checked at
+    /// the end of the run.
     public func useRandomKeys(pause: Duration = .milliseconds(300), while body: () async throws -> Void) async throws {
         let clients = (0..<10).map { _ in makeClient() }
         _ = try await inParallel(clients, while: body) { place, client, isOver in
@@ -87,8 +87,8 @@ extension ShardCluster {
         }
     }
 
-    /// Lets all clients do the same until something else is over.
-    /// - Returns: what each came to.
+    /// Runs `work` for all clients until `body` ends.
+    /// - Returns: each client's result.
     private func inParallel(
         _ clients: [KVClient<Clerk>], while body: () async throws -> Void,
         _ work: @escaping @Sendable (Int, KVClient<Clerk>, _ isOver: @escaping () -> Bool) async throws -> String

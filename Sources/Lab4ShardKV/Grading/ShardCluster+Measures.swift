@@ -3,7 +3,7 @@ import Harness
 import Lab3KVRaftGrading
 import Simulation
 
-// What a sharded service takes while nothing goes wrong, for `labs compare`. A round trip is 10 ms.
+// The metrics of a sharded service for `labs compare`, on a reliable network with a round trip of 10 ms.
 
 extension ShardCluster: MeasuredCluster {
     package static var measuredSetups: [Setup] { [Setup(groups: 2, servers: 3, isTimed: true)] }
@@ -21,19 +21,23 @@ extension ShardCluster: MeasuredCluster {
             reasons: ServiceFigures.reasons + [
                 .init(
                     [migration], and: [departure],
-                    "Shards move late or one after the other: look for a new configuration every 50 to 100 ms, and "
-                        + "fetch all shards that are missing at once.",
+                    """
+                    Shards move late, or one at a time. Poll for the next configuration every 50 to 100 ms, and move \
+                    all shards concurrently.
+                    """,
                     section: "8", file: file),
                 .init(
                     [departure],
-                    "A group that leaves holds its shards back: it hands them over as one that stays would.",
+                    """
+                    A group that leaves is slow to hand over its shards. It should move them as a remaining group does.
+                    """,
                     section: "8", file: file),
             ])
     }
 
     package func measure(with meter: Meter) async throws {
         world.setLatency(.milliseconds(5) ... .milliseconds(5))
-        // The seed's weather is over.
+        // End the seed's fault profile.
         world.endFaults(among: machines(of: groupNumbers) + master.servers.numbers)
         try await join(groupNumbers[0])
         try await measureService(meter, in: world, client: makeClient, restart: restartAll)
@@ -43,12 +47,12 @@ extension ShardCluster: MeasuredCluster {
         meter.note(try await time { try await leave(groupNumbers[1]) }, as: Self.departure)
     }
 
-    /// How long it takes until all keys can be read after the shard master has accepted a change.
+    /// Measures the time from the shard master's acceptance of a change until all keys can be read.
     private func time(of change: () async throws -> Void) async throws -> Duration {
         try await change()
         let start = world.now
         let latest = master.latestNumber
-        // A group that has not heard of the change would still answer.
+        // A group that has not applied the change yet would still answer.
         try await world.wait(within: .seconds(30), lookingEvery: .milliseconds(1)) {
             groupNumbers.allSatisfy { reached(by: $0) >= latest }
         }

@@ -2,16 +2,16 @@ import Harness
 import Lab2RaftGrading
 import LabRPC
 
-// A slip of Raft costs points in Lab 2, so it must not cost them here too.
+// An inefficiency in Raft costs points in Lab 2, so it must not cost them again here.
 
 extension ShardCluster {
     /// Reports that the service used more RPCs than allowed. If frequent heartbeats explain the excess, the finding
     /// cites Lab 2's requirement.
     /// - Parameters:
     ///   - failure: the finding.
-    ///   - bound: how many RPCs were allowed.
-    ///   - before: the traffic when counting began. The last group has had no shards since.
-    ///   - duration: how long ago that was.
+    ///   - bound: the number of RPCs allowed.
+    ///   - before: the traffic when counting began. The last group has had no shards since then.
+    ///   - duration: the time since counting began.
     package func report(_ failure: LabFailure, exceeding bound: Int, since before: Traffic, over duration: Duration)
         throws
     {
@@ -25,8 +25,8 @@ extension ShardCluster {
             failure.citing(isRafts ? raftRequirement(.tooManyRPCs, "testWhoLeadsAsksForNoMoreVotes") : nil))
     }
 
-    /// Finds out with a few appends whether Raft holds new entries back, for example until its next heartbeat.
-    /// - Returns: the requirement of Lab 2 that this breaks; nil if it does not.
+    /// Uses a few appends to detect whether Raft delays new entries, for example until its next heartbeat.
+    /// - Returns: the requirement of Lab 2 that such a delay violates, or nil if there is no delay.
     package func requirementOfSlowRaft(probing client: KVClient<Clerk>) async throws -> String? {
         let (group, probes) = (master.configurations.log.latest.shards[shard(of: 0)], 5)
         guard let servers = groups[group], let leader = servers.leader else { return nil }

@@ -5,12 +5,11 @@ import Lab4ShardMasterGrading
 import LabKit
 
 extension ShardCluster {
-    /// The groups take turns: in one of them a few leaders follow each other, each for a few round trips, while shards
-    /// come to it or leave it, and clients use the keys `0` and `5`. Whoever leads last must finish what the others
-    /// began, though no client may ask it for anything.
-    /// - Parameter turns: how many there are; each takes up to 30 s of the test's time, and usually 4.
-    /// - Throws: `unanswered` if a migration comes to a standstill.
-    public func runSuccessions(turns: Int) async throws {
+    /// In each turn, changes one group's leader every few round trips while shards move to or from that group and
+    /// clients use the keys `0` and `5`. The last leader must finish the migrations, even if no client calls it.
+    /// - Parameter turns: the number of turns. Each usually takes 4 s of the test's time, and at most 30 s.
+    /// - Throws: `unanswered` if a migration gets stuck.
+    public func runLeaderChurn(turns: Int) async throws {
         let clients = Errands(for: (0..<4).map { _ in makeClient() }, in: world)
         let administrators = Errands(for: [administrator], in: world)
         var number = 0
@@ -29,12 +28,16 @@ extension ShardCluster {
             }
             _ = try await administrators.finish(within: .seconds(10))
             try await expectMigrationsToEnd(within: .seconds(12), afterLeadersOf: group)
-            // Who waits longer than that is found by the look at all clients.
+            // The periodic check of all clients detects a longer wait.
             _ = try await clients.finish(within: .seconds(25))
         }
     }
 
-    /// Asks for a configuration in which a group gets shards, or loses some.
+    /// The former name of `runLeaderChurn(turns:)`.
+    @available(*, deprecated, renamed: "runLeaderChurn(turns:)")
+    public func runSuccessions(turns: Int) async throws { try await runLeaderChurn(turns: turns) }
+
+    /// Requests a configuration in which a group gains or loses shards.
     private func reconfigure(_ group: Int, by administrators: Errands<Administrator<MasterClerk>>) {
         let latest = master.configurations.log.latest
         let others = latest.groups.keys.filter { $0 != group }.sorted()
@@ -60,15 +63,14 @@ extension ShardCluster {
         var failure = LabFailure(
             .unanswered, nodes: self[group].numbers,
             message: """
-                group \(group) had some leaders in a row, each for a moment. All servers have been able to talk for \
-                \(limit.inSeconds) seconds since, but not every shard is where it belongs. \(situation)
+                group \(group) went through several short leaderships. All servers have been connected for \
+                \(limit.inSeconds) s since then, but some shard has not reached its owner. \(situation)
                 """,
             question: """
-                Does a new leader commit a command of its own first, always, and then find all that is left to do in \
-                the state machine? What a server remembers outside it, of what it has proposed or sent, may be of a \
-                term whose entries are lost.
+                Does every new leader first commit a command of its own? Does it then find all remaining work in the \
+                state machine, instead of relying on what it proposed or sent in an earlier term?
                 """)
-        // The cause lies where the last leader began, not here.
+        // The relevant events are those at the start of the last leader's term.
         failure.lastEvent = start + .seconds(1)
         throw failure
     }

@@ -18,8 +18,8 @@ import RunRecord
 ///     }
 /// }
 /// ```
-/// What all clients asked and heard is recorded; when the scenario is over, it must be linearizable. Whatever a
-/// scenario does, configurations and groups are held to the rules at every step.
+/// The cluster records every call and result. When the scenario ends, this history must be linearizable. The invariants
+/// of the configurations and the groups are checked at every step.
 public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -34,38 +34,38 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
 
     /// The shard master.
     public let master: MasterCluster<Master, MasterClerk>
-    /// The numbers of the groups: 100, 101 and so on. Which of them have joined is the scenario's affair.
+    /// The group numbers: 100, 101 and so on. The scenario decides which of the groups join.
     public let groupNumbers: [Int]
-    /// What `maxRaftState` the servers were created with.
+    /// The `maxRaftState` that the servers were created with.
     public let maxRaftState: Int?
     let clients: KVClients<Clerk>
-    /// Asks for what the scenario wants of the shard master.
+    /// The administrator that makes the scenario's requests to the shard master.
     public let administrator: Administrator<MasterClerk>
     let groups: [Int: ReplicaGroup<Server>]
     let directory: Directory
     private(set) var raftRules: [Int: RaftRules] = [:]
     var rules = ShardRules()
-    /// Whether the servers are held to the rules at every step.
+    /// Whether the invariants are checked at every step.
     var isChecked = true
-    /// Whether what stays with a group must be served without a pause (challenge 2).
+    /// Whether a group must serve the shards that it keeps without interruption (challenge 2).
     public var demandsService: Bool {
         get { rules.demandsService }
         set { rules.demandsService = newValue }
     }
-    /// Told of a shard that a group has begun to serve.
+    /// Called when a group starts to serve a shard.
     public var didArrive: ((_ shard: Int, _ group: Int) -> Void)?
 
     /// Called every second with the machine of the client that has waited longest, and how long it has waited.
     package var didWait: ((_ client: Int, _ duration: Duration) -> Void)?
 
-    /// The number of the first group; the others count on.
+    /// The number of the first group. The others follow consecutively.
     static var firstGroup: Int { 100 }
 
     /// - Parameters:
-    ///   - sizes: how many servers each group has.
-    ///   - shards: how many shards there are.
-    ///   - maxRaftState: what the servers get.
-    ///   - world: the run it belongs to.
+    ///   - sizes: the number of servers in each group.
+    ///   - shards: the number of shards.
+    ///   - maxRaftState: passed to each server.
+    ///   - world: the run that the cluster belongs to.
     init(sizes: [Int], shards: Int, maxRaftState: Int?, world: World) {
         self.maxRaftState = maxRaftState
         let master = MasterCluster<Master, MasterClerk>(size: 3, shards: shards, world: world)
@@ -92,18 +92,18 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
             Clerk(node: node, masters: master.peers(of: node), connect: directory.connect(from: node))
         }
         clients.questionOfValues = """
-            Was a command executed twice, or not at all? And when its shard moved: did all the data and the duplicate \
-            table come along, as they were when the group that had them stopped serving the shard?
+            Was a command executed twice, or not at all? When its shard moved, did all the data and the duplicate \
+            table move with it, as they were when the old owner stopped serving it?
             """
         clients.questionOfOrder = """
-            Whose was the key's shard at that time, and where did it come from? Did a group serve it after it had \
-            stopped to, or before all of it was there; did data or duplicate table stay behind, or arrive twice? If \
-            the shard didn't move: was a read answered by a deposed leader, or a write executed twice?
+            Did a group serve the key's shard after giving it away, or before it had arrived? Did the data and the \
+            duplicate table arrive together, exactly once? If the shard did not move, did a deposed leader answer \
+            a get, or was a write executed twice?
             """
         administrator = master.makeAdministrator()
     }
 
-    /// Begins to hold the servers to the rules, Raft's and Lab 4's.
+    /// Starts checking the invariants of Raft and of Lab 4.
     func followRules() {
         master.followRules()
         for group in groupNumbers {
@@ -119,25 +119,25 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         failIfClientsWait()
     }
 
-    /// Crashes all servers of all groups, and starts them again.
+    /// Crashes and restarts all servers of all groups.
     public func restartAll() {
         for group in groupNumbers { self[group].crashAll() }
         for group in groupNumbers { self[group].startAll() }
     }
 
-    /// The run: its network, its time, its randomness.
+    /// The run's network, clock and random numbers.
     public var world: World { master.world }
 
     /// The servers of a group.
     public subscript(group: Int) -> ReplicaGroup<Server> { groups[group]! }
 
-    /// A new client on a machine of its own.
+    /// Creates a client on its own machine.
     public func makeClient() -> KVClient<Clerk> { clients.make() }
 
-    /// Crashes a client's machine, and starts it again with a new clerk.
+    /// Crashes a client's machine and restarts it with a new clerk.
     public func restart(_ client: KVClient<Clerk>) -> KVClient<Clerk> { clients.restart(client) }
 
-    /// New clients whose shard master is another one, by which all shards belong to the first group.
+    /// Creates clients that use a second shard master, which assigns all shards to the first group.
     public func misledClients(_ count: Int) async throws -> [KVClient<Clerk>] {
         let other = MasterCluster<Master, MasterClerk>(
             size: 3, shards: ShardConfig.shardCount, world: world, letter: "N", administratorsLetter: "B")
@@ -153,39 +153,39 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         try await world.sleep(for: duration)
     }
 
-    /// A number from 0 up to, but not including, `bound`, from the test's own sequence.
+    /// Returns a random number in `0..<bound` from the test's own generator.
     public func random(below bound: Int) -> Int { world.random(below: bound) }
 
     // MARK: - Configurations
 
-    /// Lets groups join.
+    /// Adds groups to the configuration.
     public func join(_ groups: Int...) async throws { try await join(groups) }
 
-    /// Lets groups join.
+    /// Adds groups to the configuration.
     public func join(_ groups: [Int]) async throws {
         try await administrator.join(names(of: groups))
     }
 
-    /// Lets groups leave.
+    /// Removes groups from the configuration.
     public func leave(_ groups: Int...) async throws {
         try await leave(groups)
     }
 
-    /// Lets groups leave.
+    /// Removes groups from the configuration.
     public func leave(_ groups: [Int]) async throws {
         try await administrator.leave(groups)
     }
 
-    /// The shards that belong to a group by the latest configuration.
+    /// Returns the shards that a group owns in the latest configuration.
     public func shards(of group: Int) async throws -> [Int] {
         let shards = try await administrator.query().shards
         return shards.indices.filter { shards[$0] == group }
     }
 
-    /// The shard of a key that is a number, as `fill` uses them.
+    /// Returns the shard of a numeric key, such as those that `fill` writes.
     public func shard(of key: Int) -> Int { ShardConfig().shard(of: "\(key)") }
 
-    /// Waits, for at most about two seconds, until every group that is there has come to the latest configuration.
+    /// Waits up to about two seconds until every present group has applied the latest configuration.
     public func settle() async throws {
         let latest = try await administrator.query()
         for _ in 0..<100 where latest.groups.keys.contains(where: { reached(by: $0) < latest.number }) {
@@ -193,23 +193,23 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         }
     }
 
-    /// What stands in a configuration about groups.
+    /// The server names of these groups, in the form that a join takes.
     func names(of groups: [Int]) -> [Int: [String]] {
         Dictionary(uniqueKeysWithValues: groups.map { ($0, self[$0].names) })
     }
 
-    /// A number that changes whenever there is a new configuration, or a group gets on.
+    /// A number that changes whenever a configuration is added or a group makes progress.
     var progress: Int { rules.progress + master.latestNumber }
 
-    /// The latest configuration that a group was seen in.
+    /// Returns the newest configuration number observed in a group.
     public func reached(by group: Int) -> Int { rules.reached(by: group) }
 
-    /// Where the log of a server of a group ends, or ended when it crashed.
+    /// Returns the last log index of a group's server, or its last index before it crashed.
     public func lastIndex(of server: Int, in group: Int) -> Int { raftRules[group]?.lastSeen(server).lastIndex ?? 0 }
 
     // MARK: - The network
 
-    /// Cuts or mends all links from some machines to others, in this direction only.
+    /// Cuts or restores all links from some machines to others, in that direction only.
     public func setLinks(from senders: [Int], to receivers: [Int], areUp: Bool) {
         for sender in senders {
             for receiver in receivers where receiver != sender {
@@ -218,13 +218,13 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         }
     }
 
-    /// Cuts or mends all links between some machines and others.
+    /// Cuts or restores all links between two sets of machines.
     public func setLinksBetween(_ some: [Int], _ others: [Int], areUp: Bool) {
         setLinks(from: some, to: others, areUp: areUp)
         setLinks(from: others, to: some, areUp: areUp)
     }
 
-    /// Makes messages from some machines to others take so long; nil for as long as usual.
+    /// Sets the latency from some machines to others; nil restores the usual latency.
     public func setLatency(_ latency: Duration?, from senders: [Int], to receivers: [Int]) {
         for sender in senders {
             for receiver in receivers {
@@ -233,12 +233,12 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         }
     }
 
-    /// The numbers of the machines of some groups.
+    /// Returns the machine numbers of these groups' servers.
     public func machines(of groups: [Int]) -> [Int] { groups.flatMap { self[$0].numbers } }
 
-    // MARK: - Rules
+    // MARK: - Invariants
 
-    /// A server has sent something in the step that is over, so what it has by now counts.
+    /// Inspects a server that sent a message in the step that has just ended, since its state is now visible to others.
     private func didSend(_ server: Int, of group: Int) {
         let servers = self[group]
         guard let state = servers.look(at: server, { $0.inspect() }) else { return }

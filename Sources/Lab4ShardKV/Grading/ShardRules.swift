@@ -4,29 +4,29 @@ import Lab3KVRaftGrading
 import Lab4ShardMasterGrading
 import LabKit
 
-/// What must hold of the groups of Lab 4B at every moment: each takes the configurations one by one and in order, and
-/// no two of them serve a shard at the same time.
+/// The invariants of Lab 4B: each group applies the configurations one at a time and in order, and no two groups serve
+/// a shard at the same time.
 struct ShardRules: Sendable {
-    /// What a server was last seen to have: most looks find nothing new.
+    /// A server's state when it was last inspected. Most inspections find no change.
     private struct Sight: Equatable {
         let number: Int
         let serves: [Int]
     }
 
-    /// Whether what stays with a group is served without a pause (challenge 2).
+    /// Whether a group must serve the shards that it keeps without interruption (challenge 2).
     var demandsService = false
     private var sights: [Int: Sight] = [:]
-    /// The latest configuration that any server of a group was seen to be in.
+    /// The newest configuration number observed on any server of a group.
     private var reached: [Int: Int] = [:]
-    /// The group that was last seen to begin to serve each shard.
+    /// The group that most recently started to serve each shard.
     private var holders: [Int: Int] = [:]
     /// Findings that leave this state consistent, so that a run can go on after them.
     private var findings: [LabFailure] = []
 
-    /// How often a group has come to another configuration, or begun to serve a shard: what goes on changes it.
+    /// How often a group has applied a configuration or started to serve a shard.
     private(set) var progress = 0
 
-    /// The latest configuration that any server of a group was seen to be in.
+    /// The newest configuration number observed on any server of a group.
     func reached(by group: Int) -> Int { reached[group] ?? 0 }
 
     /// Returns what was found, but not thrown, since the last call.
@@ -35,14 +35,14 @@ struct ShardRules: Sendable {
         return findings
     }
 
-    /// Looks at a server that has just sent something.
+    /// Checks a server that has just sent a message.
     /// - Parameters:
     ///   - server: the number of its machine.
     ///   - name: the machine's name.
     ///   - group: its group.
-    ///   - state: what it has.
-    ///   - configurations: all that are known; what the server has is added.
-    /// - Returns: the shards that have arrived at its group.
+    ///   - state: the state that it reports.
+    ///   - configurations: the known configurations, to which the server's is added.
+    /// - Returns: the shards that have just arrived at its group.
     mutating func look(
         at server: Int, _ name: String, of group: Int, _ state: ShardKVState, _ configurations: inout ConfigurationLog
     ) throws(LabFailure) -> [Int] {
@@ -69,7 +69,7 @@ struct ShardRules: Sendable {
     private mutating func checkConfiguration(
         _ config: ShardConfig, _ server: Int, _ name: String, _ group: Int, _ configurations: inout ConfigurationLog
     ) throws(LabFailure) {
-        // Before its first configuration a server knows nothing, not even how many shards there are.
+        // Before its first configuration, a server does not even know the number of shards.
         if config.number > 0 {
             try configurations.record(config, seenAt: [server], by: name)
         }
@@ -79,12 +79,12 @@ struct ShardRules: Sendable {
                 LabFailure(
                     .configurationSkipped, nodes: [server], index: config.number,
                     message: """
-                        \(name) is in configuration \(config.number), but the latest that any server of \
-                        group \(group) was in before is number \(before): the group has skipped one.
+                        \(name) is in configuration \(config.number), but no server of group \(group) had been beyond \
+                        configuration \(before), so the group has skipped one.
                         """,
                     question: """
-                        Shards may move in every configuration, and each must be handed over by who had it before: \
-                        does the group ask for the next one, or for the latest? And does each go through the log?
+                        Does the group ask for the next configuration instead of the latest? Does every configuration \
+                        go through the log?
                         """))
         }
         if config.number > before {
@@ -103,17 +103,16 @@ struct ShardRules: Sendable {
         throw LabFailure(
             .foreignShard, nodes: [server], index: config.number,
             message: """
-                \(name) serves shard \(shard) in configuration \(config.number), in which it belongs \
-                to \(owner == ShardConfig.nobody ? "nobody" : "group \(owner)").
+                \(name) serves shard \(shard) in configuration \(config.number), which assigns that shard to \
+                \(owner == ShardConfig.nobody ? "no group" : "group \(owner)").
                 """,
             question: """
-                A shard that was given away stops to be served with the very command that brings the configuration: \
-                what would become of a write that is acknowledged after its copy was sent? And do the configuration \
-                and the shards come back together from a snapshot?
+                Does the group stop serving a shard in the same command that applies the new configuration? Does a \
+                snapshot restore the configuration and the shards together?
                 """)
     }
 
-    /// A shard that was served before, and belongs to the group in all configurations since, is still served.
+    /// Checks that a group still serves a shard that it served before and has owned ever since.
     private mutating func checkService(
         from former: Sight, to sight: Sight, _ server: Int, _ name: String, _ group: Int,
         _ configurations: ConfigurationLog
@@ -126,16 +125,14 @@ struct ShardRules: Sendable {
             LabFailure(
                 .stoppedServing, nodes: [server], index: sight.number,
                 message: """
-                    \(name) served shard \(shard) in configuration \(former.number), and doesn't in number \
-                    \(sight.number), though it has belonged to its group all the time (challenge 2).
+                    \(name) served shard \(shard) in configuration \(former.number) but does not serve it in \
+                    configuration \(sight.number), although its group has owned the shard throughout (challenge 2).
                     """,
-                question: """
-                    A new configuration concerns the shards whose owner changes: what does the group do with the others?
-                    """))
+                question: "Does a new configuration affect only the shards whose owner changes?"))
     }
 
-    /// The group that had a shard before must have come to the configuration that took it away: until then it goes on
-    /// serving it.
+    /// Checks that a shard's previous owner has applied the configuration that takes the shard away. Until then, that
+    /// group still serves it.
     private func checkFormerOwner(
         of shard: Int, in config: ShardConfig, _ server: Int, _ name: String, _ group: Int,
         _ configurations: ConfigurationLog
@@ -148,14 +145,14 @@ struct ShardRules: Sendable {
                 throw LabFailure(
                     .twoGroupsServe, nodes: [server], index: config.number,
                     message: """
-                        \(name) serves shard \(shard) in configuration \(config.number), but group \
-                        \(owner), which had it until number \(number), has only come to number \(reached(by: owner)) \
-                        and goes on serving it.
+                        \(name) serves shard \(shard) in configuration \(config.number), but group \(owner), which \
+                        owned it until configuration \(number), has only reached configuration \(reached(by: owner)) \
+                        and still serves it.
                         """,
                     question: """
-                        A shard is served when it has arrived, and who had it sends it when it has stopped serving it: \
-                        who told this group that it may begin, and with which data? Does it still know who had the \
-                        shard after a restart, and after a snapshot?
+                        Does the new owner wait for the shard's data? Does the old owner send the data only after it \
+                        has stopped serving the shard? Does a group still know a shard's previous owner after a \
+                        restart or a snapshot?
                         """)
             }
             number -= 1

@@ -1,6 +1,6 @@
 import LabKit
 
-/// What a solution to Lab 4 consists of, as one type.
+/// The four types of a solution to Lab 4, bundled as one.
 ///
 /// ```swift
 /// enum Lab4: ShardedSolution {

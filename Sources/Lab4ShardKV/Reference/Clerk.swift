@@ -2,11 +2,11 @@ import Lab3KVRaft
 import Lab4ShardMaster
 import LabKit
 
-/// A client's way to the sharded key/value service. It remembers the latest configuration that it has seen, and asks
-/// the shard master for a newer one when the group that should have a key's shard doesn't.
+/// The client side of the sharded key/value service. It caches the latest configuration that it has seen, and asks the
+/// shard master for a newer one when a group refuses a key or does not reply.
 public actor Clerk: ShardKVClerk {
-    /// How long to wait when there is no newer configuration: the shard may be on its way, or the group elects a
-    /// leader.
+    /// The pause before a retry if there is no newer configuration. The shard may be in transit, or the group may be
+    /// electing a leader.
     private static let pause = Duration.milliseconds(50)
 
     /// The client's machine.
@@ -16,7 +16,7 @@ public actor Clerk: ShardKVClerk {
     private let id: UInt64
     private var sequence = 0
     private var config = ShardConfig()
-    /// The groups that were asked before, with who leads each.
+    /// The groups that this clerk has called, each with its last known leader.
     private var groups: [Int: ServerGroup] = [:]
 
     /// Creates a clerk.
@@ -27,7 +27,7 @@ public actor Clerk: ShardKVClerk {
         id = node.random.next()
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or an empty string if the key was never written.
     public func get(_ key: String) async throws -> String {
         try await execute(.get(key: key))
     }
@@ -37,14 +37,14 @@ public actor Clerk: ShardKVClerk {
         _ = try await execute(.put(key: key, value: value))
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         _ = try await execute(.append(key: key, value: value))
     }
 
     private func execute(_ command: KeyValueStore.Command) async throws -> String {
         sequence += 1
-        // The same number whichever group is asked: a shard brings along what was executed on it.
+        // Every group gets the same sequence number, because a shard's duplicate table moves with the shard.
         let request = ShardKVRequest(request: ClientRequest(client: id, sequence: sequence, command: command))
         while true {
             if case .value(let value) = await servers(of: command.key)?.ask(request) { return value }
@@ -55,7 +55,7 @@ public actor Clerk: ShardKVClerk {
         }
     }
 
-    /// The group that has a key's shard; nil if nobody has it.
+    /// Returns the group that owns a key's shard, or nil if the shard has no owner.
     private func servers(of key: String) -> ServerGroup? {
         let group = config.shards[config.shard(of: key)]
         guard let names = config.groups[group] else { return nil }

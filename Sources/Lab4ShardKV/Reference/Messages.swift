@@ -1,14 +1,14 @@
 import Lab3KVRaft
 import LabKit
 
-/// "Do this for me": what a clerk sends a server of the group that has the key's shard.
+/// The RPC that a clerk sends to a server of the group that owns the key's shard.
 struct ShardKVRequest: RPC {
     var request: ClientRequest<KeyValueStore.Command>
 
     typealias Reply = ServerReply<ShardStore.Response>
 }
 
-/// "This shard is yours": what the group that had it sends the one that it belongs to from a configuration on.
+/// The RPC with which a shard's previous owner sends the shard to the group that owns it from `configuration` on.
 struct HandOver: RPC {
     var shard: Int
     var configuration: Int

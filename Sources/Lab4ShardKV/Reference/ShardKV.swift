@@ -5,26 +5,26 @@ import LabKit
 
 /// A server of one group of the sharded key/value service.
 ///
-/// While clients are answered, the leader asks the shard master for the next configuration, and hands over the shards
-/// that belong to others by now. What is decided is decided in `ShardStore`, in the log's order, so that a new leader
-/// goes on where the old one stopped.
+/// Besides answering clients, the leader polls the shard master for the next configuration, and hands over the shards
+/// that now belong to other groups. `ShardStore` makes every decision, in log order, so a new leader can continue where
+/// the old one stopped.
 public actor ShardKV: ShardKVServer {
-    /// How often the leader looks whether there is a new configuration, or a shard to hand over.
+    /// How often the leader checks for a new configuration and for shards to hand over.
     private static let check = Duration.milliseconds(50)
-    /// How often the others look whether they lead by now.
+    /// How often a follower checks whether it has become the leader.
     private static let leadershipCheck = Duration.milliseconds(100)
 
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
     private let replica: Replica<ShardStore>
     private let master: Lab4ShardMaster.Clerk
     private let connect: Connect
-    /// The term in which this server has led and executed a command.
+    /// The last term in which this server, as the leader, executed a command of its own.
     private var termOfFirstCommand = 0
-    /// The shards that are on their way to their new group.
+    /// The shards for which a hand-over is in progress.
     private var underWay: Set<Int> = []
 
-    /// Creates a server, new or restarted: what it had saved is on its node's disk.
+    /// Creates a server. After a restart, its saved state is on the node's disk.
     public init(
         node: Node, peers: [Peer], me: Int, maxRaftState: Int?, group: Int, masters: [Peer],
         connect: @escaping Connect
@@ -35,10 +35,10 @@ public actor ShardKV: ShardKVServer {
         master = Lab4ShardMaster.Clerk(node: node, servers: masters)
     }
 
-    /// The Raft server inside.
+    /// The server's Raft instance.
     public nonisolated var raft: Raft { replica.raft }
 
-    /// The server's life.
+    /// Serves clerks, follows the configurations and moves shards until the machine crashes.
     public func run() async throws {
         node.serve(ShardKVRequest.self) { await self.replica.execute(.client($0.request)) }
         node.serve(HandOver.self) { await self.receive($0) }
@@ -49,9 +49,9 @@ public actor ShardKV: ShardKVServer {
         }
     }
 
-    /// A look inside, for checks.
+    /// Reports the server's state to the graders.
     public func inspect() -> ShardKVState {
-        // The replica lives on the same node, so nothing of it runs while this does.
+        // The replica runs on the same node, so none of its code can run during this call.
         replica.assumeIsolated { replica in
             let store = replica.machine
             return ShardKVState(
@@ -62,8 +62,7 @@ public actor ShardKV: ShardKVServer {
 
     // MARK: - Leading
 
-    /// What the leader does for the group, again and again; each shard is handed over by itself, so that a group that
-    /// doesn't answer holds up no other.
+    /// The leader's periodic work. Each hand-over runs in its own task, so a group that does not reply delays no other.
     private func lead() async throws {
         try await withThrowingDiscardingTaskGroup { handOvers in
             while true {
@@ -82,9 +81,11 @@ public actor ShardKV: ShardKVServer {
         }
     }
 
-    /// Whether this server leads, and has executed what earlier leaders committed. A new leader can't commit their
-    /// entries before one of its own (section 5.4.2 of the Raft paper); and if one of those is what all groups wait
-    /// for, a shard that has arrived, no client would ever bring it another.
+    /// Returns whether this server is the leader and has executed everything that earlier leaders committed.
+    ///
+    /// A new leader cannot commit older entries until it commits one of its own (section 5.4.2 of the Raft paper). If
+    /// one of those entries installs a shard that other groups are waiting for, no client may ever send the new entry
+    /// that is needed. The leader therefore submits a no-op.
     private func leadsUpToDate() async -> Bool {
         let (term, isLeader) = await replica.raft.status()
         guard isLeader else { return false }
@@ -92,7 +93,7 @@ public actor ShardKV: ShardKVServer {
         return term == termOfFirstCommand
     }
 
-    /// Takes the next configuration, if there is one and all shards of the one before have arrived.
+    /// Submits the next configuration, if it exists and all shards of the current one have arrived.
     private func followConfigurations(after store: ShardStore) async {
         guard store.isComplete, let next = await master.configuration(store.configuration.number + 1) else { return }
         _ = await replica.execute(.configure(next))
@@ -100,7 +101,7 @@ public actor ShardKV: ShardKVServer {
 
     // MARK: - Moving shards
 
-    /// Tries once to hand over a shard; forgets it when the other group has it.
+    /// Makes one attempt to hand over a shard, and deletes the shard once the other group has it.
     private func handOver(_ shard: Int, _ departure: ShardStore.Departure) async {
         defer { underWay.remove(shard) }
         let servers = ServerGroup(departure.servers.map(connect))
@@ -110,9 +111,9 @@ public actor ShardKV: ShardKVServer {
         _ = await replica.execute(.forget(shard: shard, configuration: departure.configuration))
     }
 
-    /// Takes a shard that belongs to this group.
+    /// Installs a shard that another group hands over.
     private func receive(_ request: HandOver) async -> HandOver.Reply {
-        // The group may not know yet that the shard is its own: then the other asks again.
+        // This group may not have applied that configuration yet. In that case, the sender retries later.
         guard await replica.machine.configuration.number >= request.configuration else { return .notLeader }
         return await replica.execute(
             .install(shard: request.shard, configuration: request.configuration, contents: request.contents))

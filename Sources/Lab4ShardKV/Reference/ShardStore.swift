@@ -1,40 +1,40 @@
 import Lab3KVRaft
 import LabKit
 
-/// One shard: Lab 3's store with the table of what was executed on it. Both move together, so a command that was
-/// executed by the group that had the shard before isn't executed again by the next.
+/// One shard: Lab 3's store together with its duplicate table. They move together, so the new owner does not repeat a
+/// command that the previous owner executed.
 typealias Shard = ExactlyOnce<KeyValueStore>
 
-/// The state machine of one group: the shards it has, and those it has given away but not yet handed over.
+/// The state machine of one group: the shards that it holds, and those that it has lost but not yet handed over.
 ///
-/// A shard that changes its group in a configuration stops to be served when the old group executes that configuration,
-/// and begins to be served when the new group executes the command by which it arrives. In between nobody serves it,
-/// and both groups go on with all others.
+/// The old owner stops serving a shard when it executes the configuration that reassigns the shard. The new owner
+/// starts to serve it when it executes the command that installs it. In between, no group serves that shard, but both
+/// groups keep serving their other shards.
 struct ShardStore: StateMachine {
     enum Command: Codable, Sendable {
-        /// What a client asks.
+        /// A client's command.
         case client(ClientRequest<KeyValueStore.Command>)
-        /// The next configuration.
+        /// Applies the next configuration.
         case configure(ShardConfig)
-        /// A shard that became this group's in a configuration has come from the group that had it.
+        /// Installs a shard that this group gained in `configuration`.
         case install(shard: Int, configuration: Int, contents: Shard)
-        /// A shard that was given away in a configuration has arrived where it belongs.
+        /// Deletes a shard that this group lost in `configuration`, now that the new owner has it.
         case forget(shard: Int, configuration: Int)
-        /// A leader's first command.
+        /// The no-op with which a leader begins its term.
         case nothing
     }
 
     enum Response: Codable, Sendable {
-        /// What a get found; empty for a put or an append.
+        /// The value for a get, and an empty string for a put or an append.
         case value(String)
-        /// The key's shard is not served here, or not yet.
+        /// The group does not serve the key's shard, or does not serve it yet.
         case wrongGroup
-        /// The shard is here.
+        /// The command has taken effect. For `install`, this means that the group has the shard.
         case accepted
     }
 
-    /// A shard that was given away. It is kept until the group that it belongs to now is known to have it: no crash on
-    /// either side, and no message that is lost, may lose it.
+    /// A shard that this group has lost. The group keeps it until the new owner is known to have it, so that no crash
+    /// or lost message can destroy it.
     struct Departure: Codable, Sendable {
         var configuration: Int
         var servers: [String]
@@ -43,16 +43,16 @@ struct ShardStore: StateMachine {
 
     private let group: Int
     private(set) var configuration = ShardConfig()
-    /// The shards that are served: they belong to this group, and are here.
+    /// The shards that this group owns and holds, and therefore serves.
     private(set) var served: [Int] = []
-    /// Whether every shard that belongs to this group is here. Only then does it take the next configuration, for who
-    /// hands over a shard must have it.
+    /// Whether the group holds every shard that it owns. Only then does it apply the next configuration, which may
+    /// require it to hand over any of them.
     private(set) var isComplete = true
-    /// The shards that are here, and not given to another group.
+    /// The shards that this group holds and has not given to another group.
     private var shards: [Int: Shard] = [:]
-    /// The shards that are to be handed over.
+    /// The shards that are waiting to be handed over.
     private(set) var departures: [Int: Departure] = [:]
-    /// Who was the last to be given each shard. A shard that belongs to nobody for a while stays with that group.
+    /// The most recent owner of each shard. While a shard has no owner, its data stays with that group.
     private var holders: [Int] = []
 
     /// - Parameter group: the group's number.
@@ -60,7 +60,7 @@ struct ShardStore: StateMachine {
         self.group = group
     }
 
-    /// How many entries the duplicate tables have.
+    /// The total number of entries in the duplicate tables.
     var duplicateTableEntries: Int { shards.values.reduce(0) { $0 + $1.duplicateTableEntries } }
 
     // MARK: - Commands
@@ -83,7 +83,7 @@ struct ShardStore: StateMachine {
         }
     }
 
-    /// What a client, or the group that hands over a shard, asks a second time.
+    /// Returns the result of a client command or a hand-over that has already been executed.
     func earlierResponse(to command: Command) -> Response? {
         switch command {
         case .client(let request):
@@ -95,9 +95,9 @@ struct ShardStore: StateMachine {
         }
     }
 
-    /// Whether a shard that became this group's in a configuration has not arrived.
+    /// Returns whether a shard that this group gains in configuration `number` has not arrived yet.
     private func awaits(_ shard: Int, of number: Int) -> Bool {
-        // Who awaits a shard takes no later configuration: whatever belongs to an earlier one has arrived.
+        // A group applies no later configuration while it awaits a shard, so all shards of earlier ones have arrived.
         number > configuration.number
             || number == configuration.number && configuration.shards[shard] == group && shards[shard] == nil
     }
@@ -127,7 +127,7 @@ struct ShardStore: StateMachine {
     private mutating func install(_ shard: Int, of number: Int, _ contents: Shard) {
         guard number == configuration.number, awaits(shard, of: number) else { return }
         shards[shard] = contents
-        // It has come back: so it had arrived there, even if we were never told.
+        // The shard has come back, so the earlier hand-over succeeded, even if its acknowledgement was lost.
         departures[shard] = nil
         updateServed()
     }

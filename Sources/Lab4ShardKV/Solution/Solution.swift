@@ -1,10 +1,10 @@
-// All that graders know of a solution. They import this module, not the solution's own, so that whatever else is public
-// there, an operator or a member of Int, changes nothing of what graders say.
+// The only names of a solution that the graders see. They import this module instead of the solution's own, so that
+// other public declarations there, such as an operator or an extension of Int, cannot affect a verdict.
 
 import Lab4ShardKV
 
-/// The servers under test.
+/// The server under test.
 public typealias ShardKV = Lab4ShardKV.ShardKV
 
-/// Their clients.
+/// The clerk under test.
 public typealias Clerk = Lab4ShardKV.Clerk

@@ -1,41 +1,43 @@
-/// Which group of servers has which shard: one in the sequence of configurations that the shard master keeps.
+/// An assignment of shards to groups of servers. The shard master keeps a numbered sequence of these configurations.
 ///
 /// ```swift
-/// let config = ShardConfig(number: 1, shards: Array(repeating: 100, count: 10), groups: [100: ["S100.0", "S100.1"]])
+/// let config = ShardConfig(
+///     number: 1, shards: Array(repeating: 100, count: 10), groups: [100: ["S100.0", "S100.1"]])
 /// let owner = config.shards[config.shard(of: "x")]
 /// ```
 public struct ShardConfig: Codable, Sendable, Equatable {
-    /// How many shards the labs have.
+    /// The default number of shards.
     public static let shardCount = 10
 
-    /// Stands for no group in `shards`. Real groups have larger numbers.
+    /// The value in `shards` that means "no group". Real groups have larger numbers.
     public static let nobody = 0
 
-    /// Its place in the sequence. Number 0 is the configuration without groups, before anybody joined.
+    /// The configuration's index in the sequence. Configuration 0 has no groups.
     public var number: Int
-    /// For each shard the group that has it, or `nobody`.
+    /// The group that owns each shard, or `ShardConfig.nobody`.
     public var shards: [Int]
-    /// The groups, and the names of each one's servers; `connect` makes a peer of a name.
+    /// The names of each group's servers. `connect` turns a name into a peer.
     public var groups: [Int: [String]]
 
     /// Creates a configuration.
     /// - Parameters:
-    ///   - number: its place in the sequence.
-    ///   - shards: for each shard the group that has it.
-    ///   - groups: the groups, and the names of each one's servers.
+    ///   - number: the configuration's index in the sequence.
+    ///   - shards: the group that owns each shard.
+    ///   - groups: the names of each group's servers.
     public init(number: Int, shards: [Int], groups: [Int: [String]]) {
         self.number = number
         self.shards = shards
         self.groups = groups
     }
 
-    /// Creates the configuration before anybody joined.
-    /// - Parameter shards: how many shards there are.
+    /// Creates configuration 0, which has no groups.
+    /// - Parameter shards: the number of shards.
     public init(shards: Int = shardCount) {
         self.init(number: 0, shards: Array(repeating: Self.nobody, count: shards), groups: [:])
     }
 
-    /// The shard that a key belongs to; for keys of one letter its code modulo the number of shards, as at MIT.
+    /// Returns the shard of a key. For a key of one letter, this is the letter's code modulo the number of shards, as
+    /// at MIT.
     public func shard(of key: String) -> Int {
         let hash = key.utf8.reduce(0 as UInt) { $0 &* 31 &+ UInt($1) }
         return Int(hash % UInt(shards.count))

@@ -1,4 +1,4 @@
-/// Lab 4A's contract: one server of the shard master, a replicated service that keeps the sequence of configurations.
+/// The server side of Lab 4A: one server of the shard master, a replicated service that keeps the configurations.
 ///
 /// ```swift
 /// public actor ShardMaster: ShardMasterServer {
@@ -11,39 +11,40 @@
 /// }
 /// ```
 public protocol ShardMasterServer: RaftService {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a server. After a restart, its saved state is on `node.disk`.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers of the shard master, in the same order everywhere; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - shards: how many shards there are.
+    ///   - node: the machine that this server runs on.
+    ///   - peers: all servers of the shard master, in the same order on every server; `peers[me]` is this server.
+    ///   - me: this server's index in `peers`.
+    ///   - shards: the number of shards.
     init(node: Node, peers: [Peer], me: Int, shards: Int)
 
-    /// A look inside, for checks.
+    /// Reports the server's state to the graders.
     func inspect() -> ShardMasterState
 
-    /// Divides the shards among groups: as evenly as possible, moving as few as possible. Every replica must come to
-    /// the same result, so it may not depend on the order in which a dictionary happens to list its keys.
+    /// Divides the shards among the groups as evenly as possible, and moves as few shards as possible.
+    ///
+    /// Every replica must compute the same result, so it must not depend on the order of a dictionary's keys.
     /// - Parameters:
-    ///   - shards: for each shard who has it now: one of the groups, one that has left, or `ShardConfig.nobody`.
-    ///   - groups: the groups there are now, and the names of each one's servers.
-    /// - Returns: for each shard who shall have it; `ShardConfig.nobody` for all if there are no groups.
+    ///   - shards: the current owner of each shard: a present group, a group that has left, or `ShardConfig.nobody`.
+    ///   - groups: the present groups, with the names of their servers.
+    /// - Returns: the new owner of each shard. If there are no groups, every owner is `ShardConfig.nobody`.
     static func rebalanced(_ shards: [Int], among groups: [Int: [String]]) -> [Int]
 }
 
-/// What a server of the shard master has, as far as it has executed the log.
+/// The state of a shard master's server after the commands that it has executed.
 public struct ShardMasterState: Sendable, Equatable {
-    /// All configurations, from number 0 on.
+    /// All configurations, starting with number 0.
     public var configurations: [ShardConfig]
-    /// How many entries its duplicate table has.
+    /// The number of entries in the duplicate table.
     public var duplicateTableEntries: Int
-    /// How many requests wait in it for an answer.
+    /// The number of requests that are waiting for a result.
     public var waitingRequests: Int
 
     /// - Parameters:
-    ///   - configurations: all configurations, from number 0 on.
-    ///   - duplicateTableEntries: how many entries its duplicate table has.
-    ///   - waitingRequests: how many requests wait in it for an answer.
+    ///   - configurations: all configurations, starting with number 0.
+    ///   - duplicateTableEntries: the number of entries in the duplicate table.
+    ///   - waitingRequests: the number of requests that are waiting for a result.
     public init(configurations: [ShardConfig], duplicateTableEntries: Int, waitingRequests: Int) {
         self.configurations = configurations
         self.duplicateTableEntries = duplicateTableEntries
@@ -51,8 +52,10 @@ public struct ShardMasterState: Sendable, Equatable {
     }
 }
 
-/// Lab 4A's other half: an administrator's way to the shard master. Each call is answered when it took effect, once; a
-/// clerk does one thing after the other, and tries again until it has an answer.
+/// The client side of Lab 4A, which administrators use.
+///
+/// A clerk performs one call at a time and retries it until it has an answer. Each call takes effect exactly once,
+/// before it returns.
 ///
 /// ```swift
 /// public actor Clerk: ShardMasterClerk {
@@ -67,29 +70,29 @@ public struct ShardMasterState: Sendable, Equatable {
 public protocol ShardMasterClerk: NodeActor {
     /// Creates a clerk.
     /// - Parameters:
-    ///   - node: the machine it runs on.
+    ///   - node: the machine that the clerk runs on.
     ///   - servers: the shard master's servers, in any order.
     init(node: Node, servers: [Peer])
 
-    /// Adds groups, and divides the shards anew.
-    /// - Parameter groups: the new groups, and the names of each one's servers.
-    /// - Throws: `CancellationError` when the machine crashes; it may have taken effect or not.
+    /// Adds groups, and rebalances the shards.
+    /// - Parameter groups: the new groups, with the names of their servers.
+    /// - Throws: `CancellationError` if the machine crashes. The join may or may not have taken effect.
     func join(_ groups: [Int: [String]]) async throws
 
-    /// Removes groups, and divides their shards among the others.
+    /// Removes groups, and rebalances the shards among the others.
     /// - Parameter groups: the groups that leave.
-    /// - Throws: `CancellationError` when the machine crashes; it may have taken effect or not.
+    /// - Throws: `CancellationError` if the machine crashes. The leave may or may not have taken effect.
     func leave(_ groups: [Int]) async throws
 
-    /// Gives one shard to a group, whatever that does to the balance; the next join or leave divides anew.
+    /// Assigns one shard to a group without rebalancing. The next join or leave rebalances.
     /// - Parameters:
     ///   - shard: the shard.
-    ///   - group: who shall have it.
-    /// - Throws: `CancellationError` when the machine crashes; it may have taken effect or not.
+    ///   - group: its new owner.
+    /// - Throws: `CancellationError` if the machine crashes. The move may or may not have taken effect.
     func move(shard: Int, to group: Int) async throws
 
-    /// The configuration of this number.
-    /// - Parameter number: its number; -1, or one that is too large, for the latest.
-    /// - Throws: `CancellationError` when the machine crashes.
+    /// Returns a configuration.
+    /// - Parameter number: the configuration's number. For -1 or a number that is too large, the result is the latest.
+    /// - Throws: `CancellationError` if the machine crashes.
     func query(_ number: Int) async throws -> ShardConfig
 }

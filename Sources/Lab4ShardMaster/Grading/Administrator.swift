@@ -3,12 +3,11 @@ import Lab2RaftGrading
 import Lab3KVRaftGrading
 import LabKit
 
-/// An administrator of the shard master: does one thing after the other, and what it asks and hears is held to the
-/// rules.
+/// An administrator of the shard master. It performs one request at a time, and the grader checks every result.
 public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// The number of its machine.
+    /// The number of the administrator's machine.
     public let machineNumber: Int
     private let clerk: Clerk
     let platform: SimulatedPlatform
@@ -30,7 +29,7 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
     }
 
     /// Adds groups.
-    /// - Parameter groups: the groups, and the names of each one's servers.
+    /// - Parameter groups: the groups, with the names of their servers.
     public func join(_ groups: [Int: [String]]) async throws {
         try await request(.join(groups)) { try await $0.join(groups) }
     }
@@ -40,7 +39,7 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         try await request(.leave(groups)) { try await $0.leave(groups) }
     }
 
-    /// Gives a shard to a group.
+    /// Assigns a shard to a group.
     public func move(shard: Int, to group: Int) async throws {
         try await request(.move(shard: shard, group: group)) { try await $0.move(shard: shard, to: group) }
     }
@@ -57,13 +56,13 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         try configurations.log.end(number, request, since: since)
     }
 
-    /// The latest configuration.
+    /// Returns the latest configuration.
     @discardableResult
     public func query() async throws -> ShardConfig {
         try await answer(to: nil)
     }
 
-    /// The configuration of a number.
+    /// Returns the configuration with this number.
     @discardableResult
     public func query(_ number: Int) async throws -> ShardConfig {
         try await answer(to: number)

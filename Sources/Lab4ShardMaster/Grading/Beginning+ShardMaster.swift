@@ -3,16 +3,16 @@ import Lab2RaftGrading
 import Lab3KVRaftGrading
 
 extension Beginning {
-    /// Nobody executes what administrators ask.
+    /// No administrator's request has been executed.
     package static let shardMaster = Beginning(
-        part: "Lab 4A", fact: "there is no configuration yet but number 0",
+        part: "Lab 4A", fact: "there is no configuration yet except number 0",
         place: "begin with handle(_:) in Lab4ShardMaster/ShardMaster.swift",
         advice:
-            "which has a command committed, as in Lab 3, and with ConfigurationHistory, which executes it")
+            "which should commit a command as in Lab 3, and with ConfigurationHistory, which should execute it")
 }
 
 extension MasterCluster {
-    /// In which parts something is written: what has happened that can't happen without them.
+    /// The parts that the solution has begun, judging by events that could not happen without them.
     package var begun: Set<Beginning> {
         world.begunParts.union(configurations.log.latest.number > 0 ? [.log, .service, .shardMaster] : [])
     }

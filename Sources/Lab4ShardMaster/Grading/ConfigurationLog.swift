@@ -3,17 +3,18 @@ import Lab2RaftGrading
 import Lab3KVRaftGrading
 import LabKit
 
-/// All configurations that anybody was ever seen to have, held to the rules of Lab 4A: they form one sequence; each
-/// follows from the one before by one request, executed once; and shards are divided evenly, moving as few as possible.
+/// Every configuration observed in a run, checked against the invariants of Lab 4A.
+///
+/// The configurations form one sequence. Each follows from the previous one by one request, executed once, and a
+/// rebalancing is even and moves as few shards as possible.
 package struct ConfigurationLog: Sendable {
     private var known: [Int: ShardConfig] = [:]
-    /// What was asked and has not led to a configuration yet.
+    /// The requests that have not produced a configuration yet.
     private var outstanding: [Int: ShardRequest] = [:]
-    /// What has led to a configuration and was not answered yet.
+    /// The requests that have produced a configuration but have not returned yet.
     private var executed: [Int: ShardRequest] = [:]
     private var requestCount = 0
-    /// The number of the latest configuration that anybody must know: whoever asks for the latest gets this or a later
-    /// one.
+    /// The lowest configuration number that a query for the latest configuration may return.
     private(set) var floor = 0
     /// Findings that leave the log consistent, so that a run can go on after them.
     private var findings: [LabFailure] = []
@@ -22,10 +23,10 @@ package struct ConfigurationLog: Sendable {
         known[0] = ShardConfig(shards: shards)
     }
 
-    /// A configuration that was seen before.
+    /// A configuration that has already been observed.
     package subscript(number: Int) -> ShardConfig? { known[number] }
 
-    /// The latest configuration that anybody was seen to have.
+    /// The latest configuration observed so far.
     package var latest: ShardConfig { known[known.keys.max()!]! }
 
     /// Returns what was found, but not thrown, since the last call.
@@ -36,21 +37,21 @@ package struct ConfigurationLog: Sendable {
 
     // MARK: - Requests
 
-    /// An administrator asks for something.
-    /// - Returns: the request's number, by which its end is told.
+    /// Records the start of an administrator's request.
+    /// - Returns: the number to pass to `end`.
     mutating func begin(_ request: ShardRequest) -> Int {
         requestCount += 1
         outstanding[requestCount] = request
         return requestCount
     }
 
-    /// A request was answered as done: some configuration must show it.
+    /// Records that a request has returned, and checks that some configuration shows its effect.
     /// - Parameters:
-    ///   - since: `floor` when it began.
+    ///   - since: the value of `floor` when the request began.
     /// - Throws: `lostCommand`.
     mutating func end(_ number: Int, _ request: ShardRequest, since: Int) throws(LabFailure) {
-        // It leads to nothing more. Equal requests can't be told apart: if another one was taken for the cause of what
-        // this one has changed, that one is outstanding again.
+        // This request can have no further effect. Equal requests are indistinguishable, so if its change was
+        // attributed to another one, that one becomes outstanding again.
         executed[number] = nil
         if outstanding.removeValue(forKey: number) != nil,
             let twin = executed.keys.filter({ executed[$0] == request }).min()
@@ -68,24 +69,23 @@ package struct ConfigurationLog: Sendable {
         throw LabFailure(
             .lostCommand, index: latest.number,
             message: """
-                the \(request.descriptionWithServers) was answered as done, but no configuration from number \(since) \
-                to \(latest.number), the latest, shows it. The latest is \(describe(latest)).
+                the \(request.descriptionWithServers) returned, but no configuration from number \(since) to the \
+                latest, number \(latest.number), shows its effect. The latest is \(describe(latest)).
                 """,
-            question:
-                """
-                Is a clerk answered before its command is committed and executed? Does each change add a \
-                configuration? Is a new clerk's first command taken for a copy of another's? Does a leader find that \
-                there is nothing to do before it has executed all that is in its log?
+            question: """
+                Does the clerk return only after its command has been executed, and does each change add a \
+                configuration? Is a new clerk's first command mistaken for a duplicate? Does the leader decide that \
+                there is nothing to do before it has executed its whole log?
                 """
         )
     }
 
     // MARK: - Answers
 
-    /// A query was answered.
+    /// Checks the result of a query.
     /// - Parameters:
-    ///   - number: what was asked for; nil for the latest.
-    ///   - floor: `floor` when the query began.
+    ///   - number: the requested number; nil for the latest configuration.
+    ///   - floor: the value of `floor` when the query began.
     mutating func answer(_ config: ShardConfig, to number: Int?, since floor: Int, nodes: [Int]) throws(LabFailure) {
         try record(config, seenAt: nodes, by: "an answer")
         if let number, number <= floor {
@@ -93,43 +93,42 @@ package struct ConfigurationLog: Sendable {
             throw LabFailure(
                 .wrongValue, nodes: nodes, index: number,
                 message: """
-                    query(\(number)) was answered with configuration \(config.number), although there is a number \
-                    \(number).
+                    query(\(number)) returned configuration \(config.number), although configuration \(number) exists.
                     """,
-                question: "Which configuration does a number stand for, and which do -1 and numbers that are too large?"
+                question: "Does a query return the latest configuration only for -1 and for numbers that are too large?"
             ).citing("4A.4")
         }
         guard config.number >= floor else {
             let stale = """
-                was answered with configuration \(config.number), although number \(floor) was known before the query \
+                returned configuration \(config.number), although configuration \(floor) existed before the query \
                 began.
                 """
             if let number {
                 throw LabFailure(
                     .wrongValue, nodes: nodes, index: config.number,
-                    message: "query(\(number)), for which there is no configuration yet, \(stale)",
-                    question: "Which configuration does -1 stand for, and which a number that is too large?"
+                    message: "query(\(number)), whose number has no configuration yet, \(stale)",
+                    question: "Does a query return the latest configuration for -1 and for a number that is too large?"
                 ).citing("4A.4")
             }
             throw LabFailure(
                 .notLinearizable, nodes: nodes, index: config.number, section: "8",
                 message: "a query for the latest configuration \(stale)",
                 question: """
-                    Does a query go through the log, or does a server answer it that was deposed and doesn't know it, \
-                    or one that leads since a moment ago and has not executed all that is committed?
+                    Does every such query go through the log? Could a deposed leader have answered it, or a new leader \
+                    that had not executed all committed entries?
                     """
             ).citing("4A.5")
         }
         self.floor = max(self.floor, config.number)
     }
 
-    // MARK: - Rules
+    // MARK: - Invariants
 
-    /// A configuration was seen.
+    /// Records and checks an observed configuration.
     /// - Parameters:
     ///   - config: the configuration.
     ///   - nodes: the machines that have it.
-    ///   - source: where it was seen, to begin "… shows configuration 7".
+    ///   - source: where it was observed; this begins the message "… shows configuration 7".
     package mutating func record(
         _ config: ShardConfig, seenAt nodes: [Int], by source: @autoclosure () -> String
     ) throws(LabFailure) {
@@ -139,12 +138,12 @@ package struct ConfigurationLog: Sendable {
             throw LabFailure(
                 .configurationsDiffer, nodes: nodes, index: config.number,
                 message: """
-                    \(source()) shows configuration \(config.number) as \(describe(config)), but before it was \
+                    \(source()) shows configuration \(config.number) as \(describe(config)), but earlier it was \
                     \(describe(other)).\(serversThatDiffer(in: config, from: other))
                     """,
                 question: """
-                    Every replica must compute the same configuration from the same commands: does anything depend on \
-                    the order in which a dictionary lists its keys? And none may change once it is there.
+                    Does the result of a command depend on the order of a dictionary's keys? Does any command modify \
+                    an existing configuration?
                     """)
         }
         checkOwners(of: config, nodes)
@@ -161,10 +160,12 @@ package struct ConfigurationLog: Sendable {
         throw LabFailure(
             .wrongValue, nodes: nodes, index: config.number,
             message: """
-                \(source()) shows configuration \(config.number) with \(config.shards.count) shards, though there are \
+                \(source()) shows configuration \(config.number) with \(config.shards.count) shards instead of \
                 \(count).
                 """,
-            question: "The number of shards is the one that init was given: is another one written down anywhere?"
+            question: """
+                Does every configuration use the number of shards that was passed to init, instead of a constant?
+                """
         ).citing("4A.4")
     }
 
@@ -176,17 +177,20 @@ package struct ConfigurationLog: Sendable {
         guard let stranger else { return }
         let owner = config.shards[stranger]
         let words =
-            owner == ShardConfig.nobody ? "nobody, though there are groups" : "group \(owner), which is not in it"
+            owner == ShardConfig.nobody
+            ? "no group, although there are groups"
+            : """
+            group \(owner), which is not in that configuration
+            """
         findings.append(
             LabFailure(
                 .shardWithoutOwner, nodes: nodes, index: config.number,
                 message: """
-                    in configuration \(config.number) shard \(stranger) belongs to \(words): \
-                    \(describe(config)).
+                    in configuration \(config.number), shard \(stranger) belongs to \(words): \(describe(config)).
                     """,
                 question: """
-                    Do all shards of a group that leaves go to others, and do unowned ones go to the first to join? \
-                    Does a move check that its group is present when it is executed, not when it comes in?
+                    Are all shards of a leaving group reassigned? Does the first group to join get the unowned shards? \
+                    Does a move check that its group is present when it is executed, not when it arrives?
                     """))
     }
 
@@ -201,16 +205,16 @@ package struct ConfigurationLog: Sendable {
             throw LabFailure(
                 .unexpectedCommit, nodes: nodes, index: config.number,
                 message: """
-                    configuration \(config.number) is \(describe(config)), after \(describe(former)) in number \
-                    \(former.number). Nothing that was asked and not yet executed leads from one to the other.\
-                    \(serversThatDiffer(in: config, from: former)) Not yet executed: \(describe(asked.map(\.value))).
+                    configuration \(config.number) is \(describe(config)), and configuration \(former.number) was \
+                    \(describe(former)). No pending request explains this \
+                    change.\(serversThatDiffer(in: config, from: former)) Pending: \(describe(asked.map(\.value))).
                     """,
                 question: """
-                    Was a request executed twice, because its first reply was lost or a copy of it came late? Does a \
-                    join, leave or move change all that it names and no more, and a query nothing?
+                    Was a request executed twice, after a lost reply or a late duplicate? Does a join, leave or move \
+                    change exactly what it names? Does a query leave the configurations unchanged?
                     """)
         }
-        // Nothing has changed: which of the requests that change nothing it was can't be told, so all stay outstanding.
+        // Nothing has changed. Any request without an effect could be the cause, so all of them stay outstanding.
         guard former.groups != config.groups || former.shards != config.shards else { return }
         executed[number] = outstanding.removeValue(forKey: number)
         if case .move = request { return }
@@ -229,9 +233,13 @@ package struct ConfigurationLog: Sendable {
                 .unbalanced, nodes: nodes, index: config.number,
                 message: """
                     after the \(request), configuration \(config.number) gives \(most.1) shards to group \(most.0) and \
-                    \(fewest.1) to group \(fewest.0); two groups may differ by one at most. It is \(describe(config)).
+                    \(fewest.1) to group \(fewest.0), but two groups may differ by at most one. The configuration is \
+                    \(describe(config)).
                     """,
-                question: "Who gives and who takes, until the largest and the smallest group differ by one at most?"))
+                question: """
+                    Does every join and leave move shards until the largest and the smallest group differ by at most \
+                    one?
+                    """))
     }
 
     private mutating func checkMoves(
@@ -244,29 +252,29 @@ package struct ConfigurationLog: Sendable {
             LabFailure(
                 .needlessMoves, nodes: nodes, index: config.number,
                 message: """
-                    the \(request) moved \(moved) of \(config.shards.count) shards; \(needed) would have been enough. \
-                    Configuration \(config.number) is \(describe(config)), and number \(former.number) was \
-                    \(describe(former)).
+                    the \(request) moved \(moved) of \(config.shards.count) shards, but \(needed) would have been \
+                    enough. Configuration \(config.number) is \(describe(config)), and configuration \(former.number) \
+                    was \(describe(former)).
                     """,
                 question: """
-                    Each move of a shard carries all its data over the network. Which shards must go, because their \
-                    group has left or has more than its share, and which can stay?
+                    Does a shard move only if its group has left or has more than its share? Do the larger shares go \
+                    to the groups that already have the most shards?
                     """))
     }
 
-    /// How many shards must change their owner, so that the groups come to differ by one at most.
+    /// The smallest number of shards that must move so that the groups differ by at most one.
     static func fewestMoves(of shards: [Int], among groups: Set<Int>) -> Int {
         guard !groups.isEmpty else { return shards.count { $0 != ShardConfig.nobody } }
         let (share, rest) = shards.count.quotientAndRemainder(dividingBy: groups.count)
         let owned = groups.map { group in shards.count { $0 == group } }
-        // Every group keeps up to its share, and as many as there are larger shares keep one more.
+        // Every group keeps up to the base share, and one group for each larger share can keep one more.
         let kept = owned.reduce(0) { $0 + min($1, share) } + min(rest, owned.count { $0 > share })
         return shards.count - kept
     }
 
-    // MARK: - Words
+    // MARK: - Descriptions
 
-    /// A sentence for each of the first groups that are new or have other servers, with a space before it.
+    /// One sentence, with a leading space, for each of the first groups that are new or have different servers.
     private func serversThatDiffer(in config: ShardConfig, from former: ShardConfig) -> String {
         config.groups.sorted { $0.key < $1.key }.filter { former.groups[$0.key] != $0.value }.prefix(3).map {
             " Group \($0.key) has the servers \($0.value)\(former.groups[$0.key].map { ", and had \($0)" } ?? "")."

@@ -1,6 +1,6 @@
 import Harness
 
-/// The one log of configurations of a run, and the administrators that wait; used on the run's thread only.
+/// The run's configuration log and its waiting administrators. It is used only on the run's thread.
 package final class Configurations: @unchecked Sendable {
     /// An administrator's request that has no answer yet.
     struct Waiting {
@@ -9,7 +9,7 @@ package final class Configurations: @unchecked Sendable {
     }
 
     package var log: ConfigurationLog
-    /// Whether the servers' configurations are inspected: otherwise there is nothing to compare answers with.
+    /// Whether the servers' configurations are inspected. Otherwise there is nothing to compare results with.
     package var areChecked = false
     /// By the number of the administrator's machine.
     private(set) var waiting: [Int: Waiting] = [:]

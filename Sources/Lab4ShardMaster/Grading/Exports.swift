@@ -1,2 +1,2 @@
-// Graders of this lab use what it is built on, too.
+// This lab's graders also use the modules that it builds on.
 @_exported import Lab3KVRaftGrading

@@ -3,10 +3,10 @@ import Harness
 extension LabFailure.Kind {
     /// Two different configurations have the same number.
     public static let configurationsDiffer = Self(rawValue: "configurationsDiffer", severity: .safety)
-    /// A shard belongs to a group that is not in its configuration, or to nobody although there are groups.
+    /// A shard belongs to a group that is not in its configuration, or has no owner although there are groups.
     public static let shardWithoutOwner = Self(rawValue: "shardWithoutOwner")
-    /// Shards are not divided evenly.
+    /// The shards are not divided evenly.
     public static let unbalanced = Self(rawValue: "unbalanced", severity: .efficiency)
-    /// More shards changed their group than had to.
+    /// More shards moved than necessary.
     public static let needlessMoves = Self(rawValue: "needlessMoves", severity: .efficiency)
 }

@@ -4,17 +4,17 @@ import Lab3KVRaftGrading
 import LabKit
 
 extension LabTestCase {
-    /// Runs a scenario against a new shard master and its administrators for every seed.
+    /// Runs a scenario against a new shard master and its administrators, once for each seed.
     /// - Parameters:
     ///   - master: the server under test.
     ///   - clerk: the clerk under test.
-    ///   - servers: how many servers the shard master has.
-    ///   - shards: how many shards there are.
+    ///   - servers: the number of servers.
+    ///   - shards: the number of shards.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - isTimed: whether it can't stand weather that makes clerks wait.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over (MIT: 120 s).
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - isTimed: whether to skip the fault profiles that delay clerks.
+    ///   - points: the points that the test earns if all its seeds pass.
+    ///   - timeLimit: the virtual time within which the scenario must finish (MIT allows 120 s).
+    ///   - body: the scenario, which throws a `LabFailure` when a check fails.
     public func shardMaster<Master: ShardMasterServer, Clerk: ShardMasterClerk>(
         _ master: Master.Type, _ clerk: Clerk.Type, servers: Int = 3, shards: Int = ShardConfig.shardCount,
         isUnreliable: Bool = false, isTimed: Bool = false, points: Int, timeLimit: Duration = .seconds(120),
@@ -28,11 +28,11 @@ extension LabTestCase {
 }
 
 extension MasterCluster: Cluster {
-    /// What a scenario chooses about a shard master.
+    /// The parameters of a shard master that a scenario chooses.
     package struct Setup: Sendable {
         var servers: Int
         let shards: Int
-        /// Whether the scenario can't stand weather that makes clerks wait.
+        /// Whether to skip the fault profiles that delay clerks.
         let isTimed: Bool
     }
 

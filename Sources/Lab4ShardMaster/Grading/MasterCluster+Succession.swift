@@ -4,11 +4,13 @@ import Lab3KVRaftGrading
 import LabKit
 
 extension MasterCluster {
-    /// Lets one leader follow the other, each for a few round trips, while administrators ask for anything. Their
-    /// requests come at the moments when a leader has just been elected, is cut off, or deposed and doesn't know it.
-    /// - Parameter elections: how many there are; each takes up to 5 s of the test's time.
-    /// - Throws: `unanswered` if an administrator still waits long after the last.
-    public func runSuccession(elections: Int) async throws {
+    /// Changes the leader every few round trips while administrators send random requests.
+    ///
+    /// Requests reach leaders that have just been elected, that are cut off, or that have been deposed without knowing
+    /// it.
+    /// - Parameter elections: the number of elections. Each takes up to 5 s of the test's time.
+    /// - Throws: `unanswered` if an administrator is still waiting long after the last election.
+    public func runLeaderChurn(elections: Int) async throws {
         guard let raftRules else { return }
         let errands = Errands(for: (0..<4).map { _ in makeAdministrator() }, in: world)
         var newest = 0
@@ -32,12 +34,16 @@ extension MasterCluster {
         throw LabFailure(
             .unanswered, nodes: servers.numbers, section: "8",
             message: """
-                after many short leaderships all servers of the shard master have been able to talk for 20 seconds, \
-                but an administrator that asked meanwhile still has no answer.
+                all servers of the shard master have been connected for 20 s after many leader changes, but an \
+                administrator still has no answer to an earlier request.
                 """,
             question: """
-                Who tells a waiting request that another entry stands at its index, or that the leadership is lost? \
-                And is it put into the log again when it is asked for again, also by who has led before?
+                Does a waiting request fail when another entry takes its index, and when the server stops being the \
+                leader? Does a server that is elected again submit the retried request to Raft?
                 """)
     }
+
+    /// The former name of `runLeaderChurn(elections:)`.
+    @available(*, deprecated, renamed: "runLeaderChurn(elections:)")
+    public func runSuccession(elections: Int) async throws { try await runLeaderChurn(elections: elections) }
 }

@@ -14,28 +14,28 @@ import LabKit
 ///     }
 /// }
 /// ```
-/// Whatever a scenario does, every configuration that a server has or answers is held to the rules: one sequence, each
-/// the work of one request, even, and with as few moves as possible.
+/// In every scenario, the cluster checks each configuration that a server holds or returns. The configurations must
+/// form one sequence, each must result from one request, and rebalancing must be even and minimal.
 public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterClerk>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     /// The shard master's servers.
     public let servers: ReplicaGroup<Master>
-    /// The run: its network, its time, its randomness.
+    /// The run's network, clock and random numbers.
     public let world: World
     package let configurations: Configurations
     private(set) var raftRules: RaftRules?
     private let administratorsLetter: String
     private var administrators = 0
-    /// How many configurations each server was last seen to have: most looks find nothing new.
+    /// The number of configurations that each server had when it was last inspected. Most inspections find no new one.
     private var seen: [Int: Int] = [:]
 
     /// - Parameters:
-    ///   - size: how many servers the shard master has.
-    ///   - shards: how many shards there are.
-    ///   - world: the run it belongs to.
-    ///   - letter: how the names of its servers begin.
-    ///   - administratorsLetter: how the names of its administrators begin.
+    ///   - size: the number of servers.
+    ///   - shards: the number of shards.
+    ///   - world: the run that the cluster belongs to.
+    ///   - letter: the prefix of the servers' names.
+    ///   - administratorsLetter: the prefix of the administrators' names.
     package init(size: Int, shards: Int, world: World, letter: String = "M", administratorsLetter: String = "A") {
         self.administratorsLetter = administratorsLetter
         self.world = world
@@ -45,7 +45,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
         }
     }
 
-    /// Begins to hold the servers to the rules, Raft's and its own.
+    /// Starts checking the invariants of Raft and of the shard master.
     package func followRules() {
         configurations.areChecked = true
         raftRules = servers.followRaftRules { $0.inspect() }
@@ -59,12 +59,12 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
 
     // MARK: - Administrators
 
-    /// A new administrator on a machine of its own.
+    /// Creates an administrator on its own machine.
     public func makeAdministrator() -> Administrator<Clerk> {
         makeAdministrator(on: addAdministratorsMachine(), disk: SimulatedDisk())
     }
 
-    /// Crashes an administrator's machine, and starts it again with a new clerk, which finds what the old one saved.
+    /// Crashes an administrator's machine and restarts it with a new clerk and the same disk.
     public func restart(_ administrator: Administrator<Clerk>) -> Administrator<Clerk> {
         world.crash(administrator.platform)
         return makeAdministrator(on: administrator.machineNumber, disk: administrator.disk)
@@ -77,7 +77,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
             recorder: world.recorder)
     }
 
-    /// A clerk on a machine of its own; what it asks and hears is nobody's affair.
+    /// Creates a clerk on its own machine. Its requests and results are not checked.
     package func makeClerk() -> (machine: Int, clerk: Clerk) {
         let number = addAdministratorsMachine()
         return (number, bootClerk(on: number, disk: SimulatedDisk()).clerk)
@@ -94,14 +94,15 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
         return (platform, platform.machine.perform { Clerk(node: node, servers: peers(of: node)) })
     }
 
-    /// The servers as a node sees them, in an order of its own.
-    /// - Parameter isTrial: whether the node is only tried, and so may take none of the scenario's randomness.
+    /// Returns the servers as a node's peers, in a random order.
+    /// - Parameter isTrial: whether the node belongs to a trial restart, which must not use the scenario's random
+    ///   numbers.
     package func peers(of node: Node, isTrial: Bool = false) -> [Peer] {
         let numbers = isTrial ? servers.numbers : servers.numbers.shuffled(using: &world.random)
         return numbers.map { Peer(from: node, to: $0, name: world.names[$0]) }
     }
 
-    /// Lets an administrator reach only some servers, or all again.
+    /// Connects an administrator to the given servers only.
     public func setReach(of administrator: Administrator<Clerk>, to reachable: [Int]) {
         for (server, number) in servers.numbers.enumerated() {
             let isUp = reachable.contains(server)
@@ -110,7 +111,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
         }
     }
 
-    /// Cuts a server off from the others, but not from administrators, or connects it again.
+    /// Cuts or restores a server's links to the other servers. Its links to administrators are not affected.
     public func setLinks(of server: Int, areUp: Bool) {
         for number in servers.numbers where number != servers.numbers[server] {
             world.network.setLink(from: servers.numbers[server], to: number, isUp: areUp)
@@ -120,15 +121,16 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
 
     // MARK: - Groups
 
-    /// The number of the latest configuration that anybody was seen to have.
+    /// The number of the latest configuration observed so far.
     public var latestNumber: Int { configurations.log.latest.number }
 
-    /// The names of three servers for each of these groups, as a join takes them.
+    /// Returns three server names for each group, in the form that a join takes.
     public func names(_ groups: [Int]) -> [Int: [String]] {
         Dictionary(uniqueKeysWithValues: groups.map { ($0, ["\($0)a", "\($0)b", "\($0)c"]) })
     }
 
-    /// The latest configuration must have exactly these groups; that it is even is checked with every configuration.
+    /// Checks that the latest configuration has exactly these groups. Balance is checked for every configuration
+    /// anyway.
     @discardableResult
     public func expectGroups(_ groups: [Int], by administrator: Administrator<Clerk>) async throws -> ShardConfig {
         let config = try await administrator.query()
@@ -140,18 +142,18 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
                 .wrongValue, nodes: servers.numbers, index: config.number,
                 message: """
                     group \(different) joined with the servers \(names([different])[different]!), but configuration \
-                    \(config.number) names \(config.groups[different]!).
+                    \(config.number) lists \(config.groups[different]!).
                     """,
                 question:
-                    "What does a join do with the names that come with a group?")
+                    "Does a join store each group's server names unchanged?")
         }
         throw LabFailure(
             .wrongValue, nodes: servers.numbers, index: config.number,
             message: """
-                configuration \(config.number) has the groups \(found), but those that joined and did not leave are \
-                \(wanted).
+                configuration \(config.number) has the groups \(found), but the groups that have joined and not left \
+                are \(wanted).
                 """,
-            question: "Does every join and leave name all the groups that it is about, and does each take effect?")
+            question: "Does every join and leave take effect for all the groups that it names?")
     }
 
     /// MIT's tester checks this here, so it fails a test even where the invariant is only a warning.
@@ -165,9 +167,9 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
             question: "Does every join and leave give each shard to a group that is present?")
     }
 
-    // MARK: - Rules
+    // MARK: - Invariants
 
-    /// A server has sent something in the step that is over, so what it has by now counts.
+    /// Inspects a server that sent a message in the step that has just ended, since its state is now visible to others.
     private func didSend(_ server: Int) {
         do throws(LabFailure) {
             try look(at: server)
@@ -176,10 +178,10 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
         }
     }
 
-    /// What a server says of itself; nil if it is down.
+    /// Returns the state that a server reports, or nil if it is down.
     package func state(of server: Int) -> ShardMasterState? { servers.look(at: server) { $0.inspect() } }
 
-    /// Takes note of the configurations that a server has.
+    /// Records and checks a server's configurations.
     private func look(at server: Int) throws(LabFailure) {
         guard let state = state(of: server) else { return }
         guard state.configurations.count != seen.updateValue(state.configurations.count, forKey: server) else { return }
@@ -189,18 +191,18 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
             throw LabFailure(
                 .misuse, nodes: [number],
                 message: """
-                    \(world.names[number])'s inspect() reports no configuration; let it report all that the server \
-                    has, from number 0 on, which has no groups.
+                    \(world.names[number])'s inspect() reports no configuration. It must report all of the server's \
+                    configurations, starting with number 0, which has no groups.
                     """,
-                question: "What does a new server answer to query(0)?")
+                question: "Does a new server start with configuration 0?")
         }
         for (place, config) in state.configurations.enumerated() {
             guard config.number == place else {
                 throw LabFailure(
                     .configurationsDiffer, nodes: [number], index: place,
                     message: """
-                        \(world.names[number]) has number \(config.number) at place \(place) of its configurations; \
-                        they are numbered 0, 1, 2 and so on.
+                        \(world.names[number]) has configuration \(config.number) at index \(place) of its list, but \
+                        configurations must be numbered 0, 1, 2 and so on.
                         """,
                     question: "Does each join, leave and move add one configuration at the end, with the next number?")
             }
@@ -223,35 +225,36 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
         throw LabFailure(
             .notRecovered, nodes: servers.numbers, section: "8",
             message: """
-                all faults of the scenario have ended, all servers of the shard master run and can talk, but a query \
-                had no answer in 10 seconds.
+                all faults have ended, and all servers of the shard master are running and connected, but a query had \
+                no answer within 10 s.
                 """,
-            question:
-                "Does the clerk go on to the next server when one doesn't answer, and does a leader answer what "
-                + "it commits?"
+            question: """
+                Does the clerk try the next server when one does not reply? Does the leader answer the commands that \
+                it commits?
+                """
         ).citing("4A.12")
     }
 
-    /// The administrator that has waited longest when the test's time is up.
+    /// The failure for the administrator that has waited longest when the test reaches its time limit.
     package var whatWasWaitedFor: LabFailure? {
         guard
             let (machine, waiting) = configurations.waiting.min(by: {
                 ($0.value.since, $0.key) < ($1.value.since, $1.key)
             })
         else { return nil }
-        // After a shorter wait the request was not forgotten: everything was slow.
+        // A shorter wait means that the request was not lost, and the run as a whole was slow.
         let isForgotten = world.now - waiting.since > .seconds(20)
-        let leader = servers.leader.map { "\(servers.names[$0]) leads" } ?? "no server leads"
+        let leader = servers.leader.map { "\(servers.names[$0]) is the leader" } ?? "there is no leader"
         var failure = LabFailure(
             isForgotten ? .unanswered : .init(rawValue: "timeLimit"), nodes: [machine] + servers.numbers,
             since: waiting.since, section: "8",
             message: """
-                the time of the test is up, and \(world.names[machine]) has waited since \(waiting.since) for an \
+                the test reached its time limit, and \(world.names[machine]) has waited since \(waiting.since) for an \
                 answer to \(waiting.request()). The latest configuration is number \(latestNumber), and \(leader).
                 """,
             question: """
-                A clerk repeats a request until it has an answer. Does the leader answer a request that it has \
-                already executed, or that changes nothing? And after a timeout, does the clerk try another server?
+                Does the leader answer a request that it has already executed, and one that changes nothing? Does the \
+                clerk try another server after a timeout?
                 """)
         if isForgotten { failure = failure.citing("4A.10") }
         return failure

@@ -4,25 +4,25 @@ import Lab3KVRaftGrading
 import LabKit
 import Simulation
 
-/// Tries a shard master's `rebalanced` on many divisions, each with its groups in many orders.
+/// Calls a shard master's `rebalanced` on many assignments, each with its groups in several orders.
 struct RebalancingCheck<Master: ShardMasterServer> {
     private let world: World
     private var random: SeededGenerator
 
-    /// - Parameter world: takes the findings; everything random follows from its seed.
+    /// - Parameter world: receives the findings, and supplies the seed.
     init(world: World) {
         self.world = world
         random = SeededGenerator(seed: world.seed, purpose: "rebalancing")
     }
 
-    /// - Parameter divisions: how many to try.
-    /// - Throws: `shardWithoutOwner`, `unbalanced`, `needlessMoves`, or `configurationsDiffer`.
+    /// - Parameter divisions: the number of assignments to try.
+    /// - Throws: `shardWithoutOwner`, `unbalanced`, `needlessMoves` or `configurationsDiffer`.
     mutating func run(divisions: Int) throws(LabFailure) {
         for _ in 0..<divisions {
             let groups = Array(Set((0..<random.next(below: 16)).map { _ in 1 + Int(random.next(below: 40)) })).sorted()
-            // Some of the owners have left, and some shards belong to nobody.
+            // Some owners have left, and some shards have no owner.
             let owners = groups + [ShardConfig.nobody, 91, 92]
-            // Mostly as many as the labs have, and now and then another number.
+            // Use the default number of shards most of the time.
             let count = random.next(below: 4) == 0 ? 1 + Int(random.next(below: 24)) : ShardConfig.shardCount
             let shards = (0..<count).map { _ in owners[Int(random.next(below: UInt64(owners.count)))] }
             try check(shards, among: groups)
@@ -40,12 +40,12 @@ struct RebalancingCheck<Master: ShardMasterServer> {
             throw LabFailure(
                 .configurationsDiffer,
                 message: """
-                    \(words) is \(result), and with the same groups in a dictionary that lists them as \
-                    \(Array(shuffled.keys)) it is \(other).
+                    \(words) returned \(result), but it returned \(other) for the same groups in a dictionary that \
+                    lists them as \(Array(shuffled.keys)).
                     """,
                 question: """
-                    Every replica must come to the same division, but two dictionaries with the same keys may list \
-                    them in different orders: in which order does yours go through the groups?
+                    Does rebalanced sort the groups by number, and break ties by number? Two dictionaries with the \
+                    same keys can list them in different orders.
                     """)
         }
     }
@@ -60,9 +60,12 @@ struct RebalancingCheck<Master: ShardMasterServer> {
             let failure = LabFailure(
                 .shardWithoutOwner,
                 message: """
-                    \(words) is \(result): every shard must belong to one of the groups, or to nobody if there is none.
+                    \(words) returned \(result), but every shard must belong to one of the groups, or to \
+                    ShardConfig.nobody if there are none.
                     """,
-                question: "What becomes of the shards of groups that have left, and of those that belong to nobody?")
+                question: """
+                    Does rebalanced reassign the shards of groups that have left, and the shards that have no owner?
+                    """)
             // MIT's tester does not check the owners when there are no groups.
             if groups.isEmpty { return try world.report(failure) }
             throw failure
@@ -70,7 +73,10 @@ struct RebalancingCheck<Master: ShardMasterServer> {
         if (counts.max() ?? 0) - (counts.min() ?? 0) > 1 {
             try world.report(
                 LabFailure(
-                    .unbalanced, message: "\(words) is \(result): two groups may differ by one shard at most.",
+                    .unbalanced,
+                    message: """
+                        \(words) returned \(result), but two groups may differ by at most one shard.
+                        """,
                     question: "How many shards does each group get if the shards cannot be divided equally?"))
         }
         let moved = zip(shards, result).count { $0 != $1 }
@@ -79,10 +85,10 @@ struct RebalancingCheck<Master: ShardMasterServer> {
         try world.report(
             LabFailure(
                 .needlessMoves,
-                message: "\(words) is \(result): that moves \(moved) shards, and \(needed) would be enough.",
+                message: "\(words) returned \(result), which moves \(moved) shards; \(needed) would have been enough.",
                 question: """
-                    Who has more than its share gives up the rest, and no more; if some must have one more than \
-                    others, which groups should that be?
+                    Does each group give up only the shards beyond its share? Do the larger shares go to the groups \
+                    that already have the most shards?
                     """))
     }
 
@@ -94,7 +100,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
 }
 
 extension MasterCluster {
-    /// Tries the shard master's `rebalanced` on many divisions.
+    /// Checks the shard master's `rebalanced` on many random assignments.
     public func tryRebalancing(divisions count: Int) throws {
         var check = RebalancingCheck<Master>(world: world)
         try check.run(divisions: count)

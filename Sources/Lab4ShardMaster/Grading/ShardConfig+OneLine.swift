@@ -4,7 +4,7 @@ import Lab3KVRaftGrading
 import LabKit
 
 extension ShardConfig: OneLineConvertible {
-    /// `number 7: 100 100 101 among 100, 101`: whose each shard is, and which groups there are.
+    /// The owner of each shard, and the groups: `number 7: 100 100 101 among 100, 101`.
     package var oneLine: String {
         guard !groups.isEmpty else { return "(number \(number): no groups)" }
         let groups = groups.keys.sorted().map(String.init)

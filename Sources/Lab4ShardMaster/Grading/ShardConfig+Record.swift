@@ -2,7 +2,7 @@ import LabKit
 import RunRecord
 
 extension ShardConfig {
-    /// What a record tells of it: its number, and for each shard the group that has it.
+    /// The variables of a run record: the configuration's number, and the owner of each shard.
     package var variables: [(name: String, value: RecordValue)] {
         [("configuration", .number(number)), ("owners", .list(shards.map(RecordValue.number)))]
     }

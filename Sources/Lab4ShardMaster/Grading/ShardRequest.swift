@@ -3,14 +3,14 @@ import Lab2RaftGrading
 import Lab3KVRaftGrading
 import LabKit
 
-/// What an administrator asked of the shard master, so that every configuration can be held against what was asked.
+/// An administrator's request, kept so that every new configuration can be matched with its cause.
 enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
     case join([Int: [String]])
     case leave([Int])
     case move(shard: Int, group: Int)
 
-    /// Whether a configuration has the groups that may follow from it. A group that joins while it is present may keep
-    /// its servers.
+    /// Whether this request can produce a configuration's groups. A group that joins while it is present may keep its
+    /// servers.
     private func explainsGroups(of config: ShardConfig, after former: ShardConfig) -> Bool {
         switch self {
         case .join(let groups):
@@ -21,7 +21,7 @@ enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    /// Whether it changes one configuration into another.
+    /// Whether this request changes one configuration into the other.
     func leads(to config: ShardConfig, from former: ShardConfig) -> Bool {
         guard explainsGroups(of: config, after: former) else { return false }
         guard case .move(let shard, let group) = self else { return config.groups != former.groups }
@@ -32,14 +32,14 @@ enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
         return shards == config.shards && config.shards != former.shards
     }
 
-    /// The same for a request that asks for what is so already: a join of groups that are there, a leave of groups that
-    /// are not, a move of a shard to its owner. The first two may divide the shards anew all the same.
+    /// Like `leads`, for a redundant request: a join of present groups, a leave of absent groups, or a move of a shard
+    /// to its owner. The first two may still rebalance the shards.
     func mayLead(to config: ShardConfig, from former: ShardConfig) -> Bool {
         guard explainsGroups(of: config, after: former) else { return false }
         return if case .move = self { isVisible(in: config) && config.shards == former.shards } else { true }
     }
 
-    /// Whether a configuration shows what it asked for.
+    /// Whether a configuration shows this request's effect.
     func isVisible(in config: ShardConfig) -> Bool {
         switch self {
         case .join(let groups): groups.allSatisfy { config.groups[$0.key] == $0.value }

@@ -1,28 +1,28 @@
 import Lab3KVRaft
 import LabKit
 
-/// The state machine of the shard master: all configurations there ever were. A new one is added at the end, and none
-/// is ever changed.
+/// The state machine of the shard master: the list of all configurations so far. Commands only append to the list.
 struct ConfigurationHistory: StateMachine {
-    /// What an administrator asks.
+    /// An administrator's request.
     enum Command: Codable, Sendable {
         case join(groups: [Int: [String]])
         case leave(groups: [Int])
         case move(shard: Int, group: Int)
-        /// The configuration of this number; the latest if there is none.
+        /// Reads the configuration with this number, or the latest one if there is none.
         case query(number: Int)
     }
 
     private(set) var configurations: [ShardConfig]
 
-    /// - Parameter shards: how many shards there are.
+    /// - Parameter shards: the number of shards.
     init(shards: Int) {
         configurations = [ShardConfig(shards: shards)]
     }
 
     private var latest: ShardConfig { configurations[configurations.count - 1] }
 
-    /// - Returns: the configuration that was asked for, or for other commands the one they led to.
+    /// Executes a command.
+    /// - Returns: the requested configuration for a query, and the latest configuration for any other command.
     mutating func apply(_ command: Command) -> ShardConfig? {
         switch command {
         case .join(let groups):
@@ -40,7 +40,7 @@ struct ConfigurationHistory: StateMachine {
         return latest
     }
 
-    /// Adds a configuration with these groups, in which the shards are divided anew.
+    /// Appends a configuration with these groups, and rebalances the shards among them.
     private mutating func add(groups: [Int: [String]]) {
         add(shards: latest.shards.rebalanced(among: groups.keys.sorted()), groups: groups)
     }

@@ -4,22 +4,22 @@ import LabKit
 
 /// A server of the shard master: a replica of `ConfigurationHistory` that clerks can call.
 public actor ShardMaster: ShardMasterServer {
-    /// The machine it runs on.
+    /// The machine that this actor runs on.
     public nonisolated let node: Node
     private let replica: Replica<ExactlyOnce<ConfigurationHistory>>
 
-    /// Creates a server, new or restarted: what it had saved is on its node's disk.
+    /// Creates a server. After a restart, its saved state is on the node's disk.
     public init(node: Node, peers: [Peer], me: Int, shards: Int) {
         self.node = node
-        // Configurations change seldom, so the log stays short without snapshots.
+        // Configurations change rarely, so the log stays short without snapshots.
         replica = Replica(
             ExactlyOnce(ConfigurationHistory(shards: shards)), node: node, peers: peers, me: me, maxRaftState: nil)
     }
 
-    /// The Raft server inside.
+    /// The server's Raft instance.
     public nonisolated var raft: Raft { replica.raft }
 
-    /// The server's life: answers clerks until the machine crashes.
+    /// Serves clerks until the machine crashes.
     public func run() async throws {
         node.serve(ShardMasterRequest.self) { await self.replica.execute($0.request) }
         node.serve(ConfigurationRequest.self) { await self.answer($0) }
@@ -32,9 +32,9 @@ public actor ShardMaster: ShardMasterServer {
         return ConfigurationRequest.Reply(config: isHere ? configurations[request.number] : nil)
     }
 
-    /// A look inside, for checks.
+    /// Reports the server's state to the graders.
     public func inspect() -> ShardMasterState {
-        // The replica lives on the same node, so nothing of it runs while this does.
+        // The replica runs on the same node, so none of its code can run during this call.
         replica.assumeIsolated {
             ShardMasterState(
                 configurations: $0.machine.machine.configurations,
@@ -42,7 +42,7 @@ public actor ShardMaster: ShardMasterServer {
         }
     }
 
-    /// Divides the shards among groups, as evenly as possible, moving as few as possible.
+    /// Divides the shards among the groups as evenly as possible, and moves as few shards as possible.
     public static func rebalanced(_ shards: [Int], among groups: [Int: [String]]) -> [Int] {
         shards.rebalanced(among: groups.keys.sorted())
     }

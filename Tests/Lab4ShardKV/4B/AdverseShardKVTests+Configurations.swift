@@ -2,9 +2,10 @@ import Lab4ShardKVGrading
 import Lab4ShardKVSolution
 import LabKit
 
-// Configurations that a group may not expect, and a shard master that is not all there.
+// Unusual configurations, and a shard master that is partly unavailable.
 extension AdverseShardKVTests {
-    /// No group can reach the shard master for seconds, while configurations change.
+    /// No group can reach the shard master for several seconds while configurations change. The groups must catch up
+    /// without losing an append.
     func testTheMasterIsUnreachable() {
         shardKV(
             Lab4.self, maxRaftState: 1000, points: 4
@@ -28,8 +29,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A group has a shard that another isn't ready for, and then can't reach the shard master for a while. The shard
-    /// moves all the same: the two of them need nobody else for it.
+    /// A group loses contact with the shard master while it has a shard to hand over. The hand-over must still
+    /// complete.
     func testAHandOverNeedsNoMaster() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -53,10 +54,11 @@ extension AdverseShardKVTests {
                     throw LabFailure(
                         .unanswered, nodes: cluster.machines(of: [giver, taker]),
                         message: """
-                            G\(taker) knows since 5 s that shard \(shard) is its own, and nobody serves it. G\(giver), \
-                            which had it, knows that, too, but can't reach the shard master since then.
+                            shard \(shard) has moved to group \(taker), which has been connected to the shard master \
+                            for 5 s, but no group serves the shard. The previous owner, group \(giver), knows of the \
+                            move, but can no longer reach the shard master.
                             """,
-                        question: "What does a group that asks the shard master in vain leave undone meanwhile?")
+                        question: "Does a call to the shard master that gets no reply block the group's hand-overs?")
                 }
                 cluster.setLinksBetween(cluster.machines(of: [giver]), masters, areUp: true)
                 try await cluster.expect(values, by: client)
@@ -64,9 +66,10 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// The last group leaves, and what it had is there when others join, or the same one again, though all servers have
-    /// restarted from their snapshots. Until then nobody has the keys, which doesn't make them empty: whoever asks must
-    /// wait, also who knows where they were and asks there.
+    /// The last group leaves, and all servers restart. No group may serve a key until a group joins, and the data must
+    /// then still be there.
+    ///
+    /// The group that joins is sometimes the one that left. A client that remembers the last owner must wait too.
     func testTheLastGroupLeaves() {
         shardKV(Lab4.self, maxRaftState: 100, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
@@ -76,7 +79,7 @@ extension AdverseShardKVTests {
                 for present in try await cluster.administrator.query().groups.keys.sorted() {
                     try await cluster.leave(present)
                 }
-                // That may make another configuration in which nobody has them.
+                // This may add another configuration in which the shards have no owner.
                 try await cluster.leave(102)
                 let isNobodys = try await cluster.world.wait(within: .seconds(2)) {
                     cluster.groupNumbers.allSatisfy { cluster.reached(by: $0) == cluster.master.latestNumber }
@@ -99,22 +102,25 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A group comes back with a server that the configuration did not name before, and at last with fewer.
+    /// A group joins again with different servers, and finally with fewer. Clerks and groups must use the servers that
+    /// the configuration lists.
     func testAGroupComesBackWithAnotherServer() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
             for (round, hidden) in [0, 1, 2, 0].enumerated() {
-                // The server that the configuration doesn't name is down, so that one of the other two leads: the one
-                // that ran before, or at last also the one that was hidden, for it has had the time to catch up.
+                // The server that the configuration omits is down, so one of the other two is the leader. That is the
+                // one that was running before or, in the last round, possibly the one that was omitted and has had time
+                // to catch up.
                 cluster[101].startAll()
                 if round == 3 { try await cluster.sleep(for: .milliseconds(500)) }
                 cluster[101].crash(hidden)
                 var names = cluster[101].names
                 names.remove(at: hidden)
                 try await cluster.administrator.join([101: names])
-                // A group that joins while it is present may keep its servers: then those must be the ones that run.
+                // A group that joins while it is present may keep its servers. In that case, those servers must be
+                // running.
                 if let kept = cluster.master.configurations.log.latest.groups[101], kept != names {
                     cluster[101].startAll()
                     for (server, name) in cluster[101].names.enumerated() where !kept.contains(name) {
@@ -129,7 +135,7 @@ extension AdverseShardKVTests {
                 try await cluster.expectAndAppend(&values, by: client)
             }
             cluster[101].startAll()
-            // Who leads stands last: in a place where there is no server when it is gone.
+            // List the leader last, so that its index is out of range once the list is shorter.
             let leader = cluster[101].leader ?? 0
             let names = (1...3).map { cluster[101].names[(leader + $0) % 3] }
             for count in [3, 2] {
@@ -144,7 +150,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// Administrators ask for what changes nothing, from the first request on.
+    /// Administrators make requests that change nothing, starting with the first. Groups must handle the resulting
+    /// configurations like any others.
     func testRequestsNameWhatIsNotThere() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.leave(102)
@@ -168,10 +175,12 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// One server of a group can't hear the others, nor the shard master, while a shard leaves the group and comes
-    /// back. Other groups reach it, and what it says of the shard is old. Clients reach it, too, when it has restarted
-    /// and doesn't know yet what is committed: it must not answer them from its old state. It may refuse their keys,
-    /// and MIT's clerk then asks the same server again, so a client that waits for long is cut off from it.
+    /// One server is cut off from its group and the shard master while a shard leaves and returns. Its stale replies
+    /// must not lose data or return old values.
+    ///
+    /// Other groups and clients can still reach it, also after it restarts and does not know what is committed. It may
+    /// refuse a client's key, and MIT's clerk then retries the same server, so the test disconnects a client that waits
+    /// for long.
     func testAServerIsBehind() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100, 101)
@@ -187,7 +196,8 @@ extension AdverseShardKVTests {
                     stuck.append(client)
                     cluster.setLinksBetween([behind], [client], areUp: false)
                 }
-                // If it led, whoever asks before there is another leader may wait for it as long as it is cut off.
+                // If this server was the leader, a call that is made before the next election could wait on it for the
+                // whole partition.
                 try await cluster.world.wait(within: .seconds(5)) { ![nil, server].contains(cluster[group].leader) }
                 let shard = try await cluster.shards(of: group)[0]
                 for owner in [other, group] {
@@ -204,8 +214,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A shard has arrived at another group, and who had it doesn't know yet. Clients that know only the configuration
-    /// before ask there.
+    /// A shard has arrived at its new owner, but the old owner does not know yet. The old owner must refuse clients
+    /// that have an outdated configuration.
     func testClientsOfAnOldConfiguration() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -233,8 +243,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A client comes when a group that had shards through many configurations has left and was shut down. What was
-    /// once is nothing to it: only the latest configuration says whom to ask.
+    /// A new client starts thirty configurations later, after a former owner has shut down. It must use the latest
+    /// configuration instead of calling that group.
     func testANewClientAsksNobodyWhoHasLeft() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             try await cluster.join(100, 101)
@@ -251,14 +261,14 @@ extension AdverseShardKVTests {
             }
             try await cluster.expect(values, by: client)
             cluster[100].crashAll()
-            // Whoever asks a server that is down learns that late.
+            // A call to a server that is down now takes a long time to fail.
             cluster.world.network.conditions.setLongDelays(true)
             try await cluster.expect(values, by: cluster.makeClient())
         }
     }
 
-    /// One server of the shard master is down, and groups get their configurations from the others. The same when it
-    /// answers them, and is behind.
+    /// Each server of the shard master in turn is down, and later is reachable but behind. Groups must get the next
+    /// configuration from the others.
     func testAMasterIsDown() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
@@ -282,12 +292,13 @@ extension AdverseShardKVTests {
 }
 
 extension ShardCluster {
-    /// A server of the shard master can talk to everybody but the other two, which add a configuration. Groups 100 and
-    /// 101 must come to it.
+    /// Cuts one server of the shard master off from the other two, which then add a configuration. Groups 100 and 101
+    /// must apply it.
     fileprivate func expectConfiguration(pastMaster server: Int) async throws {
         master.setLinks(of: server, areUp: false)
         defer { master.setLinks(of: server, areUp: true) }
-        // If it led, whoever asks before there is another leader might wait for it as long as it is cut off.
+        // If this server was the leader, a call that is made before the next election could wait on it for the whole
+        // partition.
         master.servers.crash(server)
         master.servers.start(server)
         try await administrator.move(shard: shards(of: 101)[0], to: 100)
@@ -301,26 +312,24 @@ extension ShardCluster {
             .unanswered, nodes: machines(of: [group]) + [master.servers.numbers[server]],
             message: """
                 two servers of the shard master have had configuration \(number) for 10 s, and group \(group) can \
-                reach them, but has not taken it. The third, \(master.servers.names[server]), is cut off from the two \
-                and doesn't have it; it still answers groups. \(situation)
+                reach them, but it has not applied that configuration. The third server, \
+                \(master.servers.names[server]), is cut off from those two and lacks the configuration, but still \
+                answers groups. \(situation)
                 """,
             question: """
-                A server of the master that hasn't the next configuration may be behind: whom does the group's leader \
-                ask the next time?
+                Does the group's leader try another server of the shard master when one does not have the next \
+                configuration? That server may be behind.
                 """)
     }
 
-    /// A client had an answer when no group had any shard.
+    /// The failure for a client that got an answer while no group owned any shard.
     fileprivate func answeredForNobody() -> LabFailure {
         LabFailure(
             .unexpectedAnswer, nodes: machines(of: groupNumbers),
             message: """
-                all groups have left, and are in the configuration in which all shards are nobody's. Yet a client that \
-                asked the group that had them had an answer.
+                all groups have left and have applied the configuration in which no shard has an owner, but the last \
+                owner still answered a client.
                 """,
-            question: """
-                A group that keeps a shard for nobody doesn't serve it: does a command ask whether the shard is here, \
-                or also whose it is?
-                """)
+            question: "Does a command check that the group owns the shard, and not only that it holds the data?")
     }
 }

@@ -2,10 +2,13 @@ import Lab4ShardKVGrading
 import Lab4ShardKVSolution
 import LabKit
 
-// Copies of a write that come when it was done, and its shard was elsewhere.
+// Duplicates of a write that arrive after the write has been executed and its shard has moved.
 extension AdverseShardKVTests {
-    /// Copies of a write arrive when it was done long ago, and many others have written since, also at another group.
-    /// Twice all groups leave meanwhile: the group that the copies go to first, or last.
+    /// Duplicates of an old put arrive after its shard has moved and forty other clients have written. They must have
+    /// no effect.
+    ///
+    /// In two of the three rounds, all groups leave in between. The group that receives the duplicates leaves first in
+    /// one, and last in the other.
     func testACopyComesAfterManyOthers() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             for (key, isLast) in [(0, nil), (1, false), (2, true)] as [(Int, Bool?)] {
@@ -18,8 +21,8 @@ extension AdverseShardKVTests {
                 try await cluster.sleep(for: .seconds(1))
                 cluster.setLatency(nil, from: [machine], to: servers)
                 try await first
-                // So the copies are not of its last command on this shard, nor of the last that changed something. And
-                // the shard is as empty as if nobody had ever written to it.
+                // After this, the duplicates are neither of the client's last command on this shard nor of its last
+                // write. The key's value is also empty, as if it had never been written.
                 try await slow.put("\(key)", "")
                 try await slow.get("\(key)")
                 if let isLast {
@@ -34,7 +37,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A client doesn't hear that its append is done, and is cut off for half a minute, while its shard moves.
+    /// A client misses the reply to an append and is cut off for half a minute while its shard moves. Its retry must
+    /// not be executed again.
     func testAClientIsAwayForLong() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             cluster[102].crashAll()
@@ -58,8 +62,10 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A client asks the group that has a shard, but the shard moves before the request arrives, and the write is done
-    /// elsewhere. The copies of that request arrive when the shard is back, and its client has written to others since.
+    /// A delayed request reaches a group after its shard has left and returned. The write was executed elsewhere in
+    /// between, and must not be executed again.
+    ///
+    /// The client has also written to other shards by then.
     func testACopyComesWhenTheShardIsBack() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -88,8 +94,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A client's machine restarts again and again, each time with a new clerk. The shards know what the old ones
-    /// wrote, also those that have moved since, and take nothing that the new one asks for a copy of it.
+    /// A client restarts repeatedly with a new clerk while shards move. Its new appends must not be treated as
+    /// duplicates.
     func testClientsRestart() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -104,13 +110,17 @@ extension AdverseShardKVTests {
                         try await client.append("\(key)", " \(round)")
                     }
                     guard isDone else {
-                        throw cluster.takenForACopy(.unanswered, key, of: client, "had no answer in 5 s")
+                        throw cluster.takenForACopy(.unanswered, key, of: client, "had no answer within 5 s")
                     }
                     values[key] += " \(round)"
                 }
                 let reader = cluster.makeClient()
                 for key in values.indices where try await !reader.get("\(key)").hasSuffix(" \(round)") {
-                    throw cluster.takenForACopy(.wrongValue, key, of: client, "was told that it is done, but it isn't")
+                    throw cluster.takenForACopy(
+                        .wrongValue, key, of: client,
+                        """
+                        the append returned without taking effect
+                        """)
                 }
                 try await cluster.expect(values, by: reader)
                 try await round % 2 == 0 ? cluster.leave(101) : cluster.join(101)
@@ -121,24 +131,24 @@ extension AdverseShardKVTests {
 }
 
 extension ShardCluster {
-    /// A client that has restarted wrote something, and it was not executed.
-    /// - Parameter outcome: what the client heard, to follow "its new clerk appended to key '1', and".
+    /// The failure for a restarted client whose write was not executed.
+    /// - Parameter outcome: what happened; it follows "Its new clerk appended to key '1', and" in the message.
     fileprivate func takenForACopy(
         _ kind: LabFailure.Kind, _ key: Int, of client: KVClient<Clerk>, _ outcome: String
     ) -> LabFailure {
         LabFailure(
             kind, nodes: [client.machineNumber], section: "8",
             message: """
-                C\(client.number) has restarted. Its new clerk appended to key '\(key)', and \(outcome), though all \
-                servers run and can talk. \(situation)
+                C\(client.number) restarted. Its new clerk appended to key '\(key)', and \(outcome), although all \
+                servers are running and connected. \(situation)
                 """,
             question: """
-                A new clerk on the same machine is a new client: by what do the servers tell its first commands from \
-                those that the old clerk sent?
+                Does a new clerk on the same machine get a new ID, so that the servers can distinguish its commands \
+                from the old clerk's?
                 """)
     }
 
-    /// Both groups leave, so that for a while a shard is nobody's, and then its owner comes back.
+    /// Removes both groups, so that a shard has no owner for a while, and then adds its old owner again.
     fileprivate func leaveToNobody(_ shard: Int, isOwnerLast: Bool) async throws {
         let owner = try await administrator.query().shards[shard]
         let other = owner == 100 ? 101 : 100

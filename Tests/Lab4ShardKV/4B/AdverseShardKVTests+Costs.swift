@@ -3,9 +3,10 @@ import Lab4ShardKVSolution
 import LabKit
 import LabRPC
 
-// What operations, moves and waiting may cost.
+// The cost of operations, of moves, and of waiting.
 extension AdverseShardKVTests {
-    /// Clients come and go while shards move; no server remembers more than it needs.
+    /// Forty clients write and leave while shards move. The duplicate tables must hold at most one entry for each
+    /// client and shard.
     func testManyClientsComeAndGo() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -23,7 +24,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// Operations are as fast as in Lab 3, and so is a move.
+    /// Two hundred appends must take at most 6.7 s, and a move at most 1.5 s. Both must use few RPCs, as must an idle
+    /// service.
     func testSpeed() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -33,9 +35,8 @@ extension AdverseShardKVTests {
             for number in 0..<count { try await client.append("\(number % 10)", " \(number)") }
             let (duration, rpcs) = (cluster.world.now - start, cluster.world.network.traffic.calls - before.calls)
 
-            // For each append: the request, and at most two messages to each follower. Besides that, ten heartbeats a
-            // second and twenty questions of each group for the next configuration, each of which goes through the
-            // master's log.
+            // Each append needs its request and at most two messages to each follower. In addition, each second allows
+            // ten heartbeats and twenty polls by each group, which may go through the shard master's log.
             let (heartbeats, questions) = (4 * 2 * 10, 3 * 20 * 5)
             let bound = count * 5 + Int(duration / .seconds(1) * Double(heartbeats + questions)) + 60
             cluster.world.enforces(2, "RPCs", .tooFewRPCs)
@@ -44,8 +45,8 @@ extension AdverseShardKVTests {
                 throw LabFailure(
                     .tooFewRPCs, nodes: cluster.machines(of: [100, 101]),
                     message: """
-                        the service used \(rpcs) RPCs to append \(count) times; each append takes at least a request \
-                        and an entry for another server of the group.
+                        the service used \(rpcs) RPCs for \(count) appends, but each append needs at least the clerk's \
+                        request and a message to another server of the group.
                         """,
                     question: "Do servers, or clerks and servers, share a static variable instead of sending messages?")
             }
@@ -53,21 +54,22 @@ extension AdverseShardKVTests {
                 let failure = LabFailure(
                     .tooManyRPCs, nodes: cluster.machines(of: [100, 101]),
                     message: """
-                        the service used \(rpcs) RPCs to append \(count) times, \(bound) are allowed: one request \
-                        each, what Raft needs for an entry, heartbeats, and up to twenty questions a second of each \
-                        group's leader for the next configuration. \(cluster.world.traffic(since: before))
+                        the service used \(rpcs) RPCs for \(count) appends; the limit is \(bound). That allows for one \
+                        request and one log entry for each append, heartbeats, and twenty polls a second by each \
+                        group's leader. \(cluster.world.traffic(since: before))
                         """,
-                    question:
-                        "Who asks the shard master, and how often: every client for each operation, every server "
-                        + "all the time?"
+                    question: """
+                        Does the clerk cache the configuration instead of querying before every operation? Does only \
+                        the leader of each group poll the shard master?
+                        """
                 )
                 try cluster.report(failure, exceeding: bound, since: before, over: duration)
             }
-            // Three between two heartbeats, as in Lab 3.
+            // Three operations in each heartbeat interval, as in Lab 3.
             let limit = Duration.seconds(Double(count) / 30)
             let cause = duration > limit ? try await cluster.requirementOfSlowRaft(probing: client) : nil
             try cluster.expectTime(
-                duration, atMost: limit, to: "append \(count) times, one after the other", citing: cause)
+                duration, atMost: limit, to: "perform \(count) sequential appends", citing: cause)
             try await cluster.expectFewQuestions()
             try await cluster.expectQuickMove(by: client)
             try await cluster.expectLeadersToMoveShards()
@@ -75,11 +77,11 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// Clients wait for a shard that is on its way for seconds. They don't ask all the time, nor so seldom that they
-    /// notice late when it is there.
+    /// Clients wait several seconds for a shard. They must pause between retries, yet get their answers within 2 s
+    /// after the shard is served.
     func testAWaitingClerkAsksSeldom() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
-            // Without a pause, answers that come at once make for very many questions.
+            // With fast replies, a clerk that does not pause sends very many requests.
             cluster.world.network.conditions.latency = .uniform(.microseconds(100) ... .microseconds(500))
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
@@ -91,7 +93,7 @@ extension AdverseShardKVTests {
             try await cluster.leave(100)
             try await cluster.settle()
             var waiting = [Task { try await client.append("\(key)", " at last") }]
-            // It finds out first that the group is down.
+            // The clerk first has to find out that the group is down.
             try await cluster.sleep(for: .seconds(1))
             try await cluster.expectPatience(seconds: 2)
             for _ in 0..<4 {
@@ -102,7 +104,7 @@ extension AdverseShardKVTests {
             try await cluster.expectAnswers(to: waiting, onceServed: shard)
             values[key] += " at last"
             try await client.expect(values[key], at: "\(key)")
-            // The same when the shard is nobody's.
+            // Repeat while the shard has no owner.
             try await cluster.leave(101)
             try await cluster.sleep(for: .milliseconds(500))
             let value = values[key]
@@ -113,8 +115,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// One of two groups can't hear of the configuration in which a shard moves between them, and says "not yet" to
-    /// whoever wants something of it, at once. The other group and a client ask it again, but not all the time.
+    /// One of two groups has not learned of a move, and refuses requests about that shard at once. Clients and the
+    /// other group must pause between retries.
     func testWhoIsBehindIsAskedSeldom() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             cluster.world.network.conditions.latency = .uniform(.microseconds(100) ... .microseconds(500))
@@ -141,45 +143,45 @@ extension AdverseShardKVTests {
 }
 
 extension ShardCluster {
-    /// While nobody asks for anything, there are heartbeats, and questions for the next configuration.
+    /// Checks that an idle service sends only heartbeats and polls for the next configuration.
     fileprivate func expectFewQuestions() async throws {
         let (before, seconds) = (world.network.traffic, 2)
-        try await expectQuietFollowers(for: seconds, in: groupNumbers, while: "no client asked for anything")
+        try await expectQuietFollowers(for: seconds, in: groupNumbers, while: "no client made a request")
         let rpcs = world.network.traffic.calls - before.calls
-        // Ten heartbeats a second; twenty questions of each group, each of which is one request, and at most two
-        // messages to each follower of the master's leader.
+        // Each second allows ten heartbeats and twenty polls by each group. A poll takes one request, and at most two
+        // messages to each follower of the shard master.
         let bound = seconds * (4 * 2 * 10 + 3 * 20 * 5)
         guard rpcs > bound else { return }
         let failure = LabFailure(
             .tooManyRPCs, nodes: master.servers.numbers,
             message: """
-                in \(seconds) seconds in which no client asked for anything, the service used \(rpcs) RPCs; \(bound) \
-                are allowed: heartbeats, and up to twenty questions a second of each group's leader for the next \
-                configuration. \(world.traffic(since: before))
+                the service used \(rpcs) RPCs in \(seconds) s without any client request; the limit is \(bound). That \
+                allows for heartbeats, and twenty polls a second by each group's leader. \
+                \(world.traffic(since: before))
                 """,
             question:
-                "Which servers of a group ask the shard master, and which of them can do something with the answer?")
+                "Does only the leader of each group poll the shard master, and at most twenty times a second?")
         try report(failure, exceeding: bound, since: before, over: .seconds(seconds))
     }
 
-    /// A group can't hear of the configurations in which it gets shards and gives them away again. Whoever sends them
-    /// or asks for them, all that time, it is a leader's task, also when others have led before.
+    /// Keeps one group from learning the configurations in which it gains and loses shards. Only the current leaders of
+    /// the other groups may try to move those shards.
     fileprivate func expectLeadersToMoveShards() async throws {
         setLinksBetween(machines(of: [102]), master.servers.numbers, areUp: false)
         try await join(102)
-        try await expectQuietFollowers(for: 2, in: [100, 101], while: "group 102 couldn't take its shards")
+        try await expectQuietFollowers(for: 2, in: [100, 101], while: "group 102 could not accept its shards")
         try await deposeLeaders(of: [100, 101])
         try await expectQuietFollowers(
-            for: 2, in: [100, 101], while: "group 102 couldn't take its shards, and others led than before")
+            for: 2, in: [100, 101], while: "group 102 could not accept its shards and the leaders had changed")
         setLinksBetween(machines(of: [102]), master.servers.numbers, areUp: true)
         try await settle()
         setLinksBetween(machines(of: [102]), master.servers.numbers, areUp: false)
         try await leave(102)
-        try await expectQuietFollowers(for: 2, in: [100, 101], while: "group 102 couldn't give its shards away")
+        try await expectQuietFollowers(for: 2, in: [100, 101], while: "group 102 could not hand over its shards")
         setLinksBetween(machines(of: [102]), master.servers.numbers, areUp: true)
     }
 
-    /// Shards have moved, and all can talk. Soon there is a second in which no group calls another.
+    /// Checks that, after all shards have moved, there is soon a second in which no group calls another.
     fileprivate func expectSilenceBetweenGroups() async throws {
         try await settle()
         let pairs = groupNumbers.flatMap { from in groupNumbers.filter { $0 != from }.map { (from: from, to: $0) } }
@@ -197,17 +199,17 @@ extension ShardCluster {
                 LabFailure(
                     .tooManyRPCs, nodes: machines(of: [pair.from, pair.to]),
                     message: """
-                        for \(seconds) seconds there was no new configuration, and all could talk. Still group \
-                        \(pair.from) called group \(pair.to) \(rule.count) times in the last of them.
+                        there has been no new configuration for \(seconds) s, and all servers are connected, but group \
+                        \(pair.from) still called group \(pair.to) \(rule.count) times in the last second.
                         """,
                     question: """
-                        A group sends a shard, or says that one is here, until the other has answered. Where does it \
-                        note that answer, so that it stops?
+                        Does a group record that a hand-over or an acknowledgement has been answered, so that it stops \
+                        resending it?
                         """))
         }
     }
 
-    /// Cuts the leaders off from their groups until others lead.
+    /// Cuts the leaders off from their groups until new leaders are elected.
     private func deposeLeaders(of groups: [Int]) async throws {
         let leaders = groups.compactMap { group in self[group].leader.map { (group, $0) } }
         for (group, leader) in leaders { setLinksInGroup(group, of: leader, areUp: false) }
@@ -216,11 +218,11 @@ extension ShardCluster {
         try await sleep(for: .milliseconds(500))
     }
 
-    /// The followers of a group have nothing to ask anybody.
+    /// Checks that followers make almost no calls.
     /// - Parameters:
-    ///   - seconds: how long to look at them.
-    ///   - groups: whose followers.
-    ///   - situation: what happens meanwhile, in words: "no client asked for anything".
+    ///   - seconds: how long to observe them.
+    ///   - groups: the groups whose followers are observed.
+    ///   - situation: describes that period for the message, such as "no client made a request".
     fileprivate func expectQuietFollowers(for seconds: Int, in groups: [Int], while situation: String) async throws {
         let (before, leaders, bound) = (world.network.traffic, groups.map { self[$0].leader }, 10)
         world.enforces(bound, "RPCs", .tooManyRPCs)
@@ -232,13 +234,13 @@ extension ShardCluster {
                 let failure = LabFailure(
                     .tooManyRPCs, nodes: [number],
                     message: """
-                        \(self[group].names[server]), which does not lead group \(group), made \(calls) calls in \
-                        \(seconds) seconds in which \(situation); only leaders send heartbeats, ask the shard master \
-                        and move shards. \(world.traffic(since: before))
+                        \(self[group].names[server]), a follower in group \(group), made \(calls) calls in \(seconds) \
+                        s while \(situation). Only leaders should send heartbeats, poll the shard master and move \
+                        shards. \(world.traffic(since: before))
                         """,
                     question: """
-                        Which servers of a group ask the shard master or other groups, and which of them can do \
-                        something with the answer?
+                        Does a server check that it is the leader before it calls the shard master or another group? \
+                        Does it stop retrying when it is deposed?
                         """)
                 try world.report(failure)
             }
@@ -249,7 +251,7 @@ extension ShardCluster {
         let shards = try await administrator.query().shards
         try await administrator.move(shard: 0, to: shards[0] == 100 ? 101 : 100)
         let key = (0..<10).first { shard(of: $0) == 0 } ?? 0
-        // The old group may not have heard of it yet, so wait until it has.
+        // Wait until the old owner has applied the new configuration.
         let start = world.now
         try await world.wait(within: .seconds(3), lookingEvery: .milliseconds(10)) {
             reached(by: 100) >= master.latestNumber
@@ -267,22 +269,22 @@ extension ShardCluster {
         try world.report(
             LabFailure(
                 .tooSlow, nodes: machines(of: [100, 101]),
-                message: "the service took \(duration.inSeconds) s to \(purpose); \(bound.inSeconds) s are allowed.",
+                message: "the service took \(duration.inSeconds) s to \(purpose); the limit is \(bound.inSeconds) s.",
                 question: """
-                    Who waits, and for what: a clerk for the shard master before each operation, or for a group that \
-                    doesn't have the key; a group's leader for its next look at the shard master; a shard for its turn?
+                    Does the clerk query the shard master before every operation, or wait for the wrong group? Does \
+                    the leader poll for configurations often enough? Do shards move concurrently?
                     """
             ).citing(requirement))
     }
 
-    /// Group 100 comes back and hands over a shard to group 101, and whoever has waited for it must soon have an
-    /// answer.
+    /// Restarts group 100, which hands over a shard to group 101. The clients that wait for that shard must then get
+    /// their answers promptly.
     fileprivate func expectAnswers(to waiting: [Task<Void, any Error>], onceServed shard: Int) async throws {
         let isServed = Flag()
         didArrive = { arrived, group in if arrived == shard, group == 101 { isServed.isSet = true } }
         defer { didArrive = nil }
         self[100].startAll()
-        // If it never comes, the clients' patience ends the run.
+        // If the shard never arrives, the check for stuck clients ends the run.
         while !isServed.isSet { try await sleep(for: .milliseconds(20)) }
         let limit = Duration.seconds(2)
         world.enforces(limit, .tooSlow)
@@ -292,10 +294,10 @@ extension ShardCluster {
             LabFailure(
                 .tooSlow, nodes: machines(of: [101]),
                 message: """
-                    clients had waited for shard \(shard) for up to nine seconds; group 101 has served it for two, and \
-                    one of them still has no answer.
+                    clients had waited up to 9 s for shard \(shard). Group 101 has now served it for 2 s, but one of \
+                    them still has no answer.
                     """,
-                question: "How long does a clerk wait before it asks again, after many unsuccessful tries?")
+                question: "Does the clerk's pause stay short, even after many unsuccessful attempts?")
         }
     }
 
@@ -303,22 +305,21 @@ extension ShardCluster {
         let before = world.network.traffic
         try await sleep(for: .seconds(seconds))
         let rpcs = world.network.traffic.calls - before.calls
-        // Heartbeats and questions for the next configuration as ever. And each time that a clerk tries, it may ask two
-        // services for something that goes through their logs; fifty times a second is often. Besides, groups may try
-        // twenty times a second to move five shards with three servers that are down.
+        // Allow for the usual heartbeats and polls. A clerk may retry fifty times a second, and each attempt may go
+        // through the logs of two services. Groups may also try twenty times a second to move five shards to or from
+        // three servers that are down.
         let bound = seconds * (4 * 2 * 10 + 3 * 20 * 5 + 50 * 2 * 5 + 20 * 5 * 3)
         world.enforces(bound / seconds, "RPCs", .tooManyRPCs)
         guard rpcs > bound else { return }
         let failure = LabFailure(
             .tooManyRPCs, nodes: machines(of: [101]),
             message: """
-                in \(seconds) seconds in which one client waited for a shard that its group did not serve, the service \
-                used \(rpcs) RPCs; \(bound) are allowed, which is enough for a clerk that tries again fifty times a \
-                second. \(world.traffic(since: before))
+                the service used \(rpcs) RPCs in \(seconds) s while one client waited for a shard; the limit is \
+                \(bound), which allows a clerk fifty retries a second. \(world.traffic(since: before))
                 """,
             question: """
-                A group refuses, or says that it can't take or give a shard yet: what does whoever hears that, a clerk \
-                or another group, do before it asks again?
+                Does the clerk pause after a group refuses its key? Does a group pause after another group is not \
+                ready for a hand-over?
                 """)
         try report(failure, exceeding: bound, since: before, over: .seconds(seconds))
     }

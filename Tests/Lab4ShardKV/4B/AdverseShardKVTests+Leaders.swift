@@ -2,10 +2,10 @@ import Lab4ShardKVGrading
 import Lab4ShardKVSolution
 import LabKit
 
-// Leaders that are cut off, lead again, or have what is not committed.
+// Leaders that are cut off, are elected again, or have uncommitted entries.
 extension AdverseShardKVTests {
-    /// A leader that is cut off, but not from some clients, tells them nothing that others may have changed since,
-    /// whether its group still has the shard or another one does.
+    /// A leader is cut off together with some clients. It must not return stale values, whether the shard stays in its
+    /// group or moves.
     func testADeposedLeaderAnswersNobody() {
         shardKV(Lab4.self, isTimed: true, points: 5) { cluster in
             try await cluster.join(100, 101)
@@ -23,7 +23,7 @@ extension AdverseShardKVTests {
                     try await cluster.leave(group)
                     for key in keys { try await writer.append(key, " elsewhere") }
                 }
-                // Whoever asks from now on must hear of this, or nothing until the network is whole.
+                // From now on, a get must return these appends or wait until the network heals.
                 try await withThrowingTaskGroup(of: Void.self) { tasks in
                     for (key, reader) in zip(keys, readers) { tasks.addTask { try await reader.get(key) } }
                     try await cluster.sleep(for: .milliseconds(600))
@@ -35,19 +35,19 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// Only the leader knows that a write was done when it crashes. The next one has it in its log, and must have
-    /// executed it before it reads anything.
+    /// The leader crashes before its followers learn that a write is committed. The next leader must execute the write
+    /// before it answers a get.
     func testTheNextLeaderKnowsWhatWasWritten() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
             let writer = cluster.makeClient()
             var value = ""
             for round in 0..<5 {
-                // So the writer knows who leads.
+                // After this, the writer's clerk knows the leader.
                 try await writer.expect(value, at: "0")
                 guard let leader = cluster[100].leader else { continue }
                 let servers = cluster[100].numbers
-                // The news that the write is committed comes too late; and the next leader commits late.
+                // The new commit index reaches the followers too late, and the next leader is slow to commit.
                 cluster.setLatency(.milliseconds(60), from: servers, to: servers)
                 try await writer.append("0", " \(round)")
                 value += " \(round)"
@@ -67,7 +67,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A leader that has a shard in its log, and can commit nothing, is no one to trust with it.
+    /// A leader that cannot commit receives a shard. It must not acknowledge the shard, because its entry will be
+    /// overwritten.
     func testAnArrivalIsNotCommitted() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100, 101)
@@ -75,7 +76,7 @@ extension AdverseShardKVTests {
             var values = try await cluster.fill(by: client)
             for round in 0..<2 {
                 let (giver, taker) = round == 0 ? (100, 101) : (101, 100)
-                // The new configuration is known everywhere before the first shard can come.
+                // Let every server learn the new configuration before the first shard can arrive.
                 cluster.setLinksBetween(cluster.machines(of: [giver]), cluster.machines(of: [taker]), areUp: false)
                 let shards = try await cluster.shards(of: giver).prefix(2)
                 for shard in shards { try await cluster.administrator.move(shard: shard, to: taker) }
@@ -85,7 +86,7 @@ extension AdverseShardKVTests {
                 cluster.setLinksBetween([leader], followers, areUp: false)
                 cluster.setLinksBetween(cluster.machines(of: [giver]), [leader], areUp: true)
                 try await cluster.sleep(for: .seconds(2))
-                // The others have elected a leader; its first command replaces the entries that the first leader alone
+                // The others have elected a leader, whose first command overwrites the entries that only the old leader
                 // has.
                 cluster.setLinksBetween(cluster.machines(of: [giver]), [leader], areUp: false)
                 cluster.setLinksBetween([leader], followers, areUp: true)
@@ -96,8 +97,10 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A server that has led before leads again. It must hand over what it could not then, and find out what is
-    /// committed.
+    /// A server is elected for a second time. It must again commit an entry of its own term, and resume the hand-overs
+    /// that failed before.
+    ///
+    /// A new leader must also do this when its group has no shard yet, and therefore no clients.
     func testLeadersLeadAgain() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100, 101, 102)
@@ -106,7 +109,7 @@ extension AdverseShardKVTests {
             try await cluster.giveInVain(from: 101, to: 102) { try await cluster.letEveryServerLead(of: 101) }
             try await cluster.expect(values, by: client)
             try await cluster.passOnWhatOnlyTheLeaderKnows(values, by: client)
-            // Once more, when the group has no other shard, and no client has a reason to ask it.
+            // Repeat when the group has no other shard, so that no client has a reason to call it.
             for shard in try await cluster.shards(of: 101) {
                 try await cluster.administrator.move(shard: shard, to: 100)
             }
@@ -117,14 +120,14 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A write and a get come to a deposed leader, a moment before its successor's snapshot, which stands for their
-    /// indexes, too. But what was committed there is another's.
+    /// A write and a get wait on a deposed leader when a snapshot that covers their indexes arrives. The server must
+    /// not answer either from the snapshot.
     func testASnapshotAnswersNobody() {
         shardKV(Lab4.self, maxRaftState: 300, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
             for round in 0..<4 {
                 let (client, reader, other) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
-                // From now on they ask the leader first.
+                // After this, the clerks try the leader first.
                 try await client.put("k", "begin \(round)")
                 try await reader.get("k")
                 guard let leader = cluster[100].leader else { continue }
@@ -142,8 +145,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A shard comes to a deposed leader, and waits at the index where its successor's first command stands. That one
-    /// is executed there, and the shard has not arrived.
+    /// A shard's installation waits on a deposed leader when another command is committed at its index. The server must
+    /// not acknowledge the shard.
     func testAnotherEntryIsNoArrival() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             try await cluster.join(100, 101)
@@ -169,8 +172,8 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// A leader has sent the arrival of a shard to its followers, and their answers are on the way while they elect
-    /// another leader and a client writes. A get comes to the old leader, and then the answers.
+    /// Late replies let a deposed leader commit a shard's installation. It must not treat that commit as permission to
+    /// answer newer gets.
     func testAnArrivalVouchesForNoGet() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -182,7 +185,7 @@ extension AdverseShardKVTests {
             guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }).map(String.init) else { return }
             try await cluster.giveInVain(from: 100, to: 101) {
                 try await cluster.settle()
-                // So they know the new configuration, and who leads.
+                // After this, the clerks know the new configuration and the leader.
                 for reader in readers { try await reader.get(own) }
             }
             guard let leader = cluster[101].leader else { return }
@@ -206,8 +209,10 @@ extension AdverseShardKVTests {
         }
     }
 
-    /// In one group after the other, a few leaders follow each other while shards come and go. One group has five
-    /// servers, and the shards that move most are too large for a short message.
+    /// Each group in turn changes its leader repeatedly while large shards move. The last leader must finish the
+    /// migrations within 12 s, even without client requests.
+    ///
+    /// One group has five servers.
     func testOneLeaderAfterAnother() {
         shardKV(Lab4.self, extraServers: 2, maxRaftState: 1000, isTimed: true, points: 5, timeLimit: .seconds(600)) {
             cluster in
@@ -217,15 +222,15 @@ extension AdverseShardKVTests {
                 (10..<100).filter { cluster.shard(of: $0) == cluster.shard(of: key) }.prefix(2).map(String.init)
             }
             for key in keys { try await client.put(key, value) }
-            try await cluster.runSuccessions(turns: 15)
+            try await cluster.runLeaderChurn(turns: 15)
             for key in keys { try await client.expect(value, at: key) }
         }
     }
 }
 
 extension ShardCluster {
-    /// A shard of group 100 arrives at 101, whose leader alone knows that it is committed, and is cut off. It is to go
-    /// on to 102, where a client asks for it.
+    /// Moves a shard from group 100 to group 101, and cuts off the leader that alone knows the installation is
+    /// committed. The shard must then move on to group 102, where a client reads it.
     fileprivate func passOnWhatOnlyTheLeaderKnows(_ values: [String], by client: KVClient<Clerk>) async throws {
         let shard = try await shards(of: 100)[0]
         guard let key = (0..<10).first(where: { self.shard(of: $0) == shard }) else { return }
@@ -238,7 +243,7 @@ extension ShardCluster {
         defer { didArrive = nil }
         try await administrator.move(shard: shard, to: 101)
         for _ in 0..<100 where !cut.isSet { try await sleep(for: .milliseconds(20)) }
-        // The answer reaches the group that had the shard.
+        // Let the acknowledgement reach the previous owner.
         try await sleep(for: .milliseconds(300))
         didArrive = nil
         self[101].leader.map { setAllLinks(of: self[101].numbers[$0], areUp: false) }
@@ -248,14 +253,14 @@ extension ShardCluster {
         try await client.expect(values[key], at: "\(key)")
     }
 
-    /// Of the keys `0` to `9` those whose shards a group has.
+    /// Returns the keys from `0` to `9` whose shards a group owns.
     fileprivate func keys(of group: Int) async throws -> [String] {
         let config = try await administrator.query()
         return (0..<10).map(String.init).filter { config.shards[config.shard(of: $0)] == group }
     }
 
-    /// Cuts a server off from all others and from a client, and other clients from all servers but this one.
-    /// - Returns: what mends all that.
+    /// Partitions a server and some clients from all other servers and from another client.
+    /// - Returns: a function that heals the partition.
     fileprivate func cutOff(
         _ server: Int, with clients: [KVClient<Clerk>], from client: KVClient<Clerk>
     ) -> () -> Void {
@@ -270,7 +275,7 @@ extension ShardCluster {
         return { change(true) }
     }
 
-    /// A group has a shard for another one, and can't reach it while something happens.
+    /// Moves a shard between two groups that cannot reach each other while `body` runs.
     fileprivate func giveInVain(from giver: Int, to taker: Int, while body: () async throws -> Void) async throws {
         setLinksBetween(machines(of: [giver]), machines(of: [taker]), areUp: false)
         try await administrator.move(shard: shards(of: giver)[0], to: taker)
@@ -278,7 +283,7 @@ extension ShardCluster {
         setLinksBetween(machines(of: [giver]), machines(of: [taker]), areUp: true)
     }
 
-    /// Cuts off one leader after the other, until all servers of a group have led.
+    /// Cuts off one leader after another until every server of a group has been the leader.
     fileprivate func letEveryServerLead(of group: Int) async throws {
         var have: Set<Int> = []
         for _ in 0..<12 where have.count < self[group].size {
@@ -294,14 +299,14 @@ extension ShardCluster {
         }
     }
 
-    /// Cuts or mends the links between a server and the others of its group.
+    /// Cuts or restores the links between a server and the rest of its group.
     func setLinksInGroup(_ group: Int, of server: Int, areUp: Bool) {
         let number = self[group].numbers[server]
         setLinks(from: [number], to: self[group].numbers, areUp: areUp)
         setLinks(from: self[group].numbers, to: [number], areUp: areUp)
     }
 
-    /// Cuts or mends the links between a server and all others.
+    /// Cuts or restores the links between a server and all other servers.
     fileprivate func setAllLinks(of server: Int, areUp: Bool) {
         let others = master.servers.numbers + machines(of: groupNumbers)
         setLinks(from: [server], to: others, areUp: areUp)

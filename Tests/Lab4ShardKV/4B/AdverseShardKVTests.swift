@@ -4,7 +4,8 @@ import Lab4ShardMasterSolution
 
 /// Lab 4B under conditions that MIT's tests don't create.
 final class AdverseShardKVTests: LabTestCase {
-    /// Groups join and leave again at once.
+    /// Groups join and leave again immediately, so a shard must move on as soon as it arrives. No append may be lost or
+    /// repeated.
     func testJoinAndLeaveAtOnce() {
         shardKV(
             Lab4.self, maxRaftState: 1000, points: 4
@@ -25,7 +26,8 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// Administrators move shards at the same time, while a group joins and leaves.
+    /// Two administrators move shards concurrently while a group joins and leaves. The clients' history must be
+    /// linearizable.
     func testConcurrentMoves() {
         shardKV(Lab4.self, points: 4) { cluster in
             try await cluster.join(100, 101)
@@ -55,7 +57,8 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// Whole groups crash when a shard has arrived and who sent it doesn't know yet.
+    /// Whole groups crash after a shard has arrived but before its sender knows. Every migration must still complete
+    /// without losing data.
     func testCrashBetweenHandOverAndAcknowledgement() {
         shardKV(
             Lab4.self, maxRaftState: 1000, points: 5
@@ -63,7 +66,7 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.join(100)
             let (isOneDown, crashes) = (Flag(), Counter())
             cluster.didArrive = { [weak cluster] _, _ in
-                // No client may have to wait for the end of all crashes.
+                // Limit the crashes, so that no client has to wait until all of them have ended.
                 guard let cluster, !isOneDown.isSet, crashes.count < 12, cluster.random(below: 2) == 0 else { return }
                 isOneDown.isSet = true
                 crashes.count += 1
@@ -90,7 +93,7 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// Messages between groups are lost in one direction, and repeated.
+    /// Messages between groups are lost in one direction, duplicated and delayed. No append may be lost or repeated.
     func testHandOverRepliesAreLostAndRepeated() {
         shardKV(
             Lab4.self, maxRaftState: 1000, isTimed: true, points: 5
@@ -116,7 +119,8 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// A shard comes twice, and both times stand in the log before the first is executed, with writes between them.
+    /// A shard's installation is in the log twice, with client writes in between. The second copy must not overwrite
+    /// those writes.
     func testAShardComesTwice() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -134,7 +138,8 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// A shard comes back and leaves again before the acknowledgement of its first hand-over has arrived.
+    /// A shard returns and leaves again before its first hand-over is acknowledged. The late acknowledgement must not
+    /// delete the newer copy.
     func testAShardReturnsBeforeItsAcknowledgement() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100, 101, 102)
@@ -143,8 +148,8 @@ final class AdverseShardKVTests: LabTestCase {
             for _ in 0..<4 {
                 let owned = try await cluster.shards(of: 100)
                 let shard = owned[cluster.random(below: owned.count)]
-                // Long enough for the whole way round, and short enough for a server that waits half a second for an
-                // answer.
+                // The delay is long enough for the shard's round trip, and short enough for a server with a timeout of
+                // half a second.
                 let delay = Duration.milliseconds(300 + cluster.random(below: 90))
                 cluster.setLatency(delay, from: cluster.machines(of: [101]), to: cluster.machines(of: [100]))
                 for group in [101, 102, 100, 102] { try await cluster.administrator.move(shard: shard, to: group) }
@@ -156,7 +161,7 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// A group has put two shards aside for one that is down, when the shard between them comes from a third.
+    /// A group receives one shard while it holds two others for a group that is down. It must keep those two.
     func testAnArrivalDeletesNothingElse() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             try await cluster.join(100, 101, 102)
@@ -176,7 +181,8 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// A group comes back many configurations behind; what others had to give it they still have.
+    /// A group restarts many configurations behind and must apply each of them in order. After a longer outage, the
+    /// other groups must still retry promptly.
     func testSeveralConfigurationsBehind() {
         shardKV(
             Lab4.self, maxRaftState: 1000, isTimed: true, points: 4
@@ -188,7 +194,7 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.join(102)
             try await cluster.administrator.move(shard: 0, to: 101)
             try await cluster.administrator.move(shard: 1, to: 101)
-            // Only the first changes anything, but each is a configuration.
+            // Only the first move changes anything, but each may add a configuration.
             let given = try await cluster.shards(of: 100)[0]
             for _ in 0..<13 { try await cluster.administrator.move(shard: given, to: 101) }
             try await cluster.leave(101)
@@ -199,8 +205,9 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.expectAndAppend(&values, by: client)
             try await cluster.leave(100)
             try await cluster.expectAndAppend(&values, by: client)
-            // Groups are down for longer than any client may wait, and one of them has a shard to get, and one to give.
-            // Nobody may give up meanwhile, nor try ever more seldom: 15 s after it is back everybody is served.
+            // Two groups are down for longer than a client may wait, and one of them has a shard to receive and one to
+            // send. The other group must keep retrying at a steady rate, because all shards must be served 15 s after
+            // they restart.
             let (due, wanted) = try await (cluster.shards(of: 101)[0], cluster.shards(of: 102)[0])
             for group in [100, 102] { cluster[group].crashAll() }
             try await cluster.administrator.move(shard: due, to: 102)
@@ -209,7 +216,8 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// All groups restart from their snapshots in the middle of a migration.
+    /// All groups restart from their snapshots while a migration is blocked. The migration must then complete without
+    /// losing data.
     func testRestartInAMigration() {
         shardKV(
             Lab4.self, maxRaftState: 100, isTimed: true, points: 5
@@ -237,8 +245,10 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// Of two groups that get shards one can't be reached, and of the other one server: that holds up nobody else.
-    /// Nor does a group that is down hold up a shard which a later configuration gives to another.
+    /// An unreachable group or server must not delay the hand-over of shards to a group that can be reached.
+    ///
+    /// Of two groups that gain shards, one is unreachable, and so is one server of the other. Later, a group that is
+    /// down must not delay a shard that the next configuration gives to another group.
     func testAGroupThatCannotBeReachedHoldsUpNobody() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
@@ -246,11 +256,11 @@ final class AdverseShardKVTests: LabTestCase {
             let values = try await cluster.fill(by: client)
             for group in cluster.groupNumbers { try await cluster.letAnotherLeadThanTheFirst(of: group) }
             for (cut, reached) in [(101, 102), (102, 101)] {
-                // A group may wait until who had its shards knows that they have arrived.
+                // A group may wait until the previous owner knows that its shards have arrived.
                 try await cluster.sleep(for: .seconds(1))
-                // Whatever it sends there takes longer than anybody should wait.
+                // Messages to this group take longer than any sensible timeout.
                 cluster.setLatency(.seconds(4), from: cluster.machines(of: [100]), to: cluster.machines(of: [cut]))
-                // So does what goes to the first server of a group, which can do nothing for others anyway.
+                // So do messages to the first server of each group, which is not its leader.
                 for (some, other) in [(100, reached), (reached, 100)] {
                     cluster.setLatency(.seconds(4), from: cluster.machines(of: [some]), to: [cluster[other].numbers[0]])
                 }
@@ -280,13 +290,13 @@ final class AdverseShardKVTests: LabTestCase {
         }
     }
 
-    /// What all disks may hold of ten values of 3,000 bytes. As in challenge 1: two servers have all keys, which are
-    /// letters and digits, five bits each; and all three have them in snapshots, two in the log or on its way, and some
-    /// more.
+    /// The allowed total on all disks for ten values of 3,000 bytes, computed as in challenge 1. At least two servers
+    /// store every value, at five bits for each character. At most, three servers each store all values in a snapshot,
+    /// two more in the log or in transit, and some overhead.
     private static let oneCopy = 2 * 10 * 3000 * 5 / 8...3 * (10 * 3000 + 2 * 3000 + 6000)
 
-    /// A group that has left deletes what it had, though no configuration names it any more. The second time it hears
-    /// nothing from the first arrival on, and all servers restart from their snapshots before it does.
+    /// A group that has left must delete its shards, even if all servers restart before it learns that the shards have
+    /// arrived.
     func testWhoHasLeftDeletesAll() {
         shardKV(Lab4.self, maxRaftState: 1, isTimed: true, points: 3) { cluster in
             try await cluster.join(100)
@@ -311,16 +321,17 @@ final class AdverseShardKVTests: LabTestCase {
                 try cluster.expectTotalSize(
                     within: Self.oneCopy,
                     question: """
-                        Group \(giver) has left: who tells it that its shards have arrived, and where do the names of \
-                        its servers come from then? Is what remains to be told in the snapshot?
+                        Group \(giver) has left, so the latest configuration does not list its servers. Does it still \
+                        learn that its shards have arrived? Are pending acknowledgements part of the snapshot?
                         """)
             }
         }
     }
 
-    /// What was handed over is deleted, also if the answers were lost and the other group has gone on since. The second
-    /// time it has given the shards away and got them again, from another group. At last it is the entry for the
-    /// deletion that is lost.
+    /// Acknowledgements of hand-overs are lost while the shards move on. The old owner must still delete its copies.
+    ///
+    /// In the second round, the receiver passes the shards on and gets them back from another group. Finally, a leader
+    /// loses its log entry for the deletion and is elected again.
     func testDeletionAfterLostAnswers() {
         shardKV(
             Lab4.self, maxRaftState: 1, isTimed: true, points: 4
@@ -330,7 +341,7 @@ final class AdverseShardKVTests: LabTestCase {
             let values = try await cluster.fill(10, by: client, length: 3000)
             defer { cluster.didArrive = nil }
             for comeBack in [false, true] {
-                // From the first arrival on, neither an answer of group 101 nor a word of its own reaches group 100.
+                // After the first shard arrives, no request or reply from group 101 reaches group 100.
                 cluster.didArrive = { [weak cluster] _, group in
                     guard let cluster, group == 101 else { return }
                     cluster.setLinks(from: cluster.machines(of: [101]), to: cluster.machines(of: [100]), areUp: false)
@@ -361,15 +372,15 @@ final class AdverseShardKVTests: LabTestCase {
             try cluster.expectTotalSize(
                 within: Self.oneCopy,
                 question: """
-                    Group 100's leader heard that shards had arrived when it could commit nothing, and later led \
-                    again: does it, or the group that got them, take a deletion for done that was never executed?
+                    Group 100's leader learned that shards had arrived when it could not commit, and was later elected \
+                    again. Does either group treat a deletion as done before it has been executed?
                     """)
         }
     }
 }
 
 extension ShardCluster {
-    /// Group 100 has a shard for group 101, which is down, and by the next configuration one for group 102.
+    /// Group 100 has a shard for group 101, which is down, and in the next configuration one for group 102.
     fileprivate func expectLaterShardToOvertake(_ values: [String], by client: KVClient<Clerk>) async throws {
         let owned = try await shards(of: 100)
         guard let key = values.indices.first(where: { shard(of: $0) == owned[1] }) else { return }
@@ -377,7 +388,7 @@ extension ShardCluster {
         try await administrator.move(shard: owned[0], to: 101)
         try await administrator.move(shard: owned[1], to: 102)
         let number = master.latestNumber
-        // A group may wait with the next configuration until what it gave away has arrived.
+        // A group may wait for its hand-overs to complete before it applies the next configuration.
         let haveTakenIt = try await world.wait(within: .seconds(2)) {
             [100, 102].allSatisfy { reached(by: $0) >= number }
         }
@@ -389,16 +400,16 @@ extension ShardCluster {
         throw LabFailure(
             .unanswered, nodes: machines(of: [100, 102]),
             message: """
-                groups 100 and 102 have been in configuration \(number) for 10 s, which moves shard \(owned[1]) from \
-                the one to the other, and a client still has no answer about it. They can talk; group 101, which is \
-                to get shard \(owned[0]) by the configuration before, is down. \(situation)
+                groups 100 and 102 have been in configuration \(number) for 10 s. It moves shard \(owned[1]) from \
+                group 100 to group 102, and the two are connected, but a client still has no answer for that shard. \
+                Group 101, which gains shard \(owned[0]) in the previous configuration, is down. \(situation)
                 """,
-            question: "Does each shard that was put aside move by itself, or does it wait for one that can't move?")
+            question: "Does each shard move independently, or can it wait behind a shard whose receiver is down?")
     }
 
-    /// Group 100 gives shards to the other two. Its leader hears that they have arrived when it is cut off from its
-    /// followers, and so loses what it puts into the log for that. Those who lead meanwhile can't reach the other
-    /// groups; when it leads again, all can talk.
+    /// Group 100 hands over shards to the other two groups. Its leader is cut off from its followers when the
+    /// acknowledgements arrive, so its entries for the deletion are lost. The leaders in between cannot reach the other
+    /// groups, and the network heals when the first leader is elected again.
     fileprivate func loseTheEntriesForDeletion() async throws {
         guard let leader = self[100].leader else { return }
         let (givers, takers) = (machines(of: [100]), machines(of: [101, 102]))
@@ -422,8 +433,7 @@ extension ShardCluster {
         setLinksBetween(givers, takers, areUp: true)
     }
 
-    /// Shards that group 102 has got from group 100 go to group 101 and come back, while group 100 doesn't know that
-    /// they have ever arrived.
+    /// Moves group 102's shards to group 101 and back, while group 100 does not know that they ever arrived.
     fileprivate func moveBackAndForth() async throws {
         let shards = try await shards(of: 102)
         for group in [101, 102] {
@@ -432,9 +442,8 @@ extension ShardCluster {
         }
     }
 
-    /// What one group sends another takes up to 150 ms, and the other's leader hears its followers 200 ms late, so that
-    /// it commits late.
-    /// - Returns: what mends that.
+    /// Delays one group's messages to another by up to 150 ms, and the receiving leader's commits by 200 ms.
+    /// - Returns: a function that restores the usual latency.
     fileprivate func slowDown(from giver: Int, to taker: Int) -> () -> Void {
         let (givers, takers) = (machines(of: [giver]), machines(of: [taker]))
         let leader = self[taker].leader.map { takers[$0] }
@@ -451,7 +460,7 @@ extension ShardCluster {
         }
     }
 
-    /// Restarts the first server of a group if it leads.
+    /// Restarts a group's first server if it is the leader.
     fileprivate func letAnotherLeadThanTheFirst(of group: Int) async throws {
         guard [nil, 0].contains(self[group].leader) else { return }
         self[group].crash(0)
@@ -464,14 +473,13 @@ extension ShardCluster {
         return LabFailure(
             .tooSlow, nodes: machines(of: [100, group]),
             message: """
-                group 100 gave shards to groups 101 and 102. It heard nothing of group \(cut), nor in time of \
-                \(self[group].names[0]); but group \(group), to which it gave shards \(list) and whose other servers \
-                answer, did not serve them \((world.now - start).inSeconds) s later. \
-                \(situation)
+                group 100 gave shards to groups 101 and 102. Its messages to group \(cut) and to \
+                \(self[group].names[0]) are delayed, but the other servers of group \(group) reply. That group still \
+                did not serve shards \(list) after \((world.now - start).inSeconds) s. \(situation)
                 """,
             question: """
-                A call to a server that can't be reached may take long to return nil: which shards, and what else, \
-                wait for that call?
+                Does each hand-over run in its own task? Does a call to another group have a timeout, after which the \
+                next server is tried?
                 """)
     }
 }

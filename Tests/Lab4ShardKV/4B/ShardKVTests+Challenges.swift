@@ -2,9 +2,10 @@ import Lab4ShardKVGrading
 import Lab4ShardKVSolution
 import LabKit
 
-// The two challenges of Lab 4B: what was handed over is deleted, and what does not move is served.
+// The two challenges of Lab 4B: delete the shards that were handed over, and keep serving during a migration.
 extension ShardKVTests {
-    /// Challenge 1: what was handed over is deleted.
+    /// Challenge 1: groups must delete the shards that they have handed over, so that nine disks hold at most 117,000
+    /// bytes.
     func testChallenge1Delete() {
         shardKV(
             Lab4.self, maxRaftState: 1, isTimed: true, points: 4
@@ -30,21 +31,24 @@ extension ShardKVTests {
                 try await cluster.expect(values, by: client)
             }
             try await cluster.shortenLastAnswers(to: client)
-            // MIT's bound: on three servers each 27 keys in snapshots, 3 in the log and in what is on its way, and some
-            // more. And no less than what two servers of three need for 30 keys of letters and digits, five bits each.
+            // The upper bound is MIT's: three servers each store 27 keys in a snapshot, 3 in the log and in transit,
+            // and some overhead. The lower bound is what two of three servers need for 30 values at five bits a
+            // character.
             try cluster.expectTotalSize(within: 2 * 30 * 1000 * 5 / 8...3 * (27 * 1000 + 2 * 3 * 1000 + 6000))
             try await cluster.expect(values, by: client)
         }
     }
 
-    /// Challenge 1: the same while clients append and all groups restart, again and again.
+    /// Challenge 1: clients append while shards move and all groups restart three times. No append may be lost or
+    /// repeated.
     func testChallenge1Concurrent() {
         shardKV(
             Lab4.self, maxRaftState: 300, points: 4
         ) { try await $0.appendThroughRestarts(rounds: 3) }
     }
 
-    /// Challenge 2: shards that don't move go on being served, also when there are newer configurations.
+    /// Challenge 2: a group must keep serving the shards that it retains while it waits for others, whichever
+    /// configuration a client knows.
     func testChallenge2Unaffected() {
         shardKV(
             Lab4.self, isUnreliable: true, maxRaftState: 100,
@@ -64,17 +68,20 @@ extension ShardKVTests {
             cluster[100].crashAll()
             try await cluster.leave(100)
             try await cluster.sleep(for: .seconds(1))
-            try await cluster.expectService(of: owned, &values, "group 101 had them all the time")
-            // Clients come to know configurations that group 101 can't take yet. These shards are its own in them, too.
+            try await cluster.expectService(of: owned, &values, "group 101 has owned these shards throughout")
+            // Clients now learn configurations that group 101 cannot apply yet. It owns these shards in those too.
             try await cluster.join(102)
             let kept = Array(owned.prefix(2))
             for shard in kept { try await cluster.administrator.move(shard: shard, to: 101) }
             try await cluster.expectService(
-                of: kept, &values, "group 101 had them all the time, whatever configuration a client knows")
+                of: kept, &values,
+                """
+                group 101 has owned these shards throughout, in every configuration that a client can know
+                """)
         }
     }
 
-    /// Challenge 2: shards that have arrived are served, though others can't come.
+    /// Challenge 2: a group must serve the shards that have arrived, even if other shards can never arrive.
     func testChallenge2Partial() {
         shardKV(
             Lab4.self, isUnreliable: true, maxRaftState: 100,
@@ -89,21 +96,21 @@ extension ShardKVTests {
             try await cluster.leave(100, 102)
             try await cluster.sleep(for: .seconds(1))
             try await cluster.expectService(
-                of: owned, &values, "group 102, which had them, runs and can hand them over to group 101")
+                of: owned, &values, "their previous owner, group 102, is running and can hand them over to group 101")
         }
     }
 }
 
 extension ShardCluster {
-    /// Keys of some shards must be readable and writable.
-    /// - Parameter reason: why, to follow "but".
+    /// Checks that the keys of some shards can be read and written.
+    /// - Parameter reason: why they should be available; it follows "However," in the message.
     fileprivate func expectService(of shards: [Int], _ values: inout [String], _ reason: String) async throws {
         let client = makeClient()
         let before = values
         let words = values.map { _ in word(20) }
         let limit = Duration.seconds(10)
         world.enforces(limit, .unanswered)
-        // MIT's tester waits for as long as the test may take.
+        // MIT's tester waits until the test's time limit.
         try await expect(within: limit) {
             for key in before.indices where shards.contains(self.shard(of: key)) {
                 try await client.expect(before[key], at: "\(key)")
@@ -115,12 +122,12 @@ extension ShardCluster {
                 .unanswered, nodes: machines(of: [101]),
                 message: """
                     a client could not read and write the keys of shards \
-                    \(shards.map(String.init).joined(separator: " ")) in 10 seconds, while group 100 is down with \
-                    shards of its own; but \(reason). \(situation)
+                    \(shards.map(String.init).joined(separator: " ")) within 10 s while group 100 is down with other \
+                    shards. However, \(reason). \(situation)
                     """,
                 question: """
-                    Does a group that waits for some shards stop serving those that it has? Each shard by itself is \
-                    here or is not (challenge 2).
+                    Does the group track each shard separately, so that it serves the shards that it holds while it \
+                    waits for others (challenge 2)?
                     """)
         }
         for key in values.indices where shards.contains(shard(of: key)) { values[key] = words[key] }

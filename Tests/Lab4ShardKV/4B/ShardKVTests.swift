@@ -2,7 +2,7 @@ import Lab4ShardKVGrading
 import Lab4ShardKVSolution
 import Lab4ShardMasterSolution
 
-/// What is under test.
+/// The types under test.
 enum Lab4: ShardedSolution {
     typealias Master = ShardMaster
     typealias MasterClerk = Lab4ShardMasterSolution.Clerk
@@ -10,15 +10,17 @@ enum Lab4: ShardedSolution {
     typealias Clerk = Lab4ShardKVSolution.Clerk
 }
 
-/// Lab 4B: the sharded key/value service. These are MIT's tests. Whatever a test does, groups take the configurations
-/// one by one, no two of them serve a shard at the same time, and what clients see must be linearizable.
+/// Lab 4B: the sharded key/value service. These are MIT's tests.
+///
+/// In every test, groups must apply the configurations one at a time, no two groups may serve a shard at the same time,
+/// and the clients' history must be linearizable.
 final class ShardKVTests: LabTestCase {
-    /// While one of two groups is down, exactly the other's keys can be read.
+    /// One of two groups is down. Exactly the five keys of the other group must remain readable.
     func testStaticShards() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100)
             try await cluster.join(101)
-            // A clerk may go by the first configuration for as long as group 100 serves all shards.
+            // A clerk may use the first configuration for as long as group 100 serves all shards.
             try await cluster.settle()
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
@@ -31,7 +33,7 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// A group joins; another leaves, and is shut down.
+    /// One group joins, and another leaves and is shut down. All values must remain available.
     func testJoinLeave() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100)
@@ -48,12 +50,13 @@ final class ShardKVTests: LabTestCase {
             try cluster.expectSizes()
             cluster[100].crashAll()
             try await cluster.expect(values, by: client)
-            // A client that has not asked since the beginning asks the group that is down, and hears nothing.
+            // A client with the first configuration calls the group that is down, and gets no reply.
             try await late.expect(values[0], at: "0")
         }
     }
 
-    /// Shards move between groups that take snapshots, and all restart.
+    /// Shards move between groups that take snapshots, and then all groups restart. Logs must stay short, and no value
+    /// may be lost.
     func testSnapshot() {
         shardKV(
             Lab4.self, maxRaftState: 1000, points: 4
@@ -78,7 +81,7 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// Servers are down while configurations change.
+    /// One server of each group is down while configurations change. It must catch up, and no value may be lost.
     func testMissChange() {
         shardKV(
             Lab4.self, maxRaftState: 1000, points: 4
@@ -106,7 +109,7 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// Clients append while groups come, go, and restart.
+    /// Ten clients append while groups join, leave and restart. No append may be lost or repeated.
     func testConcurrent1() {
         shardKV(
             Lab4.self, maxRaftState: 100, points: 4
@@ -127,7 +130,8 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// Clients append while groups swap their shards, and two of them are away for a while.
+    /// Ten clients append while groups exchange shards and two groups are briefly down. No append may be lost or
+    /// repeated.
     func testConcurrent2() {
         shardKV(Lab4.self, points: 4) { cluster in
             try await cluster.join(100, 102)
@@ -150,14 +154,14 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// Configurations change while all groups restart.
+    /// Ten clients append while configurations change and all groups restart twice. No append may be lost or repeated.
     func testConcurrent3() {
         shardKV(
             Lab4.self, maxRaftState: 300, points: 4
         ) { try await $0.appendThroughRestarts(rounds: 2) }
     }
 
-    /// Shards move while messages are lost.
+    /// Shards move over a network that loses messages. Every key must keep its value.
     func testUnreliable1() {
         shardKV(
             Lab4.self, isUnreliable: true, maxRaftState: 100,
@@ -176,7 +180,7 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// Clients append while messages are lost and groups come and go.
+    /// Ten clients append while messages are lost and groups join and leave. No append may be lost or repeated.
     func testUnreliable2() {
         shardKV(
             Lab4.self, isUnreliable: true, maxRaftState: 100,
@@ -187,7 +191,8 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// Clients write and read keys that they share, while messages are lost and groups come and go.
+    /// Ten clients write and read shared keys while messages are lost and groups join and leave. The history must be
+    /// linearizable.
     func testUnreliable3() {
         shardKV(
             Lab4.self, isUnreliable: true, maxRaftState: 100,
@@ -198,17 +203,18 @@ final class ShardKVTests: LabTestCase {
         }
     }
 
-    /// A group refuses keys of shards that it doesn't have, whatever a client was told.
+    /// Clients with a wrong configuration send all keys to one group. That group must refuse the keys that it does not
+    /// own.
     func testRejection() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100)
             try await cluster.join(101)
-            // A clerk may go by the first configuration for as long as group 100 serves all shards.
+            // A clerk may use the first configuration for as long as group 100 serves all shards.
             try await cluster.settle()
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
             let misled = try await cluster.misledClients(10)
-            // A group that refuses may say who has the key.
+            // A group that refuses a key may name its owner, so cut these clients off from the other groups.
             cluster.setLinksBetween(
                 misled.map(\.machineNumber), cluster.machines(of: [101, 102]), areUp: false)
             try await cluster.expectAnswers(to: misled, exactly: 5)
@@ -218,12 +224,13 @@ final class ShardKVTests: LabTestCase {
 }
 
 extension ShardCluster {
-    /// Each client asks for a key of its own; only some may be answered in two seconds. Then all clients leave.
+    /// Each client reads a key of a different shard, and exactly `wanted` of them must get an answer within two
+    /// seconds. All clients then leave.
     fileprivate func expectAnswers(to clients: [KVClient<Clerk>], exactly wanted: Int) async throws {
         let answers = Counter()
         let work = clients.enumerated().map { key, client in
             Task {
-                // The last letter decides, too.
+                // The last character also affects a key's shard.
                 try await client.get("key \(key)")
                 answers.count += 1
             }
@@ -240,16 +247,16 @@ extension ShardCluster {
         throw LabFailure(
             answered > wanted ? .unexpectedAnswer : .unanswered, nodes: machines(of: [100]),
             message: """
-                of ten clients, each with a key of another shard, \(answered) had an answer in two seconds; group 100 \
-                has \(wanted) of the ten shards, and nobody else can answer.
+                ten clients each read a key of a different shard, and \(answered) had an answer within 2 s. Group 100 \
+                owns \(wanted) of the ten shards, and no other group can answer.
                 """,
             question: """
-                A group answers for the shards that are its own in its configuration, and refuses all other keys: \
-                where is that looked up, when the request comes in or when it is executed?
+                Does the group serve exactly the shards that it owns in its current configuration? Does it check this \
+                when the command is executed, not only when the request arrives?
                 """)
     }
 
-    /// Groups come and go every half second; of MIT's Unreliable2 and 3.
+    /// Adds or removes a group every half second, as in MIT's Unreliable2 and Unreliable3.
     fileprivate func changeGroups() async throws {
         try await sleep(for: .milliseconds(150))
         try await join(101)
@@ -265,8 +272,8 @@ extension ShardCluster {
         try await sleep(for: .seconds(2))
     }
 
-    /// Clients append while configurations change and all groups restart, again and again.
-    /// - Parameter rounds: how often.
+    /// Lets clients append while configurations change and all groups restart repeatedly.
+    /// - Parameter rounds: the number of restarts.
     func appendThroughRestarts(rounds: Int) async throws {
         try await join(100)
         try await appendAllTheTime {

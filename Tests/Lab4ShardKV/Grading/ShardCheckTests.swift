@@ -54,35 +54,35 @@ final class ShardCheckTests: XCTestCase {
             try await cluster.sleep(for: .seconds(1))
             try cluster.expectTotalSize(within: 0...0)
         }
-        assert(large, .stateTooLarge, says: "0 are allowed", asks: "Who deletes it, and when")
+        assert(large, .stateTooLarge, says: "the limit is 0,", asks: "Does a group delete a shard")
         let small = run(ShardKV.self, Lab4ShardKV.Clerk.self) { try $0.expectTotalSize(within: 1_000_000...2_000_000) }
-        assert(small, .stateTooSmall, says: "in fewer than 1000000", asks: "where is it, if not in the log")
+        assert(small, .stateTooSmall, says: "at least 1000000", asks: "in the log or the snapshot")
     }
 
     func testTooManyEntries() {
         let failure = run(RemembersTooMany.self, Lab4ShardKV.Clerk.self) { try $0.expectBoundedMemory(clients: 3) }
         assert(
             failure, .memoryGrows, says: "S100.0's duplicate tables have 100 entries for 3 clients",
-            asks: "what else is remembered")
+            asks: "one entry for each client and shard")
     }
 
     func testASnapshotThatNobodyAskedFor() {
         let failure = run(SavesASnapshot.self, Lab4ShardKV.Clerk.self) { try $0.expectSizes() }
-        assert(failure, .unrequestedSnapshot, says: "S100.0 saved a snapshot", asks: "nobody gave it a limit")
+        assert(failure, .unrequestedSnapshot, says: "S100.0 saved a snapshot", asks: "skip snapshots")
     }
 
     func testAServiceThatReportsNoShards() {
         let failure = run(ReportsNoShards.self, Lab4ShardKV.Clerk.self) { _ in }
         assert(
             failure, .misuse, says: "but no server's inspect() reports that group 100 serves shard 0",
-            asks: "From which variables does inspect() take its shards")
+            asks: "Does inspect() compute the served shards")
     }
 
     func testAServiceThatDoesNotRecover() {
         let failure = run(ShardKV.self, WaitsForEver.self) { _ in }
         assert(
-            failure, .notRecovered, says: "could not write and read a key of each shard in 15 seconds",
-            asks: "Which group waits for a shard")
+            failure, .notRecovered, says: "could not write and read a key of each shard within 15 s",
+            asks: "Which group is waiting for a shard")
     }
 
     func testAClientThatWaitsForEver() {
@@ -92,7 +92,7 @@ final class ShardCheckTests: XCTestCase {
         }
         assert(
             failure, .unanswered, says: "C0 has waited",
-            asks: "The group serves the shard: what does it answer the clerk")
+            asks: "The group serves the shard. Does it mistake the command")
     }
 }
 

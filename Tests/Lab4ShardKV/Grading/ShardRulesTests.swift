@@ -45,9 +45,8 @@ final class ShardRulesTests: XCTestCase {
         XCTAssertEqual(failure?.kind, .stoppedServing)
         XCTAssertEqual(
             failure?.message,
-            "S100.0 served shard 1 in configuration 1, and doesn't in number 2, though it has belonged to its "
-                + "group all the "
-                + "time (challenge 2).")
+            "S100.0 served shard 1 in configuration 1 but does not serve it in configuration 2, although its "
+                + "group has owned the shard throughout (challenge 2).")
     }
 
     func testAGoodMigration() {

@@ -2,16 +2,17 @@ import Lab4ShardMasterGrading
 import Lab4ShardMasterSolution
 import LabKit
 
-// Copies of a request arrive seconds after it was answered.
+// Duplicates of a request arrive seconds after it was answered.
 extension AdverseShardMasterTests {
-    /// Copies of a move arrive when it was done long ago, and many others have moved the same shard since.
+    /// Duplicates of an old move arrive after forty other administrators have moved the same shard. They must have no
+    /// effect.
     func testACopyComesAfterManyOthers() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             try await cluster.makeAdministrator().join(cluster.names([1, 2, 3]))
             let slow = cluster.makeAdministrator()
             try await slow.query()
             try await cluster.leaveCopiesBehind(of: slow) { try await $0.move(shard: 0, to: 1) }
-            // So the copies are not of its last command.
+            // After this, the delayed duplicates are not of the administrator's last command.
             try await slow.move(shard: 1, to: 2)
             for number in 0..<40 { try await cluster.makeAdministrator().move(shard: 0, to: 2 + number % 2) }
             try await cluster.sleep(for: .seconds(3))
@@ -19,7 +20,7 @@ extension AdverseShardMasterTests {
         }
     }
 
-    /// An administrator doesn't hear that its move is done, and is cut off for a minute, while another moves the shard.
+    /// An administrator misses the reply to a move and is cut off for a minute. Its retry must not undo later moves.
     func testAnAdministratorIsAwayForLong() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let (away, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
@@ -39,8 +40,8 @@ extension AdverseShardMasterTests {
         }
     }
 
-    /// Three administrators hear that all is done, though there was nothing to do for them. Then things change, and
-    /// copies of what they asked arrive, which would find something to do.
+    /// Three requests have nothing to change when they are first executed. Their late duplicates must have no effect
+    /// either, although the configuration has changed.
     func testACopyFindsThingsChanged() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -65,8 +66,8 @@ extension AdverseShardMasterTests {
         }
     }
 
-    /// An administrator's machine restarts after each request, with a new clerk: what that one asks for is new, and no
-    /// copy of what the old ones asked for.
+    /// An administrator restarts with a new clerk after each request. Its new requests must not be treated as
+    /// duplicates.
     func testAdministratorsRestart() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             var administrator = cluster.makeAdministrator()
@@ -80,8 +81,8 @@ extension AdverseShardMasterTests {
 }
 
 extension MasterCluster {
-    /// Lets an administrator ask for something, and be answered when it asks again after a second; what it has sent
-    /// until then is three seconds on its way.
+    /// Delays an administrator's requests by three seconds during the first second of a call, so that a retry is
+    /// answered first and the earlier copies arrive late.
     fileprivate func leaveCopiesBehind(
         of administrator: Administrator<Clerk>, _ ask: @escaping @Sendable (Administrator<Clerk>) async throws -> Void
     ) async throws {
@@ -92,7 +93,7 @@ extension MasterCluster {
         try await answer
     }
 
-    /// Makes what an administrator sends take so long; nil for as long as usual.
+    /// Sets the latency of an administrator's requests; nil restores the usual latency.
     private func setLatency(_ latency: Duration?, of administrator: Administrator<Clerk>) {
         for server in servers.numbers {
             world.network.setLatency(latency.map { .constant($0) }, from: administrator.machineNumber, to: server)

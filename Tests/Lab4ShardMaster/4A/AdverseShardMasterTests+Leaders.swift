@@ -2,9 +2,10 @@ import Lab4ShardMasterGrading
 import Lab4ShardMasterSolution
 import LabKit
 
-// Leaders that are cut off, deposed, lead again, or aren't there.
+// Leaders that are cut off, deposed, elected again, or down.
 extension AdverseShardMasterTests {
-    /// A leader that is cut off from the others doesn't know the latest configuration, and must not say that it does.
+    /// A cut-off leader must not answer a query or a join from its stale state. The administrators that wait on it must
+    /// keep retrying.
     func testADeposedLeaderAnswersNobody() {
         shardMaster(ShardMaster.self, Clerk.self, servers: 5, isTimed: true, points: 4) { cluster in
             let writer = cluster.makeAdministrator()
@@ -12,7 +13,7 @@ extension AdverseShardMasterTests {
                 try await writer.join(cluster.names([10 + round]))
                 guard let leader = cluster.servers.leader else { continue }
                 let (reader, joiner) = (cluster.makeAdministrator(), cluster.makeAdministrator())
-                // So it knows a configuration, and may not come back to it.
+                // This gives the clerk a configuration, which it must not return later.
                 try await reader.query()
                 for administrator in [reader, joiner] { cluster.setReach(of: administrator, to: [leader]) }
                 let others = (0..<cluster.servers.size).filter { $0 != leader }
@@ -20,11 +21,11 @@ extension AdverseShardMasterTests {
                 cluster.setReach(of: writer, to: others)
                 try await writer.join(cluster.names([20 + round]))
                 try await writer.leave([10 + round])
-                // Whoever asks from now on must hear of it, or nothing until the network is whole. And a join of the
-                // group that is still there, as far as this leader knows, has something to do.
+                // From now on, a query must show these changes or wait until the network heals. The join must take
+                // effect too, although the old leader believes that its group is still present.
                 async let config = round % 2 == 1 ? reader.query() : reader.query(1_000_000)
                 async let join: Void = joiner.join(cluster.names([10 + round]))
-                // However long it takes, an administrator doesn't give up.
+                // An administrator must not give up, however long the wait.
                 try await cluster.sleep(for: round == 3 ? .seconds(15) : .milliseconds(800))
                 cluster.setLinks(of: leader, areUp: true)
                 for administrator in [reader, joiner, writer] {
@@ -35,13 +36,14 @@ extension AdverseShardMasterTests {
         }
     }
 
-    /// A join comes to a deposed leader, a moment before that hears what its successor has committed at the same index.
+    /// A join waits on a deposed leader when another request is committed at its index. The join must not receive that
+    /// request's result.
     func testAnotherEntryIsNoAnswer() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<4 {
                 let (joiner, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
-                // From now on it asks the leader first.
+                // After this, the clerk tries the leader first.
                 try await joiner.query()
                 guard let leader = cluster.servers.leader else { continue }
                 cluster.setLinks(of: leader, areUp: false)
@@ -57,14 +59,14 @@ extension AdverseShardMasterTests {
         }
     }
 
-    /// The followers store a query, and their answers are on the way while they elect another leader and a group joins.
-    /// The old leader gets the answers, and commits the query, which says nothing about the next one.
+    /// Late replies let a deposed leader commit an old query. It must not treat that commit as permission to answer
+    /// newer queries.
     func testAnEarlierQueryVouchesForNoOther() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<2 {
                 let (readers, writer) = ((0..<3).map { _ in cluster.makeAdministrator() }, cluster.makeAdministrator())
-                // From now on they ask the leader first.
+                // After this, the clerks try the leader first.
                 for reader in readers { try await reader.query() }
                 try await cluster.sleep(for: .milliseconds(300))
                 guard let leader = cluster.servers.leader else { continue }
@@ -75,7 +77,7 @@ extension AdverseShardMasterTests {
                 let answers = messages.hold(.replies(from: others, to: old))
                 async let early = readers[0].query()
                 try await cluster.sleep(for: .milliseconds(50))
-                // A second copy of the query would stand in the log where nobody else has it.
+                // A retry of the query would add an entry that no other server has.
                 cluster.setReach(of: readers[0], to: [])
                 messages.drop(.requests(from: old, to: others))
                 messages.drop(.requests(from: others, to: old))
@@ -93,21 +95,23 @@ extension AdverseShardMasterTests {
         }
     }
 
-    /// One leader follows the other, each for a few round trips, while administrators ask for anything.
+    /// The leader changes every few round trips while administrators send random requests. Every request must take
+    /// effect once and be answered.
     func testOneLeaderAfterAnother() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(400)) { cluster in
-            try await cluster.runSuccession(elections: 50)
-            // Who elects nobody has had no work so far.
+            try await cluster.runLeaderChurn(elections: 50)
+            // A solution that never elects a leader has received no request so far.
             try await cluster.makeAdministrator().join(cluster.names([999]))
         }
     }
 
-    /// A leader is cut off from the other servers, but not from administrators. They must come to the next one.
+    /// The leader is cut off from the other servers but not from the administrators. Their clerks must find the new
+    /// leader within 10 s.
     func testClerksLeaveALeaderThatIsCutOff() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             try await cluster.makeAdministrator().join(cluster.names([999]))
             let (reader, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
-            // From now on they ask the leader first.
+            // After this, the clerks try the leader first.
             for administrator in [reader, writer] { try await administrator.query() }
             guard let leader = cluster.servers.leader else { return }
             cluster.setLinks(of: leader, areUp: false)
@@ -123,14 +127,15 @@ extension AdverseShardMasterTests {
             throw LabFailure(
                 .unanswered, nodes: [number, reader.machineNumber, writer.machineNumber], section: "8",
                 message: """
-                    a query and a join have not both been answered in 10 s, though their administrators reach all \
-                    servers. \(cluster.world.names[number]), which led, is cut off from the other two.
+                    a query and a join were not both answered within 10 s, although their administrators can reach all \
+                    servers. The old leader \(cluster.world.names[number]) is cut off from the other two.
                     """,
-                question: "When a server has no answer in time, or says so: whom does the clerk ask next?")
+                question: "Does the clerk try the next server after a timeout or a refusal?")
         }
     }
 
-    /// No server answers for a long time. A clerk goes on asking, and soon notices when servers are there again.
+    /// All servers are down for about a minute. The clerk must keep retrying, and get its answer within 10 s after they
+    /// restart.
     func testAllServersAreDown() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let (administrator, answered) = (cluster.makeAdministrator(), Flag())
@@ -141,7 +146,7 @@ extension AdverseShardMasterTests {
                 answered.isSet = true
             }
             defer { work.cancel() }
-            // Pauses that double end soon after some outages by chance.
+            // The length is random, because a pause that doubles could happen to end just after a fixed outage.
             let outage = 40 + cluster.world.random(below: 30)
             try await cluster.sleep(for: .seconds(outage))
             cluster.servers.startAll()
@@ -151,15 +156,15 @@ extension AdverseShardMasterTests {
             throw LabFailure(
                 .unanswered, nodes: [administrator.machineNumber], section: "8",
                 message: """
-                    all servers were down for \(outage) s while an administrator waited for a join; 10 s after they \
-                    started again it still has no answer.
+                    all servers were down for \(outage) s while an administrator waited for a join. It still has no \
+                    answer 10 s after they restarted.
                     """,
-                question: "How long does a clerk wait between two rounds through the servers, after many in vain?")
+                question: "Does the clerk's pause between two rounds stay short, even after many unsuccessful rounds?")
         }
     }
 
-    /// A leader is deposed while a join waits in it, and what it had put into the log for it is lost. It leads again,
-    /// and the administrator, who has reached nobody else since, is answered.
+    /// A leader loses a join's entry when it is deposed, and is then elected again. It must execute and answer the
+    /// retried join.
     func testALeaderLeadsAgain() {
         shardMaster(ShardMaster.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             let (administrator, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
@@ -187,12 +192,12 @@ extension AdverseShardMasterTests {
                     .unanswered, nodes: [cluster.servers.numbers[leader], administrator.machineNumber], section: "8",
                     message: """
                         a join was waiting on \(cluster.world.names[cluster.servers.numbers[leader]]) when another \
-                        leader was elected. It leads again since seconds, and the administrator, who can reach it \
-                        alone, still has no answer.
+                        leader was elected. That server has now been the leader again for several seconds, but the \
+                        administrator, which can reach no other server, still has no answer.
                         """,
                     question: """
-                        The first copy of the request was lost with the leadership, so the next one must be executed: \
-                        what does a server still remember of a request that it has given up?
+                        The first copy of the request was overwritten, so the retry must be executed. Does the server \
+                        forget a request completely when it fails that request?
                         """)
             }
         }

@@ -4,7 +4,8 @@ import LabKit
 
 /// Lab 4A under conditions that MIT's tests don't create.
 final class AdverseShardMasterTests: LabTestCase {
-    /// Groups join until there are more of them than shards, and leave until there is none.
+    /// Fourteen groups join and then all leave, with ten shards. Every configuration must be balanced and give each
+    /// shard to a present group.
     func testMoreGroupsThanShards() {
         shardMaster(ShardMaster.self, Clerk.self, points: 4) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -14,7 +15,7 @@ final class AdverseShardMasterTests: LabTestCase {
                 present.append(group)
                 try await cluster.expectGroups(present, by: administrator)
             }
-            // One who has no shards leaves, and they are divided anew all the same: one group has two.
+            // A group without shards leaves. That must still trigger a rebalancing, because another group has two.
             let config = try await administrator.query()
             try await administrator.move(shard: 0, to: config.shards[1])
             let idle = Array(present.filter { !config.shards.contains($0) }.prefix(1))
@@ -30,7 +31,8 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
-    /// Administrators ask for anything while messages are lost, and servers crash.
+    /// Administrators send random requests while messages are lost and servers crash. Each request must take effect
+    /// exactly once.
     func testAnythingWhileServersCrash() {
         shardMaster(ShardMaster.self, Clerk.self, isUnreliable: true, points: 5) { cluster in
             let end = cluster.world.now + .seconds(8)
@@ -54,7 +56,8 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
-    /// A move whose reply was lost is asked for again; it must not undo what another has moved since.
+    /// Replies are lost, so clerks resend moves that have already been executed. A resent move must not undo a later
+    /// one.
     func testRepeatedMovesUndoNothing() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4) { cluster in
             try await withThrowingTaskGroup(of: Void.self) { tasks in
@@ -83,17 +86,17 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
-    /// Groups have joined, and only the leader knows that when it crashes. The next one has all that in its log, and
-    /// must have executed it before it answers anybody.
+    /// The leader crashes before its followers learn that some joins are committed. The next leader must execute them
+    /// before it answers a query.
     func testTheNextLeaderKnowsWhatWasDone() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let administrators = (0..<4).map { _ in cluster.makeAdministrator() }
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<10 {
-                // So they know who leads.
+                // After this, the clerks know the leader.
                 for administrator in administrators { try await administrator.query() }
                 guard let leader = cluster.servers.leader else { continue }
-                // What it sends after the entries, and so the news that they are committed, comes too late.
+                // The leader's next messages, which carry the new commit index, arrive too late.
                 cluster.setLatency(.milliseconds(40), from: leader)
                 try await withThrowingTaskGroup(of: Void.self) { tasks in
                     for (place, administrator) in administrators.enumerated() {
@@ -112,14 +115,15 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
-    /// Many administrators come and go; no server remembers more of them than it needs.
+    /// Forty administrators make changes and forty only query. The duplicate table must hold at most one entry for each
+    /// of the first forty.
     func testManyAdministrators() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let count = 40
             for number in 1...count {
                 let administrator = cluster.makeAdministrator()
                 try await administrator.join(cluster.names([number]))
-                // An administrator that only asks changes nothing, and leaves nothing behind.
+                // An administrator that only queries must not add an entry to the duplicate table.
                 try await cluster.makeAdministrator().query()
                 try await administrator.leave([number])
             }
@@ -133,46 +137,46 @@ final class AdverseShardMasterTests: LabTestCase {
                         .memoryGrows, nodes: [cluster.servers.numbers[server]], section: "8",
                         message: """
                             \(name)'s duplicate table has \(state.duplicateTableEntries) entries for \(count) \
-                            administrators that changed something, and \(state.waitingRequests) requests wait in it, \
-                            though every administrator has its answer.
+                            administrators that made changes, and \(state.waitingRequests) requests are waiting there, \
+                            although every administrator has its answer.
                             """,
                         question: """
-                            An administrator begins a command when it has the answer to the one before: what must be \
-                            remembered?
+                            Does the table keep only the last change of each administrator, and leave out queries? \
+                            Does the server remove a request when it stops waiting?
                             """))
             }
         }
     }
 
-    /// Administrators name groups, shards and numbers that are not there, alone and beside what is, and ask for what is
-    /// so.
+    /// Requests name groups, shards and configurations that do not exist, or change nothing. Each must be answered, and
+    /// its valid part must take effect.
     func testRequestsNameWhatIsNotThere() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let administrator = cluster.makeAdministrator()
-            try await cluster.expectAnswer(to: "leave of a group, with none there,", by: administrator) {
+            try await cluster.expectAnswer(to: "leave of a group from an empty configuration", by: administrator) {
                 try await $0.leave([9])
             }
             try await cluster.expectAnswer(to: "join of no group", by: administrator) { try await $0.join([:]) }
             try await cluster.expectAnswer(to: "leave of no group", by: administrator) { try await $0.leave([]) }
-            try await cluster.expectAnswer(to: "move to a group that isn't there", by: administrator) {
+            try await cluster.expectAnswer(to: "move to an absent group", by: administrator) {
                 try await $0.move(shard: 0, to: 9)
             }
             try await cluster.expectGroups([], by: administrator)
 
             try await administrator.join(cluster.names([1, 2]))
-            try await cluster.expectAnswer(to: "join of group 2, which is there, and of group 3", by: administrator) {
+            try await cluster.expectAnswer(to: "join of the present group 2 and the new group 3", by: administrator) {
                 try await $0.join(cluster.names([2, 3]))
             }
             try await cluster.expectGroups([1, 2, 3], by: administrator)
-            try await cluster.expectAnswer(to: "leave of group 9, which isn't there, and of group 2", by: administrator)
+            try await cluster.expectAnswer(to: "leave of the absent group 9 and the present group 2", by: administrator)
             {
                 try await $0.leave([9, 2])
             }
             try await cluster.expectGroups([1, 3], by: administrator)
-            try await cluster.expectAnswer(to: "join of a group that is there", by: administrator) {
+            try await cluster.expectAnswer(to: "join of a present group", by: administrator) {
                 try await $0.join(cluster.names([1]))
             }
-            try await cluster.expectAnswer(to: "leave of a group that isn't there", by: administrator) {
+            try await cluster.expectAnswer(to: "leave of an absent group", by: administrator) {
                 try await $0.leave([2, 9])
             }
             try await cluster.expectAnswer(to: "join of no group", by: administrator) { try await $0.join([:]) }
@@ -185,20 +189,23 @@ final class AdverseShardMasterTests: LabTestCase {
                     try await $0.query(number)
                 }
             }
-            // What was too large is there by now, and no longer answered with the latest.
+            // These numbers now exist, so a query for them must no longer return the latest configuration.
             for group in 4...6 { try await administrator.join(cluster.names([group])) }
             for number in [latest.number + 1, latest.number + 2] { try await administrator.query(number) }
         }
     }
 
-    /// A request comes to a leader that has not executed all that is in its log: a move to a group whose leave waits
-    /// there, and a move or a leave when all servers have restarted.
+    /// Moves and leaves reach a leader that has not executed its whole log. Whether their group is present must be
+    /// decided when they are executed.
+    ///
+    /// First a move names a group whose leave is still in the log. Then a move and a leave are each the first request
+    /// after all servers restart.
     func testWhatIsThereIsDecidedAtExecution() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let (administrator, mover) = (cluster.makeAdministrator(), cluster.makeAdministrator())
             try await administrator.join(cluster.names([1, 2, 3, 4, 5]))
             for group in [5, 4] {
-                // So they know who leads.
+                // After this, the clerks know the leader.
                 for asker in [administrator, mover] { try await asker.query() }
                 guard let leader = cluster.servers.leader else { continue }
                 cluster.setLatency(.milliseconds(40), from: leader)
@@ -218,8 +225,9 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
-    /// A group leaves and comes back with other servers, or joins with others while it is there. In the second case it
-    /// may keep the servers that it has.
+    /// A group leaves and joins again with different servers. The configuration must list the new servers.
+    ///
+    /// A group also joins with different servers while it is present. In that case it may keep its old servers.
     func testGroupsComeBackWithOtherServers() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -246,7 +254,8 @@ final class AdverseShardMasterTests: LabTestCase {
         }
     }
 
-    /// There are more shards than ten: as many as the servers were told.
+    /// The shard master is created with 24 shards. Every configuration must have that many, even after all groups have
+    /// left.
     func testAnotherNumberOfShards() {
         shardMaster(ShardMaster.self, Clerk.self, shards: 24, points: 2) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -257,7 +266,7 @@ final class AdverseShardMasterTests: LabTestCase {
             }
             try await administrator.leave([2, 4])
             try await cluster.expectGroups([1, 3, 5], by: administrator)
-            // The last groups leave, and another one finds as many shards as there were.
+            // The last groups leave, and the next group to join must get the same number of shards.
             try await administrator.leave([1, 3, 5])
             try await administrator.join(cluster.names([6]))
             try await cluster.expectGroups([6], by: administrator)
@@ -266,7 +275,7 @@ final class AdverseShardMasterTests: LabTestCase {
 }
 
 extension MasterCluster {
-    /// Makes what a server sends to the others take so long; nil for as long as usual.
+    /// Sets the latency of a server's messages to the other servers; nil restores the usual latency.
     fileprivate func setLatency(_ latency: Duration?, from server: Int) {
         for other in servers.numbers where other != servers.numbers[server] {
             world.network.setLatency(latency.map { .constant($0) }, from: servers.numbers[server], to: other)
@@ -276,7 +285,7 @@ extension MasterCluster {
     fileprivate func askForAnything(_ administrator: Administrator<Clerk>, _ number: Int, until end: VirtualTime)
         async throws
     {
-        // Each administrator has groups of its own, and so knows which of them are there.
+        // Each administrator uses its own groups, so it knows which of them are present.
         var absent = (0..<4).map { 10 * (number + 1) + $0 }
         var present: [Int] = []
         while world.now < end {
@@ -299,7 +308,7 @@ extension MasterCluster {
         }
     }
 
-    /// Moves that can't be made, and one that is made already.
+    /// Tries moves that are impossible, and one that is redundant.
     fileprivate func moveWhatIsNotThere(by administrator: Administrator<Clerk>) async throws {
         let before = try await administrator.query()
         let count = before.shards.count
@@ -315,15 +324,16 @@ extension MasterCluster {
             throw LabFailure(
                 .wrongValue, nodes: servers.numbers, index: after.number,
                 message: """
-                    the move of shard \(shard) to group \(group) changed \(before.shards) to \(after.shards), though \
-                    there are shards 0 to \(count - 1) and groups \(before.groups.keys.sorted()).
+                    the move of shard \(shard) to group \(group) changed \(before.shards) to \(after.shards), but it \
+                    should have changed nothing: the shards are 0 to \(count - 1), and the groups are \
+                    \(before.groups.keys.sorted()).
                     """,
                 question:
-                    "Does a move look whether there are such a shard and such a group, before it changes anything?")
+                    "Does a move check that its shard and its group exist before it changes anything?")
         }
     }
 
-    /// Lets an administrator ask for something; the answer must come soon, though it may change nothing.
+    /// Checks that a request is answered promptly, even if it changes nothing.
     fileprivate func expectAnswer(
         to words: String, by administrator: Administrator<Clerk>,
         _ ask: @escaping @Sendable (Administrator<Clerk>) async throws -> Void
@@ -333,10 +343,13 @@ extension MasterCluster {
         guard try await !world.ends(within: limit, { try await ask(administrator) }) else { return }
         throw LabFailure(
             .unanswered, nodes: servers.numbers, index: latestNumber,
-            message: "a \(words) had no answer in 10 seconds, though all servers of the shard master run and can talk.",
+            message: """
+                a \(words) had no answer within 10 s, although all servers of the shard master are running and \
+                connected.
+                """,
             question: """
-                A clerk asks until it hears that its command is done: what does the state machine answer to one that \
-                has nothing to change?
+                Does the state machine return a result for a command that changes nothing? Without one, the clerk \
+                retries forever.
                 """)
     }
 
@@ -344,9 +357,9 @@ extension MasterCluster {
         LabFailure(
             .wrongValue, nodes: servers.numbers, index: config.number,
             message: """
-                group \(group) joined with the servers \(wanted), but configuration \(config.number) names \
+                group \(group) joined with the servers \(wanted), but configuration \(config.number) lists \
                 \(config.groups[group] ?? []).
                 """,
-            question: "Does a group that comes back get the servers that its join names, or those that it once had?")
+            question: "Does a group that joins again get the servers that its join names, instead of its old ones?")
     }
 }

@@ -1,10 +1,13 @@
 import Lab4ShardMasterGrading
 import Lab4ShardMasterSolution
 
-/// Lab 4A: the shard master. These are MIT's tests. Whatever a test does, each configuration that a server has or
-/// answers must follow from the one before by one request, be even, and have moved as few shards as possible.
+/// Lab 4A: the shard master. These are MIT's tests.
+///
+/// In every test, each configuration that a server holds or returns must follow from the previous one by one request,
+/// and rebalancing must be even and move as few shards as possible.
 final class ShardMasterTests: LabTestCase {
-    /// Groups come and go, old configurations stay, and shards can be moved.
+    /// Groups join and leave, and shards are moved. Queries must return the right configurations, including old ones
+    /// while a server is down.
     func testBasic() {
         shardMaster(ShardMaster.self, Clerk.self, points: 5) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -28,7 +31,7 @@ final class ShardMasterTests: LabTestCase {
         }
     }
 
-    /// Several groups in one join or leave.
+    /// A single join or leave names several groups, and must take effect for all of them.
     func testMulti() {
         shardMaster(ShardMaster.self, Clerk.self, points: 4) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -43,22 +46,24 @@ final class ShardMasterTests: LabTestCase {
         }
     }
 
-    /// Ten administrators let groups join and leave at the same time.
+    /// Ten administrators add and remove groups concurrently. The result must have the right groups and be balanced.
     func testConcurrentJoinAndLeave() {
         shardMaster(ShardMaster.self, Clerk.self, points: 4) { try await $0.comeAndGoTogether(isMulti: false) }
     }
 
-    /// The same with several groups at a time.
+    /// Ten administrators concurrently add and remove several groups in each request. The result must have the right
+    /// groups.
     func testConcurrentMultiJoinAndLeave() {
         shardMaster(ShardMaster.self, Clerk.self, points: 4) { try await $0.comeAndGoTogether(isMulti: true) }
     }
 
-    /// As few shards as possible change their group.
+    /// `rebalanced` is called on 200 random assignments. Its result must be even, move as few shards as possible, and
+    /// not depend on dictionary order.
     func testMinimalTransfers() {
         shardMaster(ShardMaster.self, Clerk.self, points: 5) { try $0.tryRebalancing(divisions: 200) }
     }
 
-    /// When the leader crashes, the next one has the same configurations.
+    /// The leader crashes repeatedly, and each new leader must return the same configuration as its predecessor.
     func testSameConfigurationOnAllServers() {
         shardMaster(ShardMaster.self, Clerk.self, points: 4) { cluster in
             let administrator = cluster.makeAdministrator()
@@ -72,12 +77,12 @@ final class ShardMasterTests: LabTestCase {
                     throw LabFailure(
                         .configurationsDiffer, nodes: cluster.servers.numbers, index: after.number,
                         message: """
-                            the leader crashed, and the next one answers a query with \(after.shards), although \
-                            nothing changed since the first one's \(before.shards).
+                            the leader crashed, and the next leader answered a query with \(after.shards), although \
+                            nothing has changed since the old leader returned \(before.shards).
                             """,
                         question: """
-                            Every server computes the same configuration from the same commands: what else has a say, \
-                            such as the order of a dictionary?
+                            Does a configuration depend on anything besides the commands, such as the order of a \
+                            dictionary's keys?
                             """)
                 }
                 cluster.servers.start(leader)
@@ -101,18 +106,18 @@ extension MasterCluster {
                 throw LabFailure(
                     .wrongValue, nodes: servers.numbers, index: after.number,
                     message: """
-                        the move of shard \(shard) to group \(group) was answered as done, but the latest \
-                        configuration is still number \(before.number).
+                        the move of shard \(shard) to group \(group) returned, but the latest configuration is still \
+                        number \(before.number).
                         """,
-                    question: "Does a move add a configuration, and is it answered when that was executed?")
+                    question: "Does a move add a configuration? Does it return only after it has been executed?")
             }
         }
         let config = try await administrator.query()
         guard config.shards == wanted else {
             throw LabFailure(
                 .wrongValue, nodes: servers.numbers, index: config.number,
-                message: "after ten moves configuration \(config.number) is \(config.shards), and should be \(wanted).",
-                question: "Does a move change its own shard, and no other? Nothing is divided anew after it.")
+                message: "after ten moves, configuration \(config.number) is \(config.shards) instead of \(wanted).",
+                question: "Does a move change only its own shard, without rebalancing?")
         }
         // There is no group 505. MIT's tester does not try this, so only the invariants check the outcome.
         try await administrator.move(shard: 0, to: 505)

@@ -39,13 +39,13 @@ final class MasterCheckTests: XCTestCase {
 
     func testNoConfigurations() {
         let failure = run(ReportsNothing.self, Clerk.self) { try await $0.makeAdministrator().query() }
-        assert(failure, .misuse, says: "'s inspect() reports no configuration", asks: "a new server answer to query(0)")
+        assert(failure, .misuse, says: "'s inspect() reports no configuration", asks: "start with configuration 0")
     }
 
     func testNumbersWithAGap() {
         let failure = run(SkipsANumber.self, Clerk.self) { try await $0.makeAdministrator().query() }
         assert(
-            failure, .configurationsDiffer, says: " has number 7 at place 1 of its configurations",
+            failure, .configurationsDiffer, says: " has configuration 7 at index 1 of its list",
             asks: "add one configuration at the end")
     }
 
@@ -53,7 +53,7 @@ final class MasterCheckTests: XCTestCase {
         let failure = run(ShardMaster.self, Invents.self) { cluster in
             try await cluster.makeAdministrator().query(0)
         }
-        assert(failure, .wrongValue, says: "query(0)", asks: "Which configuration does a number stand for")
+        assert(failure, .wrongValue, says: "query(0)", asks: "only for -1 and for numbers")
     }
 
     /// The Raft servers inside are held to Raft's rules, and called by the names of Lab 4.
@@ -65,7 +65,7 @@ final class MasterCheckTests: XCTestCase {
 
     func testAMasterThatDoesNotRecover() {
         let failure = run(ShardMaster.self, NeverAnswers.self) { _ in }
-        assert(failure, .notRecovered, says: "a query had no answer in 10 seconds", asks: "go on to the next server")
+        assert(failure, .notRecovered, says: "a query had no answer within 10 s", asks: "try the next server")
     }
 }
 

@@ -1,15 +1,15 @@
 import LabKit
 
-/// What a replica knows of all slots. It only records; `Voting.swift` says what.
+/// A replica's state for all slots. This type only stores the state; `Voting` decides how it changes.
 struct Columns: Codable, Sendable {
-    // What does it know of each slot? SlotState is what tests look at.
+    // Store a `SlotState` for each slot here. The tests inspect it.
 
-    /// All that this replica sees. Every slot that it has heard of; and what else?
+    /// The replica's view: every slot that it knows of, and every slot that those depend on.
     private(set) var view = Frontier()
 
-    /// What it knows of a slot.
+    /// The replica's state for a slot.
     subscript(slot: Slot) -> SlotState { SlotState() }
 
-    /// The slots that it sees and doesn't know to be decided, holes included.
+    /// The slots in the view that are not known to be decided, including holes.
     var open: [Slot] { [] }
 }

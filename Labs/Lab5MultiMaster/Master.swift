@@ -1,15 +1,15 @@
 import LabKit
 
-/// One of three replicas. Each takes writes for a column of its own.
+/// One of three replicas. Each replica puts the writes that it receives into its own column.
 public actor Master: MasterPeer {
-    /// The machine it runs on.
+    /// The machine that this replica runs on.
     public nonisolated let node: Node
     private let peers: [Peer]
     private let me: Int
     private let apply: ApplySlot
     private var voting: Voting
 
-    /// Creates a replica, new or restarted: what it had saved is on its node's disk.
+    /// Creates a new or restarted replica. Load the saved state from the node's disk here (5B.13).
     public init(node: Node, peers: [Peer], me: Int, apply: @escaping ApplySlot) {
         self.node = node
         self.peers = peers
@@ -19,23 +19,24 @@ public actor Master: MasterPeer {
         node.log("begin here (Lab 5B): answer AcceptSlot")
     }
 
-    /// The replica's life: answers the others, and finishes what somebody has left behind.
+    /// Serves the other replicas, and finishes abandoned slots until the machine crashes.
     public func run() async throws {
         node.serve(AcceptSlot.self) { await self.accept($0) }
-        // And CommitSlot, and AskView. What else must go on as long as the replica lives?
+        // Also serve `CommitSlot` and `AskView`. Then check regularly for abandoned slots: see
+        // Sources/Lab5MultiMaster/HANDOUT.md#step-4-finish-abandoned-slots.
     }
 
-    /// What this replica knows of a slot.
+    /// Returns this replica's state for a slot.
     public func inspect(_ slot: Slot) -> SlotState { voting.columns[slot] }
 
     // MARK: - Clients
 
-    /// Has a write done. When is it certain that it comes before every write that begins later?
+    /// Performs a write. Returns when its slot and all earlier slots of that column are decided (5B.8).
     public func write(_ write: Write) async throws {
         while true { try await node.clock.sleep(for: .seconds(1)) }
     }
 
-    /// Returns when this replica has applied all that had returned before, anywhere.
+    /// Returns when this replica has applied every write that returned, at any replica, before the call (5B.11).
     public func synchronize() async throws {
         while true { try await node.clock.sleep(for: .seconds(1)) }
     }
@@ -43,7 +44,7 @@ public actor Master: MasterPeer {
     // MARK: - Slots
 
     private func accept(_ request: AcceptSlot) -> AcceptSlot.Reply? {
-        // What must be on disk before this returns?
+        // Save the promise and the vote before the reply leaves (5B.13).
         voting.accept(request)
     }
 }

@@ -1,41 +1,42 @@
 import LabKit
 
-/// How a replica votes, without clocks, messages in flight or tasks. All of it must be on disk before anybody hears of
-/// it.
+/// A replica's voting rules, which need no clock, network or task. Save this state before any message reports it.
+///
+/// See Sources/Lab5MultiMaster/HANDOUT.md#step-1-decide-a-slot.
 struct Voting: Codable, Sendable {
-    /// This replica's place, and its column.
+    /// This replica's index, which is also its column.
     let me: Int
-    /// What is known of all slots.
+    /// The state of all slots.
     private(set) var columns = Columns()
-    // Which ballots has it used? What has it taken on and not settled yet?
+    // Also remember the ballots used so far, and the clients' writes that are not decided yet (5B.2 and 5B.7).
 
-    /// - Parameter me: this replica's place.
+    /// - Parameter me: this replica's index.
     init(me: Int) {
         self.me = me
     }
 
-    /// Takes the next slot of its own column for a write.
+    /// Assigns a write to the next slot of this replica's column.
     mutating func propose(_ write: Write) -> Slot? {
         nil
     }
 
-    /// Begins an attempt, in a ballot that was never used.
-    /// - Returns: what to ask one of the others; nil if the slot is decided.
+    /// Starts an attempt in a ballot that has never been used.
+    /// - Returns: the request to send to one other replica, or nil if the slot is already decided.
     mutating func begin(_ slot: Slot) -> AcceptSlot? {
         nil
     }
 
-    /// Another asks: promises, chooses what must stand there, and accepts it.
+    /// Handles another replica's request: promises its ballot, chooses the value and accepts it (5B.3).
     mutating func accept(_ request: AcceptSlot) -> AcceptSlot.Reply? {
         nil
     }
 
-    /// The other has accepted. What if this replica has promised another ballot since?
-    /// - Returns: whether the slot is decided by this.
+    /// Handles the reply that the other replica accepted. It counts only if no larger ballot was promised since.
+    /// - Returns: whether this reply decides the slot.
     mutating func finish(_ request: AcceptSlot, _ value: SlotValue) -> Bool {
         false
     }
 
-    /// A slot is decided. Is it what this replica wanted there?
+    /// Records a decision. If one of this replica's writes has lost the slot, it needs another one (5B.7).
     mutating func commit(_ slot: Slot, _ value: SlotValue) {}
 }

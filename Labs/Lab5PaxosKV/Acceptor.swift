@@ -1,21 +1,23 @@
 import LabKit
 
-/// What an acceptor remembers and how it answers, without clocks, messages in flight or tasks.
+/// An acceptor's state and its two rules. This type needs no clock, network or task.
+///
+/// See Sources/Lab5PaxosKV/HANDOUT.md#step-1-the-acceptor.
 struct Acceptor: Codable, Sendable {
-    // What does it know of each instance? AcceptorState is what tests look at.
+    // Store an `AcceptorState` for each instance here. The tests inspect it.
 
-    /// What it knows of an instance.
+    /// The acceptor's state for an instance.
     subscript(instance: Instance) -> AcceptorState { AcceptorState() }
 
-    /// Phase 1: promises to take no part in smaller ballots, and tells its vote in any case.
-    /// - Parameter me: this acceptor's place.
+    /// Phase 1: promises to ignore smaller ballots. The reply reports the latest vote, even if it is a refusal.
+    /// - Parameter me: this acceptor's server index.
     mutating func prepare(_ request: Prepare, me: Int) -> Promise? {
-        // Paxos Made Simple, section 2.2, P1a. And what does a promise tell?
+        // See Paxos Made Simple, section 2.2, P1a, and requirements 5A.1 and 5A.12.
         nil
     }
 
-    /// Phase 2: accepts, unless it has promised not to.
-    /// - Parameter me: this acceptor's place.
+    /// Phase 2: accepts the value, unless the acceptor has promised a larger ballot (5A.2).
+    /// - Parameter me: this acceptor's server index.
     mutating func accept(_ request: Accept, me: Int) -> Accepted? {
         nil
     }

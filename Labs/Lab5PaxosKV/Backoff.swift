@@ -1,4 +1,4 @@
-/// How long a proposer waits after an attempt that failed.
+/// How long a proposer waits after a failed attempt.
 enum Backoff {
-    // Two proposers may thwart each other for ever: what ends that?
+    // Two proposers can block each other forever unless their pauses are random (5A.16).
 }

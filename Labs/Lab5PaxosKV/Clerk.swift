@@ -1,6 +1,8 @@
 import LabKit
 
-/// A client's way to the store. A key holds what its newest version does.
+/// The client library of the store. The value of a key is the value of its newest version.
+///
+/// See Sources/Lab5PaxosKV/HANDOUT.md#step-4-the-clerk.
 public actor Clerk: PaxosClerk {
     /// The client's machine.
     public nonisolated let node: Node
@@ -12,24 +14,24 @@ public actor Clerk: PaxosClerk {
         self.servers = servers
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if the key was never written.
     public func get(_ key: String) async throws -> String {
-        // Which version is the newest? Keep what you know of each key.
+        // Find the newest version. Remember the newest version that you have seen of each key.
         try await notYetWritten()
     }
 
-    /// What a key holds in one version; nil if that wasn't written yet.
+    /// Returns the value of one version of a key, or nil if that version has not been written.
     public func get(_ key: String, version: Int) async throws -> String? {
         try await notYetWritten()
     }
 
     /// Replaces a key's value.
     public func put(_ key: String, _ value: String) async throws {
-        // A write is proposed for one version after another, until one is its own.
+        // Propose the write for one version after another, until the chosen value is this write (5A.9).
         try await notYetWritten()
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         try await notYetWritten()
     }

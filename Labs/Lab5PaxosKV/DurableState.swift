@@ -1,8 +1,8 @@
 import LabKit
 
-/// What must survive a crash: all that others were told, and all that this proposer has ever used.
+/// The state that must survive a crash (5A.3).
 struct DurableState: Codable, Sendable {
     /// What the acceptor has promised and accepted.
     var acceptor = Acceptor()
-    // What must a proposer never do twice, not even after a crash?
+    // Add what the proposer needs so that it never reuses a ballot, even after a crash (5A.7).
 }

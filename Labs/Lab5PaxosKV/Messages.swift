@@ -1,14 +1,15 @@
 import LabKit
 
-/// What a clerk asks a server: to have a version of a key decided, or to find out what it holds. Acceptors and
-/// proposers talk in Prepare and Accept; these two are yours alone.
+/// A clerk's request to propose a value for one version of a key, or to read that version.
+///
+/// The tests never inspect this message, so you may change it. Proposers and acceptors use `Prepare` and `Accept`.
 struct VersionRequest: RPC {
     var instance: Instance
-    /// What to propose; nil to read.
+    /// The value to propose, or nil for a read.
     var value: PaxosValue?
 
     struct Reply: Codable, Sendable {
-        /// What the version holds; nil if nothing had been written when the read began.
+        /// The chosen value, or nil if no value had been chosen when the read began.
         var value: PaxosValue?
     }
 }

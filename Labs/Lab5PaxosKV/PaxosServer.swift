@@ -1,14 +1,14 @@
 import LabKit
 
-/// A server of the store: an acceptor, and a proposer for whoever asks. There is no leader; every server does the same.
+/// A server of the store. Every server is both an acceptor and a proposer, and there is no leader.
 public actor PaxosServer: PaxosPeer {
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
     private let peers: [Peer]
     private let me: Int
     private var durable: DurableState
 
-    /// Creates a server, new or restarted: what it had saved is on its node's disk.
+    /// Creates a new or restarted server. Load the saved state from the node's disk here (5A.3).
     public init(node: Node, peers: [Peer], me: Int) {
         self.node = node
         self.peers = peers
@@ -17,20 +17,20 @@ public actor PaxosServer: PaxosPeer {
         node.log("begin here (Lab 5A): answer Prepare and Accept")
     }
 
-    /// The server's life: answers acceptors' messages and clerks until the machine crashes.
+    /// Registers the handlers for requests from proposers and clerks.
     public func run() async throws {
         node.serve(Prepare.self) { await self.prepare($0) }
         node.serve(Accept.self) { await self.accept($0) }
-        // And VersionRequest, which clerks send.
+        // Also serve `VersionRequest`, which clerks send.
     }
 
-    /// What this server's acceptor knows of an instance.
+    /// Returns the state of this server's acceptor for an instance.
     public func inspect(_ instance: Instance) -> AcceptorState { durable.acceptor[instance] }
 
     // MARK: - Acceptor
 
     private func prepare(_ request: Prepare) -> Promise? {
-        // What must be on disk before this returns?
+        // Save the acceptor's state before the reply leaves, here and in `accept` (5A.3).
         durable.acceptor.prepare(request, me: me)
     }
 
@@ -40,13 +40,13 @@ public actor PaxosServer: PaxosPeer {
 
     // MARK: - Proposer
 
-    /// Proposes a value until one is chosen.
+    /// Proposes a value until some value is chosen, and returns the chosen value.
     public func propose(_ value: PaxosValue, at instance: Instance) async throws -> PaxosValue {
-        // Attempt rounds, each in a ballot that was never used, until one is over.
+        // Run rounds until one succeeds, each in a new ballot. See Sources/Lab5PaxosKV/HANDOUT.md#step-2-the-proposer.
         while true { try await node.clock.sleep(for: .seconds(1)) }
     }
 
-    /// Finds out which value is chosen; finishes what may be.
+    /// Returns the chosen value, or nil if there is none. See Sources/Lab5PaxosKV/HANDOUT.md#step-3-reads.
     public func read(_ instance: Instance) async throws -> PaxosValue? {
         while true { try await node.clock.sleep(for: .seconds(1)) }
     }

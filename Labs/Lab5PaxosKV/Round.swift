@@ -1,38 +1,37 @@
 import LabKit
 
-/// One attempt of a proposer, in one ballot, without clocks, messages in flight or tasks: it counts answers, and says
-/// how far it has come.
+/// One attempt of a proposer, in one ballot. It counts replies, and needs no clock, network or task.
 struct Round {
-    /// How far it has come.
+    /// The progress of the attempt.
     enum Phase: Equatable {
-        /// Waits for promises of a majority.
+        /// The proposer is waiting for promises from a majority.
         case preparing
-        /// Waits until a majority has accepted this value.
+        /// The proposer is waiting for a majority to accept this value.
         case accepting(PaxosValue)
-        /// This value is chosen; nil if nothing was, and there is nothing to propose.
+        /// This value is chosen. It is nil if no value was chosen and there is nothing to propose.
         case over(PaxosValue?)
-        /// So many acceptors refused that the others are no majority.
+        /// So many acceptors have refused that the rest cannot form a majority.
         case refused
     }
 
     let instance: Instance
     let ballot: Ballot
     private(set) var phase = Phase.preparing
-    // What else must it remember of the answers? Which of them are answers to this attempt?
+    // Record the replies here. Count each acceptor once, and ignore replies to other ballots (5A.4).
 
     /// - Parameters:
-    ///   - instance: what is to be decided.
-    ///   - ballot: in which ballot; never one that was used before.
-    ///   - own: what to propose if nobody has accepted anything yet; nil for a read.
-    ///   - acceptors: how many there are.
+    ///   - instance: the instance to decide.
+    ///   - ballot: a ballot that has never been used.
+    ///   - own: the value to propose if no promise reports a vote, or nil for a read.
+    ///   - acceptors: the number of acceptors.
     init(_ instance: Instance, in ballot: Ballot, own: PaxosValue?, acceptors: Int) {
         self.instance = instance
         self.ballot = ballot
     }
 
-    /// An acceptor has answered in phase 1.
+    /// Handles an acceptor's reply in phase 1.
     mutating func receive(_ promise: Promise) {}
 
-    /// An acceptor has answered in phase 2.
+    /// Handles an acceptor's reply in phase 2.
     mutating func receive(_ reply: Accepted) {}
 }

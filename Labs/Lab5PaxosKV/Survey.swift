@@ -1,23 +1,24 @@
 import LabKit
 
-/// What the acceptors say who are only asked, with the ballot zero. You can do without: a read may be a round with
-/// nothing to propose.
+/// Collects the replies to a query, which is a `Prepare` with the ballot `.zero`.
+///
+/// This type is optional: a read can also be a round with no value of its own, as long as it meets 5A.10.
 struct Survey {
-    /// What follows from the answers.
+    /// What a reader can conclude from the replies.
     enum Outcome: Equatable {
-        /// Too few have answered.
+        /// Too few acceptors have replied.
         case open
-        /// Nothing had been chosen when the read began.
+        /// No value had been chosen when the read began.
         case nothing
         /// This value is chosen.
         case chosen(PaxosValue)
-        /// Somebody has accepted a value that may be chosen or not.
+        /// An acceptor has accepted a value, which may or may not be chosen.
         case uncertain
     }
 
-    /// An acceptor has answered.
+    /// Handles an acceptor's reply.
     mutating func receive(_ promise: Promise) {}
 
-    /// What follows from the answers.
+    /// The conclusion from the replies so far.
     var outcome: Outcome { .open }
 }

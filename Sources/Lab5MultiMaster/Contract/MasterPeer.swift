@@ -1,12 +1,11 @@
-/// Where a replica hands over the slots that are decided, one after the other, in the order that all replicas agree on:
-/// the store that it replicates. The write is nil if there is nothing to do: the slot is empty, or its write was done
-/// before.
+/// Delivers decided slots to the replicated store, one at a time, in the order that all replicas agree on.
 ///
-/// A restarted replica has a new, empty store, and begins with the first slot again.
+/// The write is nil if the slot is empty or its write has already been applied. A restarted replica has a new, empty
+/// store, and starts again from the first slot.
 public typealias ApplySlot = @Sendable (Slot, Write?) -> Void
 
-/// Lab 5B's contract: one of three replicas, each of which takes writes and needs only one of the others for them. The
-/// harness creates and crashes these, and is their client and their store.
+/// The replica of Lab 5B. Each of the three replicas takes writes, and needs only one other replica to decide them. The
+/// tests create and crash replicas, and act as their clients and their stores.
 ///
 /// ```swift
 /// public actor Master: MasterPeer {
@@ -19,25 +18,26 @@ public typealias ApplySlot = @Sendable (Slot, Write?) -> Void
 /// }
 /// ```
 public protocol MasterPeer: LabActor {
-    /// Creates a replica, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a new or restarted replica. Its saved state is on `node.disk`.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all three replicas, in the same order everywhere; `peers[me]` is this one.
-    ///   - me: this replica's place among the peers, and its column.
-    ///   - apply: where it hands over what is decided.
+    ///   - node: the machine that the replica runs on.
+    ///   - peers: all three replicas, in the same order on each. `peers[me]` is this replica.
+    ///   - me: this replica's index in `peers`, which is also its column.
+    ///   - apply: the function that receives the decided slots.
     init(node: Node, peers: [Peer], me: Int, apply: @escaping ApplySlot)
 
-    /// Has a write done, however long that takes. Returns as soon as it is certain to be applied before every write
-    /// that begins later, anywhere: that takes one round trip.
-    /// - Throws: `CancellationError` when the machine crashes or the caller gives up. The write may be done all the
-    ///   same.
+    /// Performs a write, however long that takes.
+    ///
+    /// Returns as soon as the write is certain to be applied before every write that begins later, at any replica.
+    /// Without faults, that takes one round trip.
+    /// - Throws: `CancellationError` when the machine crashes or the caller gives up. The write may still take effect.
     func write(_ write: Write) async throws
 
-    /// Returns when this replica has applied every write that had returned before, anywhere, and all that anybody had
-    /// read: then its store may be read.
+    /// Returns when the store is safe to read: this replica has applied every write that had returned, and everything
+    /// that any read had seen, before the call.
     /// - Throws: `CancellationError` when the machine crashes or the caller gives up.
     func synchronize() async throws
 
-    /// What this replica knows of a slot, for checks.
+    /// Returns this replica's state for a slot. The tests use it to check invariants.
     func inspect(_ slot: Slot) -> SlotState
 }

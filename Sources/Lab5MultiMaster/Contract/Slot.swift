@@ -1,20 +1,20 @@
-/// A place for one write. Each replica fills a column of its own, from 1: `a1` is the first slot of replica 0, `c2` the
-/// second of replica 2.
+/// A position for one write. Each replica fills its own column, counting from 1: `a1` is the first slot of replica 0,
+/// and `c2` is the second slot of replica 2.
 public struct Slot: Codable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// Whose column it is in: 0, 1 or 2.
+    /// The column, which is the index of its owner: 0, 1 or 2.
     public var column: Int
-    /// Its place in the column; the first is 1.
+    /// The position in the column, counted from 1.
     public var number: Int
 
     /// - Parameters:
-    ///   - column: whose column it is in: 0, 1 or 2.
-    ///   - number: its place in the column; the first is 1.
+    ///   - column: the index of the column's owner: 0, 1 or 2.
+    ///   - number: the position in the column, counted from 1.
     public init(column: Int, number: Int) {
         self.column = column
         self.number = number
     }
 
-    /// By column; in one column by number. It says nothing of the order in which slots are applied.
+    /// Orders slots by column, then by number. This is not the order in which slots are applied.
     public static func < (left: Slot, right: Slot) -> Bool {
         (left.column, left.number) < (right.column, right.number)
     }
@@ -25,7 +25,7 @@ public struct Slot: Codable, Hashable, Comparable, Sendable, CustomStringConvert
     }
 }
 
-/// How far somebody sees the three columns: in each, all slots up to a number.
+/// A set of slots that contains, for each column, all slots up to some number.
 ///
 /// ```swift
 /// var view = Frontier()
@@ -33,19 +33,19 @@ public struct Slot: Codable, Hashable, Comparable, Sendable, CustomStringConvert
 /// view.contains(Slot(column: 1, number: 2))    // true
 /// ```
 public struct Frontier: Codable, Hashable, Sendable, CustomStringConvertible {
-    /// The columns.
+    /// The indexes of the columns.
     public static let columns = 0..<3
     static let names = ["a", "b", "c"]
 
-    // Not an array: there is one of these in every slot, and all are on disk.
+    // Three fields are smaller on disk than an array, and every slot stores a frontier.
     private var a = 0
     private var b = 0
     private var c = 0
 
-    /// Sees nothing.
+    /// Creates an empty frontier.
     public init() {}
 
-    /// The last slot that is seen of a column; 0 if none is.
+    /// The number of the last slot that the frontier contains in a column, or 0 if there is none.
     public subscript(column: Int) -> Int {
         get { column == 0 ? a : column == 1 ? b : c }
         set {
@@ -57,21 +57,21 @@ public struct Frontier: Codable, Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Whether a slot is seen.
+    /// Whether the frontier contains a slot.
     public func contains(_ slot: Slot) -> Bool { slot.number <= self[slot.column] }
 
-    /// Whether all is seen that another sees.
+    /// Whether the frontier contains every slot of another frontier.
     public func isSuperset(of other: Frontier) -> Bool { other.a <= a && other.b <= b && other.c <= c }
 
-    /// Sees a slot from now on, and those before it in its column.
+    /// Adds a slot and all earlier slots of its column.
     public mutating func insert(_ slot: Slot) { self[slot.column] = max(self[slot.column], slot.number) }
 
-    /// Sees from now on what another sees, too.
+    /// Adds all slots of another frontier.
     public mutating func formUnion(_ other: Frontier) {
         (a, b, c) = (max(a, other.a), max(b, other.b), max(c, other.c))
     }
 
-    /// What one of the two sees, or both.
+    /// Returns the slots that are in either frontier.
     public func union(_ other: Frontier) -> Frontier {
         var all = self
         all.formUnion(other)

@@ -1,24 +1,23 @@
-/// "I have promised this ballot and know this of the slot. Promise it too, decide what must stand there, and accept
-/// it."
+/// "I have promised this ballot, and this is my state for the slot. Promise it too, choose the value, and accept it."
 ///
-/// It is Paxos with both phases in one message, for the sender and the receiver together are two of three, and so a
-/// majority. Therefore a ballot is for one receiver only. Replicas settle slots in this message and the next, and no
-/// others: tests hold them up, drop and repeat them.
+/// This is both phases of Paxos in one message. It works because the sender and the receiver are a majority of three. A
+/// ballot must therefore go to only one receiver. Replicas decide slots only through this message and `CommitSlot`,
+/// which the tests delay, drop and duplicate.
 public struct AcceptSlot: RPC, Hashable {
-    /// Which slot.
+    /// The slot to decide.
     public var slot: Slot
-    /// In which ballot. Its proposer is the sender's place among the peers plus one.
+    /// The ballot of the attempt. Its proposer is the sender's index plus one.
     public var ballot: Ballot
-    /// What the sender knows to stand there.
+    /// The sender's value for the slot.
     public var value: SlotValue
-    /// The ballot in which the sender accepted that value; zero if it has only written it down.
+    /// The ballot in which the sender accepted that value, or zero if it has only recorded it.
     public var voted: Ballot
 
     /// - Parameters:
-    ///   - slot: which slot.
-    ///   - ballot: in which ballot.
-    ///   - value: what the sender knows to stand there.
-    ///   - voted: the ballot in which the sender accepted that value; zero if it has only written it down.
+    ///   - slot: the slot to decide.
+    ///   - ballot: the ballot of the attempt.
+    ///   - value: the sender's value for the slot.
+    ///   - voted: the ballot in which the sender accepted that value, or zero if it has only recorded it.
     public init(slot: Slot, ballot: Ballot, value: SlotValue, voted: Ballot) {
         self.slot = slot
         self.ballot = ballot
@@ -26,35 +25,35 @@ public struct AcceptSlot: RPC, Hashable {
         self.voted = voted
     }
 
-    /// What the receiver makes of it.
+    /// The receiver's reply.
     public enum Reply: Codable, Hashable, Sendable {
-        /// It has accepted this value in this ballot.
+        /// The receiver has accepted this value in the request's ballot.
         case accepted(SlotValue)
-        /// It had promised this larger ballot.
+        /// The receiver has promised this larger ballot.
         case refused(Ballot)
-        /// It knows that this value is decided.
+        /// The receiver knows that the slot is decided with this value.
         case committed(SlotValue)
     }
 }
 
-/// "This value is decided." It has no ballot, and nobody refuses it.
+/// Announces that a slot is decided. It has no ballot and is never refused.
 public struct CommitSlot: RPC {
-    /// Which slot.
+    /// The decided slot.
     public var slot: Slot
-    /// What is decided.
+    /// The decided value.
     public var value: SlotValue
 
     /// - Parameters:
-    ///   - slot: which slot.
-    ///   - value: what is decided.
+    ///   - slot: the decided slot.
+    ///   - value: the decided value.
     public init(slot: Slot, value: SlotValue) {
         self.slot = slot
         self.value = value
     }
 
-    /// Heard.
+    /// An acknowledgement.
     public struct Reply: Codable, Hashable, Sendable {
-        /// Heard.
+        /// Creates an acknowledgement.
         public init() {}
     }
 }

@@ -1,19 +1,19 @@
-/// What a client wants done: to replace what a key holds, or to add to its end.
+/// A client's request to replace a key's value or append to it.
 public struct Write: Codable, Hashable, Sendable {
-    /// Whose it is. A client that asks again, also another replica, asks with the same.
+    /// Identifies the write. A client that retries uses the same ID, even at another replica.
     public var id: RequestID
-    /// Which key.
+    /// The key to write.
     public var key: String
-    /// What to write there.
+    /// The text to write.
     public var value: String
-    /// Whether it is added to what the key holds, and doesn't replace it.
+    /// Whether the text is appended to the key's value instead of replacing it.
     public var isAppend: Bool
 
     /// - Parameters:
-    ///   - id: whose it is.
-    ///   - key: which key.
-    ///   - value: what to write there.
-    ///   - isAppend: whether it is added to what the key holds.
+    ///   - id: identifies the write.
+    ///   - key: the key to write.
+    ///   - value: the text to write.
+    ///   - isAppend: whether the text is appended to the key's value.
     public init(id: RequestID, key: String, value: String, isAppend: Bool) {
         self.id = id
         self.key = key
@@ -22,33 +22,33 @@ public struct Write: Codable, Hashable, Sendable {
     }
 }
 
-/// What is decided for a slot: a write, and what it may have to come after.
+/// The value of a slot: a write and its dependencies.
 public struct SlotValue: Codable, Hashable, Sendable {
-    /// The write; nil if nothing is to be done there.
+    /// The write, or nil for an empty slot.
     public var write: Write?
-    /// All slots that were seen when this one was proposed, itself included: it may have to come after them.
+    /// The slots that were known when this one was proposed, including itself. It may have to be applied after them.
     public var dependencies: Frontier
 
     /// - Parameters:
-    ///   - write: the write; nil if nothing is to be done there.
-    ///   - dependencies: all slots that were seen when this one was proposed, itself included.
+    ///   - write: the write, or nil for an empty slot.
+    ///   - dependencies: the slots that were known when this one was proposed, including itself.
     public init(write: Write?, dependencies: Frontier) {
         self.write = write
         self.dependencies = dependencies
     }
 }
 
-/// What a replica knows of a slot.
+/// A replica's state for one slot.
 public struct SlotState: Codable, Hashable, Sendable {
-    /// The largest ballot that it takes part in: it has no part in smaller ones any more.
+    /// The largest ballot that the replica has promised. It refuses all smaller ballots.
     public var promised = Ballot.zero
-    /// What stands there, as far as it knows; nil if it knows nothing.
+    /// The replica's value for the slot, or nil if it has none.
     public var value: SlotValue?
-    /// The ballot in which it accepted that value; zero if it has only written it down.
+    /// The ballot in which the replica accepted that value, or zero if it has only recorded it.
     public var voted = Ballot.zero
-    /// Whether it knows that the value is decided.
+    /// Whether the replica knows that the value is decided.
     public var isCommitted = false
 
-    /// Nothing is known.
+    /// Creates the state of an unknown slot.
     public init() {}
 }

@@ -1,2 +1,2 @@
-// Graders of this lab use what it is built on, too.
+// This lab's tests also use this module.
 @_exported import Harness

@@ -4,15 +4,14 @@ import LabKit
 extension LabTestCase {
     /// Runs a scenario against three new replicas for every seed.
     ///
-    /// A pass prints one line. The first failure is reported in full, with the command that replays it.
+    /// A passing test prints one line. The first failure is reported in full, with the command that replays it.
     /// - Parameters:
     ///   - master: the replica under test.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message takes 5
-    ///     ms.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over.
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+    ///   - points: the points that the test earns if all its seeds pass.
+    ///   - timeLimit: the virtual time within which the scenario must finish.
+    ///   - body: the scenario, which throws a `LabFailure` to fail.
     public func masters<Master: MasterPeer>(
         _ master: Master.Type, isUnreliable: Bool = false, hasWeather: Bool = false, points: Int,
         timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
@@ -25,14 +24,13 @@ extension LabTestCase {
 }
 
 extension MultiMasterCluster: Cluster {
-    /// What a scenario chooses about a cluster.
+    /// The options of a cluster.
     package struct Setup: Sendable {
         let hasWeather: Bool
         let make: @Sendable (Node, [Peer], Int, @escaping ApplySlot) -> Master
 
         /// - Parameters:
-        ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message
-        ///     takes 5 ms.
+        ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
         ///   - make: creates a replica.
         package init(
             hasWeather: Bool = false,
@@ -67,18 +65,18 @@ extension MultiMasterCluster: Cluster {
         }
         if isDone { return }
         throw LabFailure(
-            .notRecovered, nodes: Array(0..<size), section: "rule 9",
+            .notRecovered, nodes: Array(0..<size), section: "step 4",
             message: """
-                all faults of the scenario have ended, all replicas run and can talk, but a write and three reads at \
-                each took more than 10 seconds.
+                all faults have ended and all replicas are connected, but a write at each replica, each followed by \
+                three reads, took more than 10 seconds.
                 """,
             question: """
-                Who finishes a slot that somebody has left behind, also if it is nobody's but a hole? And what does a \
-                replica do that is refused, or hears nothing?
+                Does every replica finish abandoned slots, including holes? Does it retry after a refusal or a \
+                timeout? Does synchronize() return once the view is applied?
                 """)
     }
 
-    /// Ends every fault of the scenario: all replicas run, and all messages arrive.
+    /// Ends all faults: restarts every crashed replica and delivers all further messages.
     func endFaults() {
         world.endFaults(among: replicas.numbers)
         replicas.startAll()
@@ -88,9 +86,9 @@ extension MultiMasterCluster: Cluster {
         let beginning = Beginning(
             part: "Lab 5B", fact: "no replica has answered another yet",
             place: "begin with accept(_:) in Lab5MultiMaster/Voting.swift",
-            advice: "which accepts, and with write(_:) in Master.swift, which asks for it")
+            advice: "which handles the request, and with write(_:) in Master.swift, which sends it")
         return Figures(
-            servers: size, commits: rules.slots.count, paper: "the hand-out's chapter on Lab 5B",
+            servers: size, commits: rules.slots.count, paper: "the Lab 5B hand-out",
             parts: [beginning], begun: isBegun ? [beginning] : [])
     }
 }

@@ -1,13 +1,13 @@
 import LabKit
 
-/// Which slot comes next: rule 10. All replicas find the same order, each from what it knows, for of any two slots that
-/// are decided at least one depends on the other.
+/// Selects the next slot to apply (5B.17). All replicas compute the same order from their own state, because of any two
+/// decided slots at least one depends on the other.
 struct ApplyOrder {
-    /// What was applied.
+    /// The slots that have been applied.
     private(set) var applied = Frontier()
 
-    /// Takes the next slot that can be applied.
-    /// - Returns: nil if none can be before more is decided.
+    /// Returns the next slot to apply, and records it as applied.
+    /// - Returns: nil if no slot can be applied until more slots are decided.
     mutating func next(in columns: Columns) -> Slot? {
         for column in Frontier.columns {
             guard let slot = first(from: column, in: columns) else { continue }
@@ -17,9 +17,9 @@ struct ApplyOrder {
         return nil
     }
 
-    /// Looks at the next slot of a column, at those that it depends on, and so on. Of all these the one comes first
-    /// that depends on the fewest columns.
-    /// - Returns: nil if one of them is not decided yet: nobody knows what it depends on.
+    /// Visits the head of a column, the heads that it depends on, and so on. Returns the one that depends on the fewest
+    /// columns.
+    /// - Returns: nil if one of these heads is undecided, because its dependencies are then unknown.
     private func first(from start: Int, in columns: Columns) -> Slot? {
         var found: [(needs: Int, column: Int)] = []
         var waiting = [start]

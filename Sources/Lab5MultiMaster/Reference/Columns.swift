@@ -1,15 +1,15 @@
 import LabKit
 
-/// What a replica knows of all slots. It only records; `Voting.swift` says what.
+/// A replica's state for all slots. This type only stores the state; `Voting` decides how it changes.
 struct Columns: Codable, Sendable {
     private var columns: [[SlotState]] = Frontier.columns.map { _ in [] }
-    /// All that this replica sees: every slot that it has heard of, and every slot that one of these depends on.
-    /// Without the second half a write could be applied before one that its client knew to be done.
+    /// The replica's view: every slot that it knows of, and every slot that those depend on. Without the indirect
+    /// dependencies, a write could be applied before one that had already returned.
     private(set) var view = Frontier()
-    /// The slots that are decided, up to the first in each column that is not.
+    /// In each column, the decided slots before the first undecided one.
     private(set) var committed = Frontier()
 
-    /// What it knows of a slot. What is recorded once is seen for ever.
+    /// The replica's state for a slot. Setting it adds the slot and its dependencies to the view for good.
     subscript(slot: Slot) -> SlotState {
         get {
             let column = columns[slot.column]
@@ -25,10 +25,10 @@ struct Columns: Codable, Sendable {
         }
     }
 
-    /// Others have seen more.
+    /// Adds another replica's view to this one.
     mutating func see(_ others: Frontier) { view.formUnion(others) }
 
-    /// The slots that it sees and doesn't know to be decided, holes included.
+    /// The slots in the view that are not known to be decided, including holes.
     var open: [Slot] {
         Frontier.columns.flatMap { column in
             (committed[column] + 1..<view[column] + 1).map { Slot(column: column, number: $0) }

@@ -1,15 +1,15 @@
 import LabKit
 
-/// One of three replicas. Each takes writes for a column of its own, and no other proposes there unless it must; so two
-/// of them never get into each other's way, and a write needs one round trip to one of the others.
+/// One of three replicas. Each puts its writes into its own column, where the others propose only to finish abandoned
+/// slots. Proposers therefore do not compete, and a write takes one round trip to one other replica.
 public actor Master: MasterPeer {
     /// How long to wait for another replica before asking the third.
     private static let patience = Duration.milliseconds(40)
-    /// How often to look for slots that somebody has left behind. One that was open the last time, and still is, gets
-    /// finished: after four round trips at least, so that whoever is about to finish it isn't disturbed.
+    /// How often to check for abandoned slots. A slot that is open in two consecutive checks gets finished. That leaves
+    /// its owner at least four round trips (5B.23).
     private static let recoveryInterval = Duration.milliseconds(45) ... .milliseconds(65)
 
-    /// The machine it runs on.
+    /// The machine that this replica runs on.
     public nonisolated let node: Node
     private let peers: [Peer]
     private let me: Int
@@ -17,19 +17,19 @@ public actor Master: MasterPeer {
 
     private var voting: Voting
     private var order = ApplyOrder()
-    /// What was applied, by whose it is: a client may have asked two replicas.
+    /// The IDs of the applied writes. A client may have sent the same write to two replicas.
     private var done: Set<RequestID> = []
 
-    /// The slots that this replica is settling.
+    /// The slots that this replica is trying to decide.
     private var settling: Set<Slot> = []
-    /// Whom to ask first: who answered last.
+    /// The replica to ask first, which is the one that replied last.
     private var preferred: Int
-    /// Up to which slot of its own column clients have heard.
+    /// The last slot of this replica's column whose client has been answered.
     private var acknowledged = 0
     private var writers = Waiting<RequestID>()
     private var readers = Waiting<Frontier>()
 
-    /// Creates a replica, new or restarted: what it had saved is on its node's disk.
+    /// Creates a new or restarted replica, and loads its saved state from the node's disk.
     public init(node: Node, peers: [Peer], me: Int, apply: @escaping ApplySlot) {
         self.node = node
         self.peers = peers
@@ -39,7 +39,7 @@ public actor Master: MasterPeer {
         voting = node.disk.load(Voting.self) ?? Voting(me: me)
     }
 
-    /// The replica's life: answers the others, and finishes what somebody has left behind.
+    /// Serves the other replicas, and finishes abandoned slots until the machine crashes.
     public func run() async throws {
         node.serve(AcceptSlot.self) { await self.accept($0) }
         node.serve(CommitSlot.self) { await self.commit($0) }
@@ -48,12 +48,12 @@ public actor Master: MasterPeer {
         try await recover()
     }
 
-    /// What this replica knows of a slot.
+    /// Returns this replica's state for a slot.
     public func inspect(_ slot: Slot) -> SlotState { voting.columns[slot] }
 
     // MARK: - Clients
 
-    /// Has a write done. Returns when it is decided, and all before it in this replica's column: rule 8.
+    /// Performs a write. Returns when its slot and all earlier slots of this replica's column are decided (5B.8).
     public func write(_ write: Write) async throws {
         let slot = voting.propose(write)
         let isDecided = writers.add(write.id)
@@ -62,8 +62,8 @@ public actor Master: MasterPeer {
         try Task.checkCancellation()
     }
 
-    /// Asks one of the others what it sees; together they see all that is decided. Returns when that is applied: rule
-    /// 11.
+    /// Asks one other replica for its view, and returns when both views are applied. Together they contain every
+    /// decided slot (5B.11).
     public func synchronize() async throws {
         repeat { try Task.checkCancellation() } while await !seeOthers()
         let view = voting.columns.view
@@ -72,8 +72,8 @@ public actor Master: MasterPeer {
         try Task.checkCancellation()
     }
 
-    /// Sees what the first of the others sees that answers.
-    /// - Returns: whether one has answered.
+    /// Adds the view of the first replica that replies.
+    /// - Returns: whether any replica replied.
     private func seeOthers() async -> Bool {
         await withTaskGroup(of: Frontier?.self) { group in
             for peer in others { group.addTask { await self.peers[peer].call(AskView(), timeout: Self.patience) } }
@@ -88,7 +88,7 @@ public actor Master: MasterPeer {
 
     // MARK: - Slots
 
-    /// Attempts until a slot is decided, each time in a new ballot, and with the other peer if one was silent.
+    /// Makes attempts until a slot is decided. Each uses a new ballot, and a timeout switches to the other peer.
     private func settle(_ slot: Slot) async throws {
         guard settling.insert(slot).inserted else { return }
         defer { settling.remove(slot) }
@@ -101,12 +101,12 @@ public actor Master: MasterPeer {
             case .committed(let value):
                 voting.commit(slot, value)
             case .refused(let ballot):
-                // Somebody else is settling it: let them.
+                // Another replica is working on this slot, so back off.
                 voting.yield(slot, to: ballot)
                 try await node.clock.sleep(for: node.random.duration(in: .zero...Self.patience))
             case nil:
                 if preferred == peer { preferred = others.first { $0 != peer } ?? peer }
-                // Nobody answers a machine that has crashed, either. There a sleep ends all this.
+                // Calls from a crashed machine also return nil. There, the sleep throws and ends the loop.
                 try await node.clock.sleep(for: .zero)
             }
             advance()
@@ -115,7 +115,7 @@ public actor Master: MasterPeer {
 
     private var others: [Int] { peers.indices.filter { $0 != me } }
 
-    /// Tells the others what is decided. If they don't hear it, they will ask.
+    /// Announces a decision. A replica that misses the message will ask about the slot later.
     private func announce(_ slot: Slot, _ value: SlotValue) {
         for peer in others {
             Task { await peers[peer].call(CommitSlot(slot: slot, value: value), timeout: Self.patience) }
@@ -134,7 +134,7 @@ public actor Master: MasterPeer {
         return CommitSlot.Reply()
     }
 
-    /// Finishes slots that have been open for long, whosever they are: rule 9.
+    /// Finishes slots of any column that have been open for too long (5B.9).
     private func recover() async throws {
         var before: Set<Slot> = []
         while true {
@@ -145,9 +145,9 @@ public actor Master: MasterPeer {
         }
     }
 
-    // MARK: - What is decided
+    // MARK: - Decided slots
 
-    /// Something may have been decided: saves it, applies what can be applied, and lets clients know.
+    /// Runs after a possible decision: saves the state, applies the slots that are ready, and resumes waiting clients.
     private func advance() {
         node.disk.save(voting)
         while let slot = order.next(in: voting.columns) {

@@ -1,27 +1,27 @@
 import LabKit
 
-/// How a replica votes, without clocks, messages in flight or tasks: rules 1 to 7. All of it must be on disk before
-/// anybody hears of it.
+/// A replica's voting rules (5B.1 to 5B.7), which need no clock, network or task. This state must be on disk before any
+/// message reports it.
 ///
-/// Every slot is an instance of Paxos with three acceptors, of which any two are a quorum. Who proposes is one of them,
-/// so it needs one other, and both phases go in one message: `begin` is the proposer's own half of phase 1, `accept`
-/// the other's half and its vote, and `finish` the proposer's vote.
+/// Every slot is an instance of Paxos with three acceptors, of which any two are a quorum. The proposer is one of them,
+/// so it needs only one other, and both phases fit in one message. `begin` is the proposer's half of phase 1, `accept`
+/// is the other replica's half and its vote, and `finish` is the proposer's vote.
 struct Voting: Codable, Sendable {
-    /// This replica's place, and its column.
+    /// This replica's index, which is also its column.
     let me: Int
-    /// What is known of all slots.
+    /// The state of all slots.
     private(set) var columns = Columns()
-    /// What clients asked of this replica and is not decided yet, by its place in the column.
+    /// The clients' writes that are not decided yet, by their slot number in this replica's column.
     private var pending: [Int: Write] = [:]
 
-    /// - Parameter me: this replica's place.
+    /// - Parameter me: this replica's index.
     init(me: Int) {
         self.me = me
     }
 
     // MARK: - Proposing
 
-    /// Takes the next slot of its own column for a write: rule 1.
+    /// Assigns a write to the next slot of this replica's column (5B.1).
     mutating func propose(_ write: Write) -> Slot {
         let slot = Slot(column: me, number: columns.view[me] + 1)
         pending[slot.number] = write
@@ -29,15 +29,15 @@ struct Voting: Codable, Sendable {
         return slot
     }
 
-    /// What nobody has voted on may be anything; it depends on all that is seen here.
+    /// Records a value without voting for it. It depends on this replica's whole view.
     private mutating func writeDown(_ write: Write?, at slot: Slot) {
         var dependencies = columns.view
         dependencies.insert(slot)
         columns[slot].value = SlotValue(write: write, dependencies: dependencies)
     }
 
-    /// Begins an attempt, in a ballot that was never used: rule 2. What is not known here is proposed to be empty.
-    /// - Returns: what to ask one of the others; nil if the slot is decided.
+    /// Starts an attempt in a ballot that has never been used (5B.2). An unknown slot is proposed as empty.
+    /// - Returns: the request to send to one other replica, or nil if the slot is already decided.
     mutating func begin(_ slot: Slot) -> AcceptSlot? {
         guard !columns[slot].isCommitted else { return nil }
         if columns[slot].value == nil { writeDown(nil, at: slot) }
@@ -46,9 +46,9 @@ struct Voting: Codable, Sendable {
         return state.value.map { AcceptSlot(slot: slot, ballot: state.promised, value: $0, voted: state.voted) }
     }
 
-    /// The other has accepted: if this replica has promised nothing else since, it accepts too, and that decides: rule
-    /// 4.
-    /// - Returns: whether the slot is decided by this.
+    /// Handles the other replica's vote. If this replica has promised no larger ballot since, it accepts too, which
+    /// decides the slot (5B.4).
+    /// - Returns: whether this reply decides the slot.
     mutating func finish(_ request: AcceptSlot, _ value: SlotValue) -> Bool {
         guard columns[request.slot].promised == request.ballot, !columns[request.slot].isCommitted else { return false }
         columns[request.slot].voted = request.ballot
@@ -56,14 +56,14 @@ struct Voting: Codable, Sendable {
         return true
     }
 
-    /// Another has promised a larger ballot. To promise it too costs nothing, and the next attempt will be above it.
+    /// Handles a refusal. Promising the larger ballot too is harmless, and puts the next attempt above it.
     mutating func yield(_ slot: Slot, to ballot: Ballot) {
         columns[slot].promised = max(columns[slot].promised, ballot)
     }
 
     // MARK: - Accepting
 
-    /// Another asks: rule 3.
+    /// Handles another replica's request (5B.3).
     mutating func accept(_ request: AcceptSlot) -> AcceptSlot.Reply {
         let slot = request.slot
         if let value = columns[slot].value, columns[slot].isCommitted { return .committed(value) }
@@ -75,9 +75,9 @@ struct Voting: Codable, Sendable {
         return .accepted(value)
     }
 
-    /// The vote of the larger ballot may be decided already, and must stay. If neither has voted nothing is, and
-    /// nothing will be in a smaller ballot: then the slot depends on all that either of the two had seen when it first
-    /// heard of it.
+    /// Chooses the value to accept. The vote with the larger ballot may already be decided, so it must be kept. If
+    /// neither replica has voted, no smaller ballot can decide the slot. It then depends on the views that both
+    /// replicas had when they first learned of it.
     private mutating func choose(_ request: AcceptSlot) -> SlotValue {
         if columns[request.slot].value == nil { writeDown(request.value.write, at: request.slot) }
         guard let own = columns[request.slot].value else { return request.value }
@@ -88,10 +88,9 @@ struct Voting: Codable, Sendable {
             dependencies: own.dependencies.union(request.value.dependencies))
     }
 
-    // MARK: - Knowing
+    // MARK: - Learning
 
-    /// A slot is decided: rules 5 and 7. If it was to hold a write of this replica's and holds something else, that
-    /// write gets another slot.
+    /// Records a decision. If one of this replica's writes has lost the slot, it gets another one (5B.7).
     mutating func commit(_ slot: Slot, _ value: SlotValue) {
         guard !columns[slot].isCommitted else { return }
         columns[slot].value = value
@@ -102,6 +101,6 @@ struct Voting: Codable, Sendable {
         _ = propose(write)
     }
 
-    /// Others have seen more.
+    /// Adds another replica's view to this one.
     mutating func see(_ others: Frontier) { columns.see(others) }
 }

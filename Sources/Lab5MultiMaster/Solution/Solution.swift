@@ -1,7 +1,7 @@
-// All that graders know of a solution. They import this module, not the solution's own, so that whatever else is public
-// there, an operator or a member of Int, changes nothing of what graders say.
+// The only declarations of a solution that the tests can see. Tests import this module instead of the solution's, so
+// other public declarations, such as an operator or an extension of Int, cannot change a verdict.
 
 import Lab5MultiMaster
 
-/// The replicas under test.
+/// The replica under test.
 public typealias Master = Lab5MultiMaster.Master

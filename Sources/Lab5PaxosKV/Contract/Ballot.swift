@@ -1,23 +1,24 @@
-/// A proposer's attempt: a number, and the proposer's own identity so that no two proposers ever have the same.
+/// A proposal number. It includes the proposer's ID, so two proposers never use the same ballot.
 public struct Ballot: Codable, Hashable, Comparable, Sendable {
-    /// Grows with each attempt; at least 1.
+    /// A number that grows with each attempt. It is at least 1.
     public var number: Int
-    /// Who attempts: its server's place among the peers plus one, so that it is at least 1.
+    /// The proposer's ID: its server index plus one, so it is at least 1.
     public var proposer: Int
 
     /// - Parameters:
-    ///   - number: grows with each attempt; at least 1.
-    ///   - proposer: who attempts; at least 1.
+    ///   - number: a number that grows with each attempt; at least 1.
+    ///   - proposer: the proposer's ID; at least 1.
     public init(number: Int, proposer: Int) {
         self.number = number
         self.proposer = proposer
     }
 
-    /// Smaller than every attempt. An acceptor that has promised nothing has promised this; a `Prepare` with it only
-    /// asks, and nobody need remember it.
+    /// A ballot below all real ballots, and an acceptor's initial promise.
+    ///
+    /// A `Prepare` with this ballot is only a query, which the acceptor does not need to record.
     public static let zero = Ballot(number: 0, proposer: 0)
 
-    /// By number; of equal numbers by proposer.
+    /// Orders ballots by number, then by proposer.
     public static func < (left: Ballot, right: Ballot) -> Bool {
         (left.number, left.proposer) < (right.number, right.proposer)
     }

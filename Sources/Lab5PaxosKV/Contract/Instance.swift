@@ -1,83 +1,83 @@
-/// What one round of Paxos decides: which value a version of a key has. Instances know nothing of each other.
+/// One instance of Paxos, which decides the value of one version of a key. Instances are independent.
 public struct Instance: Codable, Hashable, Comparable, Sendable {
     /// The key.
     public var key: String
-    /// The version; the first is 1.
+    /// The version, counted from 1.
     public var version: Int
 
     /// - Parameters:
     ///   - key: the key.
-    ///   - version: the version; the first is 1.
+    ///   - version: the version, counted from 1.
     public init(key: String, version: Int) {
         self.key = key
         self.version = version
     }
 
-    /// By key; of one key by version.
+    /// Orders instances by key, then by version.
     public static func < (left: Instance, right: Instance) -> Bool {
         (left.key, left.version) < (right.key, right.version)
     }
 }
 
-/// Whose write a value is. No two writes have the same, not even if they write the same.
+/// Identifies a write. Two writes never have the same ID, even if they write the same text.
 public struct RequestID: Codable, Hashable, Sendable {
-    /// The clerk: no two have the same number.
+    /// The clerk's ID, which is unique among clerks.
     public var client: UInt64
-    /// Which of that clerk's writes it is; no two have the same.
+    /// The number of the write, which is unique among that clerk's writes.
     public var sequence: Int
 
     /// - Parameters:
-    ///   - client: the clerk.
-    ///   - sequence: which of that clerk's writes it is; no two have the same.
+    ///   - client: the clerk's ID.
+    ///   - sequence: the number of the write, which is unique among that clerk's writes.
     public init(client: UInt64, sequence: Int) {
         self.client = client
         self.sequence = sequence
     }
 }
 
-/// What is proposed: a text, and whose write it is.
+/// A proposed value: a text and the ID of the write that produced it.
 public struct PaxosValue: Codable, Hashable, Sendable {
-    /// Whose write it is.
+    /// The ID of the write.
     public var id: RequestID
-    /// What the key holds in this version.
+    /// The key's value in this version.
     public var content: String
 
     /// - Parameters:
-    ///   - id: whose write it is.
-    ///   - content: what the key holds in this version.
+    ///   - id: the ID of the write.
+    ///   - content: the key's value in this version.
     public init(id: RequestID, content: String) {
         self.id = id
         self.content = content
     }
 }
 
-/// What an acceptor has accepted.
+/// A proposal that an acceptor has accepted.
 public struct Vote: Codable, Hashable, Sendable {
-    /// In which ballot.
+    /// The ballot of the proposal.
     public var ballot: Ballot
-    /// Which value.
+    /// The accepted value.
     public var value: PaxosValue
 
     /// - Parameters:
-    ///   - ballot: in which ballot.
-    ///   - value: which value.
+    ///   - ballot: the ballot of the proposal.
+    ///   - value: the accepted value.
     public init(ballot: Ballot, value: PaxosValue) {
         self.ballot = ballot
         self.value = value
     }
 }
 
-/// What an acceptor knows of one instance.
+/// An acceptor's state for one instance.
 public struct AcceptorState: Codable, Hashable, Sendable {
-    /// The largest ballot that it takes part in: it has no part in smaller ones any more.
+    /// The largest ballot that the acceptor has promised. It refuses all smaller ballots.
     public var promised: Ballot
-    /// What it accepted last.
+    /// The proposal that the acceptor accepted last.
     public var vote: Vote?
 
-    /// By default it has promised and accepted nothing.
+    /// Creates a state. By default, the acceptor has promised and accepted nothing.
     /// - Parameters:
-    ///   - promised: the largest ballot that it takes part in.
-    ///   - vote: what it accepted last.
+    ///   - promised: the largest ballot that the acceptor has promised.
+    ///   - vote: the proposal that the acceptor accepted last.
     public init(promised: Ballot = .zero, vote: Vote? = nil) {
         self.promised = promised
         self.vote = vote

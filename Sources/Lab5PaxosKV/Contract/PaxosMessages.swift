@@ -1,46 +1,46 @@
-/// Phase 1: "take no part in ballots below this one, and tell me what you have accepted."
+/// The request of phase 1: "Refuse ballots below this one, and report what you have accepted."
 ///
-/// Proposers and acceptors talk in these messages and no others, also a proposer with the acceptor on its own server,
-/// whom it calls as `peers[me]`: tests hold them up, drop and repeat them, and play proposers themselves.
+/// Proposers and acceptors communicate only through `Prepare` and `Accept`. A proposer also calls its own server's
+/// acceptor this way, as `peers[me]`. The tests delay, drop and duplicate these messages, and also send their own.
 public struct Prepare: RPC {
-    /// Which instance.
+    /// The instance to decide.
     public var instance: Instance
-    /// In which ballot.
+    /// The ballot to promise.
     public var ballot: Ballot
 
     /// - Parameters:
-    ///   - instance: which instance.
-    ///   - ballot: in which ballot.
+    ///   - instance: the instance to decide.
+    ///   - ballot: the ballot to promise.
     public init(instance: Instance, ballot: Ballot) {
         self.instance = instance
         self.ballot = ballot
     }
 
-    /// The answer is a promise, or says why there is none.
+    /// The reply is a promise or a refusal.
     public typealias Reply = Promise
 }
 
-/// An acceptor's answer to `Prepare`.
+/// An acceptor's reply to `Prepare`.
 public struct Promise: Codable, Hashable, Sendable {
-    /// As asked.
+    /// The instance of the request.
     public var instance: Instance
-    /// As asked.
+    /// The ballot of the request.
     public var ballot: Ballot
-    /// Which acceptor: its server's place among the peers.
+    /// The acceptor's server index.
     public var from: Int
-    /// Whether it promises; if not, it had promised a larger ballot.
+    /// Whether the acceptor promises the ballot. If not, it has promised a larger one.
     public var isGranted: Bool
-    /// The largest ballot that it had promised before.
+    /// The largest ballot that the acceptor had promised before this request.
     public var promised: Ballot
-    /// What it accepted last, whether it promises or not.
+    /// The acceptor's latest vote. A refusal reports it too.
     public var vote: Vote?
 
     /// - Parameters:
-    ///   - request: what is answered.
-    ///   - from: which acceptor answers.
-    ///   - isGranted: whether it promises.
-    ///   - promised: the largest ballot that it had promised before.
-    ///   - vote: what it accepted last.
+    ///   - request: the request that this reply answers.
+    ///   - from: the acceptor's server index.
+    ///   - isGranted: whether the acceptor promises the ballot.
+    ///   - promised: the largest ballot that the acceptor had promised before this request.
+    ///   - vote: the acceptor's latest vote.
     public init(_ request: Prepare, from: Int, isGranted: Bool, promised: Ballot, vote: Vote?) {
         instance = request.instance
         ballot = request.ballot
@@ -51,47 +51,47 @@ public struct Promise: Codable, Hashable, Sendable {
     }
 }
 
-/// Phase 2: "accept this value."
+/// The request of phase 2: "Accept this value."
 public struct Accept: RPC {
-    /// Which instance.
+    /// The instance to decide.
     public var instance: Instance
-    /// In which ballot.
+    /// The ballot of the proposal.
     public var ballot: Ballot
-    /// Which value.
+    /// The proposed value.
     public var value: PaxosValue
 
     /// - Parameters:
-    ///   - instance: which instance.
-    ///   - ballot: in which ballot.
-    ///   - value: which value.
+    ///   - instance: the instance to decide.
+    ///   - ballot: the ballot of the proposal.
+    ///   - value: the proposed value.
     public init(instance: Instance, ballot: Ballot, value: PaxosValue) {
         self.instance = instance
         self.ballot = ballot
         self.value = value
     }
 
-    /// The answer says whether the value was accepted.
+    /// The reply says whether the value was accepted.
     public typealias Reply = Accepted
 }
 
-/// An acceptor's answer to `Accept`.
+/// An acceptor's reply to `Accept`.
 public struct Accepted: Codable, Hashable, Sendable {
-    /// As asked.
+    /// The instance of the request.
     public var instance: Instance
-    /// As asked.
+    /// The ballot of the request.
     public var ballot: Ballot
-    /// Which acceptor: its server's place among the peers.
+    /// The acceptor's server index.
     public var from: Int
-    /// Whether it has accepted; if not, it had promised a larger ballot.
+    /// Whether the acceptor accepted the value. If not, it has promised a larger ballot.
     public var isGranted: Bool
-    /// The largest ballot that it had promised before.
+    /// The largest ballot that the acceptor had promised before this request.
     public var promised: Ballot
 
     /// - Parameters:
-    ///   - request: what is answered.
-    ///   - from: which acceptor answers.
-    ///   - isGranted: whether it has accepted.
-    ///   - promised: the largest ballot that it had promised before.
+    ///   - request: the request that this reply answers.
+    ///   - from: the acceptor's server index.
+    ///   - isGranted: whether the acceptor accepted the value.
+    ///   - promised: the largest ballot that the acceptor had promised before this request.
     public init(_ request: Accept, from: Int, isGranted: Bool, promised: Ballot) {
         instance = request.instance
         ballot = request.ballot

@@ -1,5 +1,5 @@
-/// Lab 5A's contract: a server with an acceptor, and with a proposer for whoever asks. The harness creates and crashes
-/// these, and has them propose; clerks call them in messages of the solution's own.
+/// The server of Lab 5A, which is both an acceptor and a proposer. The tests create servers, crash them, and ask them
+/// to propose and read. Clerks reach them through messages that the solution defines.
 ///
 /// ```swift
 /// public actor PaxosServer: PaxosPeer {
@@ -12,30 +12,32 @@
 /// }
 /// ```
 public protocol PaxosPeer: LabActor {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`, and is loaded here: `inspect` tells of
-    /// it before `run()` begins.
+    /// Creates a new or restarted server and loads its saved state from `node.disk`.
+    ///
+    /// `inspect` must report that state before `run()` starts.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers, in the same order everywhere; `peers[me]` is this one, and is called like the others.
-    ///   - me: this server's place among the peers.
+    ///   - node: the machine that the server runs on.
+    ///   - peers: all servers, in the same order on each. `peers[me]` is this server, and is called like the others.
+    ///   - me: this server's index in `peers`.
     init(node: Node, peers: [Peer], me: Int)
 
-    /// Proposes a value until one is chosen, however long that takes.
-    /// - Returns: the value that is chosen in this instance, which may be another's.
+    /// Proposes a value until some value is chosen, however long that takes.
+    /// - Returns: the value chosen in this instance, which may come from another proposer.
     /// - Throws: `CancellationError` when the machine crashes or the caller gives up.
     func propose(_ value: PaxosValue, at instance: Instance) async throws -> PaxosValue
 
-    /// Finds out which value is chosen, however long that takes. If somebody has accepted a value and it isn't certain
-    /// that it is chosen, finishes that first.
-    /// - Returns: the value; nil if none had been chosen when this began.
+    /// Finds the chosen value, however long that takes.
+    ///
+    /// If an acceptor has accepted a value that may not be chosen yet, the read first completes that proposal.
+    /// - Returns: the chosen value, or nil if no value had been chosen when the read began.
     /// - Throws: `CancellationError` when the machine crashes or the caller gives up.
     func read(_ instance: Instance) async throws -> PaxosValue?
 
-    /// What this server's acceptor knows of an instance, for checks.
+    /// Returns the state of this server's acceptor for an instance. The tests use it to check invariants.
     func inspect(_ instance: Instance) -> AcceptorState
 }
 
-/// Lab 5A's other half: a client's way to the store. Each write takes the next version of its key, and is done once.
+/// The client library of Lab 5A. Each write takes the next version of its key and takes effect exactly once.
 ///
 /// ```swift
 /// public actor Clerk: PaxosClerk {
@@ -48,11 +50,11 @@ public protocol PaxosClerk: KeyValueOperations {
     /// Creates a clerk.
     /// - Parameters:
     ///   - node: the client's machine.
-    ///   - servers: the servers, in an order of this client's own.
+    ///   - servers: the servers, in an order that differs from client to client.
     init(node: Node, servers: [Peer])
 
-    /// What a key holds in one version.
-    /// - Returns: nil if that version had not been written when this began.
+    /// Returns the value of one version of a key.
+    /// - Returns: nil if that version had not been written when the call began.
     /// - Throws: `CancellationError` when the client's machine crashes.
     func get(_ key: String, version: Int) async throws -> String?
 }

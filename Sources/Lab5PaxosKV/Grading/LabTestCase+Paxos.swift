@@ -6,17 +6,16 @@ import Linearizability
 extension LabTestCase {
     /// Runs a scenario against new Paxos servers for every seed.
     ///
-    /// A pass prints one line. The first failure is reported in full, with the command that replays it.
+    /// A passing test prints one line. The first failure is reported in full, with the command that replays it.
     /// - Parameters:
     ///   - server: the server under test.
     ///   - clerk: the clerk under test.
-    ///   - servers: how many there are.
+    ///   - servers: the number of servers.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message takes 5
-    ///     ms.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over.
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+    ///   - points: the points that the test earns if all its seeds pass.
+    ///   - timeLimit: the virtual time within which the scenario must finish.
+    ///   - body: the scenario, which throws a `LabFailure` to fail.
     public func paxos<Server: PaxosPeer, Clerk: PaxosClerk>(
         _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, isUnreliable: Bool = false,
         hasWeather: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
@@ -29,16 +28,15 @@ extension LabTestCase {
 }
 
 extension PaxosCluster: Cluster {
-    /// What a scenario chooses about a cluster.
+    /// The options of a cluster.
     package struct Setup: Sendable {
         var servers: Int
         let hasWeather: Bool
         let make: @Sendable (Node, [Peer], Int) -> Server
 
         /// - Parameters:
-        ///   - servers: how many servers there are.
-        ///   - hasWeather: whether the seed decides how long messages take and what else goes wrong; else a message
-        ///     takes 5 ms.
+        ///   - servers: the number of servers.
+        ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
         ///   - make: creates a server.
         package init(
             servers: Int, hasWeather: Bool = false,
@@ -65,33 +63,33 @@ extension PaxosCluster: Cluster {
         try await makeClient().expectRecovery(
             of: Array(0..<size), in: world, section: "2.4",
             question: """
-                Which server does the clerk ask, and what does it do after silence? And what does a proposer do when \
-                an attempt has failed: how long does it wait, and with which ballot does it go on?
+                Does the clerk try another server after a timeout? After a failed attempt, does the proposer retry \
+                with a larger ballot, after a bounded pause?
                 """)
     }
 
-    /// Ends every fault of the scenario: all servers run, and all messages arrive.
+    /// Ends all faults: restarts every crashed server and delivers all further messages.
     public func endFaults() {
         world.endFaults(among: servers.numbers)
         servers.startAll()
-        mend()
+        heal()
     }
 
-    /// Somebody waited for ever, and that is why the test took so long.
+    /// Explains a time limit by the client that has waited longest.
     package var whatWasWaitedFor: LabFailure? {
         guard let waiting = clients.longestWaiting else { return nil }
-        // Who has waited for less was not forgotten: all went slowly.
+        // A shorter wait means that the run was slow, not that the request was lost.
         let isForgotten = world.now - waiting.since > .seconds(20)
         return LabFailure(
             isForgotten ? .unanswered : .init(rawValue: "timeLimit"), nodes: [waiting.machineNumber], section: "2.4",
             message: """
-                the time of the test is up, and \(world.names[waiting.machineNumber]) has waited since \
-                \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for an answer to \
+                the test reached its time limit, and \(world.names[waiting.machineNumber]) has been waiting since \
+                \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for a reply to \
                 \(KeyValueModel().describe(waiting.input, nil)).
                 """,
             question: """
-                Which server does the clerk ask, for which version, and what does it do after silence? And how long do \
-                proposers thwart each other?
+                After a timeout, does the clerk send the same version to another server? Do competing proposers pause \
+                for a random time?
                 """)
     }
 
@@ -101,7 +99,7 @@ extension PaxosCluster: Cluster {
         let beginning = Beginning(
             part: "Lab 5A", fact: "no acceptor has answered yet",
             place: "begin with prepare(_:me:) in Lab5PaxosKV/Acceptor.swift",
-            advice: "which promises, and with run() in PaxosServer.swift, which answers with it")
+            advice: "which makes the promise, and with run() in PaxosServer.swift, which serves the request")
         return Figures(
             servers: size, commits: rules.chosen.count, paper: "Paxos Made Simple",
             parts: [beginning], begun: isBegun ? [beginning] : [])

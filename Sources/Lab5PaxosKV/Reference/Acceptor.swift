@@ -1,29 +1,29 @@
 import LabKit
 
-/// What an acceptor remembers and how it answers: rules 1 and 2. All of it must be on disk before an answer leaves.
+/// An acceptor's state and its two rules (5A.1 and 5A.2). The state must be on disk before a reply leaves.
 struct Acceptor: Codable, Sendable {
-    /// Only instances of which there is something to remember.
+    /// Contains only the instances that have a promise or a vote.
     private var states: [Instance: AcceptorState] = [:]
-    /// The newest version of each key in which something was accepted here. A version is proposed when the one before
-    /// is chosen, so all older ones are.
+    /// For each key, the newest version in which this acceptor has voted. A version is proposed only after the previous
+    /// one is chosen, so all older versions are chosen.
     private(set) var newestVersions: [String: Int] = [:]
 
-    /// What it knows of an instance.
+    /// The acceptor's state for an instance.
     subscript(instance: Instance) -> AcceptorState { states[instance] ?? AcceptorState() }
 
-    /// Phase 1: promises to take no part in smaller ballots, and tells its vote in any case.
-    /// - Parameter me: this acceptor's place.
+    /// Phase 1: promises to ignore smaller ballots. The reply reports the latest vote, even if it is a refusal.
+    /// - Parameter me: this acceptor's server index.
     mutating func prepare(_ request: Prepare, me: Int) -> Promise {
         let state = self[request.instance]
         let isGranted = request.ballot >= state.promised
-        // Who asks with no ballot at all leaves nothing behind: else every read of what nobody wrote would.
+        // A query stores nothing. Otherwise every read of an unwritten version would use disk space.
         if isGranted, request.ballot > .zero { states[request.instance, default: state].promised = request.ballot }
         return Promise(request, from: me, isGranted: isGranted, promised: state.promised, vote: state.vote)
     }
 
-    /// Phase 2: accepts, unless it has promised not to. It may never have seen the Prepare of this ballot, so accepting
-    /// is also a promise.
-    /// - Parameter me: this acceptor's place.
+    /// Phase 2: accepts the value, unless the acceptor has promised a larger ballot. The acceptor may have missed this
+    /// ballot's `Prepare`, so accepting also counts as a promise.
+    /// - Parameter me: this acceptor's server index.
     mutating func accept(_ request: Accept, me: Int) -> Accepted {
         let state = self[request.instance]
         let isGranted = request.ballot >= state.promised

@@ -1,17 +1,17 @@
 import LabKit
 
-/// How long a proposer waits after an attempt that failed: at random, and each time up to twice as long, so that of two
-/// that thwart each other one soon has the time that it needs.
+/// How long a proposer waits after a failed attempt. The pause is random and its limit doubles each time, so one of two
+/// competing proposers soon has enough time to finish.
 enum Backoff {
-    /// The most to wait after the first failure: about as long as an attempt takes.
+    /// The longest pause after the first failure, which is about the duration of one attempt.
     private static let first = Duration.milliseconds(10)
-    /// The most to wait after any. Whoever sleeps much longer is still asleep when all others are done.
+    /// The longest pause overall. A proposer that slept much longer would still be asleep when the others had finished.
     private static let longest = Duration.milliseconds(40)
 
-    /// How long to wait.
+    /// Returns the length of the next pause.
     /// - Parameters:
-    ///   - failures: how many attempts have failed, this one included.
-    ///   - random: the node's randomness.
+    ///   - failures: the number of failed attempts, including this one.
+    ///   - random: the node's random number generator.
     static func pause(after failures: Int, using random: NodeRandom) -> Duration {
         random.duration(in: .zero...min(longest, first * (1 << min(failures - 1, 10))))
     }

@@ -1,15 +1,15 @@
 import LabKit
 
-/// A client's way to the store.
+/// The client library of the store.
 ///
-/// A key's versions are decided one after the other, so that the newest is what the key holds. The clerk walks along
-/// them: a write is proposed for the version after the last that it knows, and goes on to the next only when it is
-/// certain that another's write has that one. So it is done once, whoever was asked and how often: rule 8.
+/// A key's versions are decided in order, and the newest one is the key's value. The clerk proposes a write for the
+/// version after the last one that it knows. It moves on only when it is certain that another write won that version. A
+/// write therefore takes effect once, however many servers the clerk asks (5A.9).
 public actor Clerk: PaxosClerk {
-    /// How long to wait when no server has answered.
+    /// How long to wait after no server has replied.
     private static let pause = Duration.milliseconds(30)
 
-    /// A version of a key and what it holds.
+    /// A version of a key and its value.
     private struct Known {
         var version = 0
         var content = ""
@@ -18,7 +18,7 @@ public actor Clerk: PaxosClerk {
     /// The client's machine.
     public nonisolated let node: Node
     private let servers: [Peer]
-    /// Drawn from so many numbers that no two clerks have the same.
+    /// A random 64-bit number, so two clerks are very unlikely to share it.
     private let id: UInt64
     private var sequence = 0
     private var newest: [String: Known] = [:]
@@ -31,7 +31,7 @@ public actor Clerk: PaxosClerk {
         id = node.random.next()
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if the key was never written.
     public func get(_ key: String) async throws -> String {
         while true {
             let known = newest[key] ?? Known()
@@ -40,7 +40,7 @@ public actor Clerk: PaxosClerk {
         }
     }
 
-    /// What a key holds in one version; nil if that wasn't written yet.
+    /// Returns the value of one version of a key, or nil if that version has not been written.
     public func get(_ key: String, version: Int) async throws -> String? {
         try await ask(VersionRequest(instance: Instance(key: key, version: version), value: nil)).value?.content
     }
@@ -50,15 +50,15 @@ public actor Clerk: PaxosClerk {
         try await write(key) { _ in value }
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         try await write(key) { $0 + value }
     }
 
     // MARK: - Versions
 
-    /// Proposes for one version after another until one is this write's.
-    /// - Parameter content: what to write, made of what the version before holds.
+    /// Proposes the write for one version after another, until it is chosen.
+    /// - Parameter content: computes the new value from the value of the previous version.
     private func write(_ key: String, _ content: (String) -> String) async throws {
         sequence += 1
         let request = RequestID(client: id, sequence: sequence)
@@ -67,12 +67,12 @@ public actor Clerk: PaxosClerk {
             let value = PaxosValue(id: request, content: content(known.content))
             guard let chosen = try await next(key, after: known, value) else { continue }
             try await learn(key, chosen.value, version: known.version + 1, newest: chosen.newest)
-            // By whose it is: another may have written the same.
+            // Compare IDs, because another client may have written the same text.
             if chosen.value.id == request { return }
         }
     }
 
-    /// The version after a known one, and the newest that the server knows.
+    /// Proposes or reads the version after a known one. Also returns the newest version that the server has seen.
     private func next(
         _ key: String, after known: Known, _ value: PaxosValue?
     ) async throws -> (value: PaxosValue, newest: Int)? {
@@ -81,7 +81,7 @@ public actor Clerk: PaxosClerk {
         return reply.value.map { ($0, reply.newestVersion) }
     }
 
-    /// Remembers a version. If there are many after it, skips those that are decided: nothing of this clerk is in them.
+    /// Records a version. If many versions follow it, skips the decided ones, which cannot contain this clerk's write.
     private func learn(_ key: String, _ value: PaxosValue, version: Int, newest: Int) async throws {
         self.newest[key] = Known(version: version, content: value.content)
         guard newest - 1 > version, let content = try await get(key, version: newest - 1) else { return }
@@ -90,7 +90,7 @@ public actor Clerk: PaxosClerk {
 
     // MARK: - Servers
 
-    /// Asks one server after the other until one answers, first the one that answered last.
+    /// Tries the servers in turn until one replies, starting with the one that replied last.
     private func ask(_ request: VersionRequest) async throws -> VersionRequest.Reply {
         while true {
             for _ in servers {

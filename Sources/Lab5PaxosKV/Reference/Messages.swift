@@ -1,18 +1,18 @@
 import LabKit
 
-/// What a clerk asks a server: to have a version of a key decided, or to find out what it holds.
+/// A clerk's request to propose a value for one version of a key, or to read that version.
 struct VersionRequest: RPC {
     var instance: Instance
-    /// What to propose; nil to read.
+    /// The value to propose, or nil for a read.
     var value: PaxosValue?
 
-    /// How long a clerk waits for a server, and the server tries: several attempts, for others may propose too.
+    /// How long a clerk waits and a server keeps trying. It allows several attempts, because proposers may compete.
     static let patience = Duration.milliseconds(400)
 
     struct Reply: Codable, Sendable {
-        /// What the version holds; nil if nothing had been written when the read began.
+        /// The chosen value, or nil if no value had been chosen when the read began.
         var value: PaxosValue?
-        /// A version of that key, for who is behind: all before it are decided.
+        /// A hint for a clerk that is behind: all versions of the key before this one are decided.
         var newestVersion: Int
     }
 }

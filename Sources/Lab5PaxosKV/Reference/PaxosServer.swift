@@ -1,17 +1,17 @@
 import LabKit
 
-/// A server of the store: an acceptor, and a proposer for whoever asks. There is no leader; every server does the same.
+/// A server of the store. Every server is both an acceptor and a proposer, and there is no leader.
 public actor PaxosServer: PaxosPeer {
-    /// How long to wait for an acceptor. Some may be down, and none need be waited for if a quorum has answered.
+    /// How long to wait for an acceptor, which may be down. The wait ends early once a quorum has replied.
     private static let patience = Duration.milliseconds(60)
 
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
     private let peers: [Peer]
     private let me: Int
     private var durable: DurableState
 
-    /// Creates a server, new or restarted: what it had saved is on its node's disk.
+    /// Creates a new or restarted server, and loads its saved state from the node's disk.
     public init(node: Node, peers: [Peer], me: Int) {
         self.node = node
         self.peers = peers
@@ -19,14 +19,14 @@ public actor PaxosServer: PaxosPeer {
         durable = node.disk.load(DurableState.self) ?? DurableState()
     }
 
-    /// The server's life: answers acceptors' messages and clerks until the machine crashes.
+    /// Registers the handlers for requests from proposers and clerks.
     public func run() async throws {
         node.serve(Prepare.self) { await self.prepare($0) }
         node.serve(Accept.self) { await self.accept($0) }
         node.serve(VersionRequest.self) { await self.answer($0) }
     }
 
-    /// What this server's acceptor knows of an instance.
+    /// Returns the state of this server's acceptor for an instance.
     public func inspect(_ instance: Instance) -> AcceptorState { durable.acceptor[instance] }
 
     // MARK: - Acceptor
@@ -45,13 +45,13 @@ public actor PaxosServer: PaxosPeer {
 
     // MARK: - Proposer
 
-    /// Proposes a value until one is chosen.
+    /// Proposes a value until some value is chosen, and returns the chosen value.
     public func propose(_ value: PaxosValue, at instance: Instance) async throws -> PaxosValue {
-        // With a value of our own no round ends without one.
+        // A round that has its own value never ends with nil.
         try await decide(instance, own: value) ?? value
     }
 
-    /// Finds out which value is chosen; finishes what may be.
+    /// Returns the chosen value, or nil if there is none. Completes a proposal that may not be chosen yet.
     public func read(_ instance: Instance) async throws -> PaxosValue? {
         try await find(instance)
     }
@@ -69,10 +69,10 @@ public actor PaxosServer: PaxosPeer {
         }
     }
 
-    /// Attempts until one succeeds, each in a ballot that was never used. What an attempt saw of others' values is
-    /// forgotten with it: the next one may have a quorum that has seen none.
-    /// - Parameter deadline: when to give up; nil for never.
-    /// - Returns: the chosen value; nil if there is none and `own` is nil.
+    /// Runs rounds until one succeeds, each in a new ballot. A round does not reuse the votes that earlier rounds saw,
+    /// because its own quorum may report none.
+    /// - Parameter deadline: when to give up, or nil to keep trying.
+    /// - Returns: the chosen value, or nil if there is none and `own` is nil.
     private func decide(
         _ instance: Instance, own: PaxosValue?, until deadline: NodeClock.Instant? = nil
     ) async throws -> PaxosValue? {
@@ -102,8 +102,8 @@ public actor PaxosServer: PaxosPeer {
         return round
     }
 
-    /// Asks all acceptors at once, this server's own like the others.
-    /// - Parameter isOpen: is given each answer, and says whether others still matter.
+    /// Sends a request to all acceptors at once, including this server's own.
+    /// - Parameter isOpen: receives each reply, and returns whether more replies are needed.
     private func ask<Request: RPC>(_ request: Request, _ isOpen: (Request.Reply) -> Bool) async {
         await withTaskGroup(of: Request.Reply?.self) { group in
             for peer in peers { group.addTask { await peer.call(request, timeout: Self.patience) } }
@@ -113,8 +113,8 @@ public actor PaxosServer: PaxosPeer {
 
     // MARK: - Clerks
 
-    /// Has a version decided or read. A clerk that has waited too long asks another server, with the same value for the
-    /// same version: whoever brings it through, it is chosen once.
+    /// Decides or reads a version for a clerk. After a timeout, the clerk sends the same value and version to another
+    /// server, so the write is chosen once, whichever server completes it.
     private func answer(_ request: VersionRequest) async -> VersionRequest.Reply? {
         let deadline = node.clock.now + VersionRequest.patience
         do {

@@ -1,27 +1,27 @@
 import LabKit
 
-/// One attempt of a proposer, in one ballot: rules 3 to 5 and 7. It counts acceptors, not answers, and only answers to
-/// this very ballot: others are late, and belong to an attempt that is over.
+/// One attempt of a proposer, in one ballot (5A.4 to 5A.6). It counts acceptors, not replies. It ignores replies to
+/// other ballots, which belong to earlier attempts.
 struct Round {
-    /// How far it has come.
+    /// The progress of the attempt.
     enum Phase: Equatable {
-        /// Waits for promises of a quorum.
+        /// The proposer is waiting for promises from a quorum.
         case preparing
-        /// Waits until a quorum has accepted this value.
+        /// The proposer is waiting for a quorum to accept this value.
         case accepting(PaxosValue)
-        /// This value is chosen; nil if nothing was, and there is nothing to propose.
+        /// This value is chosen. It is nil if no value was chosen and there is nothing to propose.
         case over(PaxosValue?)
-        /// So many acceptors refused that the others are no quorum.
+        /// So many acceptors have refused that the rest cannot form a quorum.
         case refused
     }
 
     let instance: Instance
     let ballot: Ballot
-    /// What to propose if nobody has accepted anything yet; nil for a read.
+    /// The value to propose if no promise reports a vote, or nil for a read.
     private let own: PaxosValue?
     private let acceptors: Int
     private(set) var phase = Phase.preparing
-    /// The largest ballot that any answer spoke of; the next attempt must be above it.
+    /// The largest ballot that any refusal reported. The next attempt must use a larger one.
     private(set) var largestSeen = Ballot.zero
 
     private var votes: [Int: Vote?] = [:]
@@ -29,10 +29,10 @@ struct Round {
     private var refused: Set<Int> = []
 
     /// - Parameters:
-    ///   - instance: what is to be decided.
-    ///   - ballot: in which ballot; never one that was used before.
-    ///   - own: what to propose if nobody has accepted anything yet; nil for a read.
-    ///   - acceptors: how many there are.
+    ///   - instance: the instance to decide.
+    ///   - ballot: a ballot that has never been used.
+    ///   - own: the value to propose if no promise reports a vote, or nil for a read.
+    ///   - acceptors: the number of acceptors.
     init(_ instance: Instance, in ballot: Ballot, own: PaxosValue?, acceptors: Int) {
         self.instance = instance
         self.ballot = ballot
@@ -42,7 +42,7 @@ struct Round {
 
     private var quorum: Int { acceptors / 2 + 1 }
 
-    /// An acceptor has answered in phase 1.
+    /// Handles an acceptor's reply in phase 1.
     mutating func receive(_ promise: Promise) {
         guard phase == .preparing, promise.ballot == ballot, promise.instance == instance else { return }
         guard promise.isGranted else { return refuse(promise.from, promise.promised) }
@@ -50,15 +50,15 @@ struct Round {
         if votes.count >= quorum { choose() }
     }
 
-    /// A quorum has promised: the value of the largest ballot that was accepted may be chosen already, and must stay.
-    /// If nothing was accepted, no smaller ballot ever chooses anything.
+    /// Picks the value once a quorum has promised. The vote with the largest ballot may already be chosen, so its value
+    /// must be kept. If there is no vote, no smaller ballot can ever choose a value.
     private mutating func choose() {
         let largest = votes.values.compactMap { $0 }.max { $0.ballot < $1.ballot }
         guard let value = largest?.value ?? own else { return phase = .over(nil) }
         phase = .accepting(value)
     }
 
-    /// An acceptor has answered in phase 2.
+    /// Handles an acceptor's reply in phase 2.
     mutating func receive(_ reply: Accepted) {
         guard case .accepting(let value) = phase, reply.ballot == ballot, reply.instance == instance else { return }
         guard reply.isGranted else { return refuse(reply.from, reply.promised) }

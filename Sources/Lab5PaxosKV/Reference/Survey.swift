@@ -1,18 +1,19 @@
 import LabKit
 
-/// What the acceptors say who are only asked, with no ballot: the shorter half of rule 7. It is enough if a quorum has
-/// accepted nothing, for then nothing had been chosen when the read began, or if a quorum has accepted in the same
-/// ballot, for then that value is chosen.
+/// The fast path of a read, which collects the replies to a `Prepare` with the ballot `.zero` (5A.8 and 5A.10).
+///
+/// If a quorum has no vote, no value had been chosen when the read began. If a quorum has voted in the same ballot,
+/// that value is chosen.
 struct Survey {
-    /// What follows from the answers.
+    /// What a reader can conclude from the replies.
     enum Outcome: Equatable {
-        /// Too few have answered.
+        /// Too few acceptors have replied.
         case open
-        /// Nothing had been chosen when the read began.
+        /// No value had been chosen when the read began.
         case nothing
         /// This value is chosen.
         case chosen(PaxosValue)
-        /// Somebody has accepted a value that may be chosen or not: it must be finished in a round.
+        /// An acceptor has accepted a value, which may or may not be chosen. A round must complete it.
         case uncertain
     }
 
@@ -21,20 +22,20 @@ struct Survey {
     private var votes: [Int: Vote?] = [:]
 
     /// - Parameters:
-    ///   - instance: what is asked for.
-    ///   - acceptors: how many acceptors there are.
+    ///   - instance: the instance to read.
+    ///   - acceptors: the number of acceptors.
     init(_ instance: Instance, acceptors: Int) {
         self.instance = instance
         quorum = acceptors / 2 + 1
     }
 
-    /// An acceptor has answered. Whether it would promise doesn't matter.
+    /// Handles an acceptor's reply. It does not matter whether the reply is a promise or a refusal.
     mutating func receive(_ promise: Promise) {
         guard promise.ballot == .zero, promise.instance == instance else { return }
         votes[promise.from] = .some(promise.vote)
     }
 
-    /// What follows from the answers.
+    /// The conclusion from the replies so far.
     var outcome: Outcome {
         if votes.count < quorum { return .open }
         let cast = votes.values.compactMap { $0 }

@@ -3,10 +3,12 @@ import Lab5MultiMasterGrading
 import Lab5MultiMasterSolution
 import LabKit
 
-// Replicas are down, cut off or restart, and clients ask elsewhere.
+// Tests in which replicas are down, cut off or restarted, and clients retry elsewhere.
 extension MultiMasterTests {
-    /// Reads find what had returned, wherever they are, also if nobody is told for long that it is decided. At last who
-    /// wrote is cut off, and the others restart: one of them has accepted the write, and neither knows more.
+    /// A read at any replica must see every write that has returned, even while `CommitSlot` is delayed.
+    ///
+    /// In the last rounds, the writer's replica is cut off and the others restart. One of them has accepted the write,
+    /// but neither knows that it is decided.
     func testReadsElsewhere() {
         masters(Master.self, points: 7) { cluster in
             for round in 0..<6 {
@@ -28,9 +30,11 @@ extension MultiMasterTests {
         }
     }
 
-    /// Clients read while others write. A read finds what had returned when it began: R2's first has asked when R0's
-    /// write begins, and waits for the answer when that returns; the second begins then, and must find it. And a read
-    /// doesn't wait for what is written after it began.
+    /// Clients read while others write. A read must see every write that returned before it began, and must not wait
+    /// for later writes.
+    ///
+    /// R2's first read sends its request before R0's write begins, and is still waiting when that write returns. The
+    /// second read begins then, so it cannot share the first one's reply.
     func testReadsAmongWrites() {
         masters(Master.self, points: 6) { cluster in
             let pairing = try await cluster.pair([0: 1])
@@ -48,9 +52,10 @@ extension MultiMasterTests {
         }
     }
 
-    /// One replica is down, and the others go on: a write takes one round trip when the replica knows whom to ask, and
-    /// a little longer before. What the dead one has left behind holds nobody up for long, also if the others never
-    /// rest.
+    /// One replica is down. The others must switch to each other, write in one round trip again, and finish its open
+    /// slots.
+    ///
+    /// They must finish those slots even under a constant load of writes.
     func testADeadReplica() {
         masters(Master.self, points: 6) { cluster in
             let replicas = 0..<cluster.size
@@ -78,14 +83,16 @@ extension MultiMasterTests {
         }
     }
 
-    /// One replica reaches nobody, and decides nothing; the other two do. When it is back, all is done. At last
-    /// its clients give up meanwhile: the slot that is left open is finished all the same.
+    /// A replica that is cut off must complete no write or read, while the other two continue. It must finish
+    /// everything when it reconnects.
+    ///
+    /// Finally, its clients' tasks are cancelled during the outage, and it must still finish the open slot.
     func testAReplicaAlone() {
         masters(Master.self, points: 5) { cluster in
             let replicas = 0..<cluster.size
             for alone in replicas {
                 cluster.setLinks(of: alone, areUp: false)
-                // The read comes long before the write, which would hold up a read that has given up asking.
+                // Start the read long before the write, which would otherwise block a read that has stopped retrying.
                 let reading = cluster.read(by: alone)
                 try await cluster.pass(100)
                 let stuck = cluster.append("alone\(alone) ", by: alone)
@@ -96,11 +103,14 @@ extension MultiMasterTests {
                 guard !stuck.isOver, !reading.isOver else {
                     throw LabFailure(
                         stuck.isOver ? .returnedTooEarly : .readTooEarly, nodes: [alone],
-                        section: stuck.isOver ? "rule 8" : "rule 11",
-                        message: "R\(alone) reaches nobody, and returns from a \(stuck.isOver ? "write" : "read").",
+                        section: stuck.isOver ? "step 1" : "step 3",
+                        message: """
+                            R\(alone) returned from a \(stuck.isOver ? "write" : "read") while it could reach no other \
+                            replica.
+                            """,
                         question: """
-                            Who else must know of a write, and who may know of writes that this replica has never \
-                            heard of?
+                            Does a write wait for another replica's vote? Does a read keep asking until another \
+                            replica sends its view?
                             """)
                 }
                 cluster.setLinks(of: alone, areUp: true)
@@ -114,9 +124,11 @@ extension MultiMasterTests {
         }
     }
 
-    /// Replicas restart in turn while clients write at all of them. Nothing that was told is forgotten, and no slot is
-    /// used twice. What a replica had heard of before it crashed its next write depends on: first, nobody but R1 tells
-    /// R2 of R0's. At last all restart, when nothing is left to be decided, and their stores begin anew.
+    /// Replicas restart in turn while clients write at all of them. No write may be lost, and no slot may be used
+    /// twice.
+    ///
+    /// A replica's view must survive a crash too: at first, only R1 can pass R0's write on to R2. Finally, all replicas
+    /// restart when every slot is decided, and must rebuild their stores.
     func testRestarts() {
         masters(Master.self, points: 6) { cluster in
             let steering = try await cluster.pair([0: 1, 1: 2]) + [cluster.loseCommits()]
@@ -132,7 +144,7 @@ extension MultiMasterTests {
                 cluster.crash(victim)
                 for call in calls where call.replica != victim { try await cluster.end(of: call) }
                 cluster.start(victim)
-                // Their clients can't know whether they are done.
+                // These clients cannot know whether their writes took effect.
                 for call in calls where !call.isOver {
                     try await cluster.end(of: cluster.ask(again: call, by: (victim + 1) % cluster.size))
                 }
@@ -145,7 +157,7 @@ extension MultiMasterTests {
         }
     }
 
-    /// A client hears nothing from its replica, and asks another for the same write: it is done once, whoever did it.
+    /// A client gets no reply and retries the same write at another replica. The write must be applied exactly once.
     func testAskingElsewhere() {
         masters(Master.self, points: 6) { cluster in
             let size = cluster.size
@@ -164,17 +176,18 @@ extension MultiMasterTests {
         }
     }
 
-    /// Clients everywhere, in all weathers.
+    /// Clients write and read at all replicas, under a fault profile that the seed selects. Every invariant must hold.
     func testClients() {
         masters(Master.self, hasWeather: true, points: 5) { try await $0.use(rounds: 20) }
     }
 
-    /// Messages are lost, and replicas are cut off, one at a time.
+    /// Clients write and read while messages are lost and replicas are cut off one at a time. Every invariant must
+    /// hold.
     func testPartitions() {
         masters(Master.self, isUnreliable: true, points: 5) { try await $0.use(rounds: 15, isCut: true) }
     }
 
-    /// Losses, copies, messages that overtake each other, and crashes.
+    /// Clients write and read under message loss, duplication, reordering and crashes. Every invariant must hold.
     func testRandomSchedules() {
         masters(Master.self, points: 8) { cluster in
             let world = cluster.world
@@ -191,14 +204,14 @@ extension MultiMasterTests {
 }
 
 extension MultiMasterCluster {
-    /// R0 crashes when another replica has accepted sixty writes of its. Clients never let the others rest, and these
-    /// must finish R0's slots all the same, and not one after the other, or no store can be read for long.
+    /// R0 crashes after another replica has accepted sixty of its writes. The others are under constant load, but must
+    /// finish those slots concurrently, or reads would block for a long time.
     fileprivate func finishAmongWrites() async throws {
         async let writes = load(clients: 1, for: 45)
         try await pass(5)
         let answers = messages.drop(.replies(to: AcceptSlot.self, to: [0]))
         for number in 0..<60 { append("\(number) ", to: "y", by: 0) }
-        try await until("another replica accepts a write of R0's") { answers.count > 0 }
+        try await until("another replica accepts one of R0's writes") { answers.count > 0 }
         try await pass(2)
         crash(0)
         answers.end()
@@ -207,7 +220,7 @@ extension MultiMasterCluster {
         start(0)
     }
 
-    /// Clients write everywhere, each 0.4 round trips another; meanwhile each replica's store must be read.
+    /// Starts a write every 0.4 round trips, at each replica in turn. A read at each replica must return meanwhile.
     fileprivate func expectReadsToEnd(whileWriting writes: Int) async throws {
         var reads: [ClientCall] = []
         for number in 0..<writes {
@@ -219,12 +232,12 @@ extension MultiMasterCluster {
         guard let stuck = reads.first(where: { !$0.isOver }) else { return }
         let roundTrips = ((now - stuck.start) / roundTrip).formatted(.number.precision(.fractionLength(0)))
         let failure = LabFailure(
-            .tooSlow, nodes: [stuck.replica], section: "rule 11",
+            .tooSlow, nodes: [stuck.replica], section: "step 3",
             message: """
-                R\(stuck.replica) was asked to let its store be read, and has not returned after \(roundTrips) round \
-                trips, in which clients went on writing everywhere.
+                a read at R\(stuck.replica) has not returned after \(roundTrips) round trips, during which clients \
+                kept writing at all replicas.
                 """,
-            question: "Which writes must the store have when it is read, and which ones have only come since?")
+            question: "Does a read wait for a fixed copy of the view, and not for a view that keeps growing?")
         try world.report(failure)
         for read in reads { try await end(of: read) }
     }

@@ -3,12 +3,14 @@ import Lab5MultiMasterGrading
 import Lab5MultiMasterSolution
 import LabKit
 
-// Somebody doesn't finish what it has begun, and others must.
+// Tests in which one replica leaves a slot unfinished, and the others must finish it.
 extension MultiMasterTests {
-    /// Who hears nothing from one replica asks the other, in a new ballot. R1 has accepted R0's write, but R0 doesn't
-    /// hear it, and asks R2, which has seen more. R0 decides that, and crashes before anybody else knows. R1 and R2,
-    /// each with another vote for the slot, must find out which one was decided: first R2 must ask R1, for nobody hears
-    /// what R1 asks, then the other way round.
+    /// A replica that gets no reply must ask the third replica in a new ballot, so that the others can later find the
+    /// decided value.
+    ///
+    /// R1 accepts R0's write, but its reply is lost. R0 asks R2, which has a larger view, decides that value, and
+    /// crashes before it announces it. R1 and R2 now have different votes. In the first round only R2's requests
+    /// arrive, and in the second only R1's.
     func testAskingTheOther() {
         masters(Master.self, points: 7) { cluster in
             var all: Set<String> = []
@@ -17,7 +19,7 @@ extension MultiMasterTests {
                 let commits = cluster.loseCommits()
                 let other = cluster.hold("c\(mark) ")
                 _ = cluster.append("c\(mark) ", by: 2)
-                try await cluster.until("R2 asks for its write to be accepted") { other.heldCount > 0 }
+                try await cluster.until("R2 sends AcceptSlot for its write") { other.heldCount > 0 }
                 let answers = cluster.messages.drop(.replies(to: AcceptSlot.self, from: [1], to: [0]))
                 let ballots = Ballots()
                 cluster.messages.count(
@@ -46,16 +48,17 @@ extension MultiMasterTests {
         }
     }
 
-    /// A slot that nobody but its crashed owner knows is filled, and the owner's write gets another: R1 hears of R0's
-    /// second write, and never of its first, when R0 crashes. The others fill the hole and go on; R0 comes back, and
-    /// its first write is done after all, once. A third one, which nobody has heard of when it restarts again, R0 must
-    /// finish itself before its store can be read.
+    /// A replica crashes and leaves a hole in its column. The others must fill the hole, and the lost write must get a
+    /// new slot after the restart.
+    ///
+    /// R1 receives R0's second write but never its first. Later, R0 restarts with a third write that no other replica
+    /// knows of, and must finish it before its store can be read.
     func testAHole() {
         masters(Master.self, points: 7) { cluster in
             try await cluster.pair([0: 1])
             let lost = cluster.messages.drop(.requests(AcceptSlot.self) { $0.value.write?.value == "a1 " })
             _ = cluster.append("a1 ", by: 0)
-            try await cluster.until("R0 asks for its write to be accepted") { lost.count > 0 }
+            try await cluster.until("R0 sends AcceptSlot for its write") { lost.count > 0 }
             let answers = cluster.messages.drop(.replies(to: AcceptSlot.self, to: [0]))
             _ = cluster.append("a2 ", by: 0)
             try await cluster.until("R1 accepts R0's second write") { answers.count > 0 }
@@ -66,40 +69,40 @@ extension MultiMasterTests {
             try await cluster.expect(["a2", "b"], by: [1, 2])
             lost.end()
             cluster.start(0)
-            try await cluster.until("R0's first write is done, which it had taken on before its crash", within: 60) {
+            try await cluster.until("R0's first write, which it received before its crash, is applied", within: 60) {
                 cluster.stored(by: 1).contains("a1")
             }
             try await cluster.expect(["a1", "a2", "b"])
 
             let unheard = cluster.messages.drop(.requests(AcceptSlot.self, from: [0]))
             _ = cluster.append("a3 ", by: 0)
-            try await cluster.until("R0 asks for its third write to be accepted") { unheard.count > 0 }
+            try await cluster.until("R0 sends AcceptSlot for its third write") { unheard.count > 0 }
             cluster.crash(0)
             unheard.end()
             cluster.start(0)
             try await cluster.end(of: cluster.read(by: 0), within: 60)
-            // Another may have found the slot meanwhile, and left it empty.
-            try await cluster.until("R0's third write is done, which it had taken on before its crash", within: 60) {
+            // Another replica may have found the slot in the meantime and left it empty.
+            try await cluster.until("R0's third write, which it received before its crash, is applied", within: 60) {
                 cluster.stored(by: 0).contains("a3")
             }
             try await cluster.expect(["a1", "a2", "a3", "b"])
         }
     }
 
-    /// A slot's owner and another replica settle it at the same time: R1 knows of a hole in R0's column and proposes to
-    /// leave it empty, while R0 asks for its write to be accepted there. One of them wins, and the write is done once.
-    /// R1 leaves R0 four round trips for it, and not more than fifteen.
+    /// A slot's owner and another replica compete to decide it. The other replica must wait long enough first, and the
+    /// write must be applied once.
     ///
-    /// Then nobody hears what the others ask, who have only written down that the slot is empty: R0's write stands
-    /// there after all. In the last two rounds R0 is too late: its write gets another slot, and doesn't return before
-    /// that is decided. At last R1 restarts when it has accepted R0's write, and still leaves R0 its time.
+    /// R1 knows of a hole in R0's column and proposes to leave it empty, while R0 proposes its write there. In the next
+    /// two rounds the others' requests are lost, so they have only recorded the empty value, and R0's write wins. In
+    /// the last two rounds R0 is too late: its write needs another slot, and must not return before that is decided.
+    /// Finally, R1 restarts after it has accepted R0's write, and must still leave R0 its time.
     func testARaceForASlot() {
         masters(Master.self, points: 6) { cluster in
             for round in 0..<6 {
                 let pairing = try await cluster.pair([0: round % 2 + 1])
                 let held = cluster.hold("a\(round) ")
                 let first = cluster.append("a\(round) ", by: 0)
-                try await cluster.until("R0 asks for its write to be accepted") { held.heldCount > 0 }
+                try await cluster.until("R0 sends AcceptSlot for its write") { held.heldCount > 0 }
                 let slot = cluster.ownSlot(of: first)
                 let (isSpared, isLost) = (2..<4 ~= round, round >= 4)
                 let unheard = cluster.messages.hold(
@@ -114,17 +117,17 @@ extension MultiMasterTests {
                 }
                 try cluster.expectPatience(with: second)
                 if isLost {
-                    try await cluster.until("R0 hears what was decided for its slot") { news.count > 0 }
+                    try await cluster.until("the decision for R0's slot is sent to R0") { news.count > 0 }
                     try await cluster.pass(1)
                 } else if isSpared {
-                    // So that both others have begun, and hear R0's last request alone.
+                    // Let both others begin, and deliver only R0's last request.
                     try await cluster.pass(8)
                     held.lose(held.heldCount - 1)
                 } else {
                     try await cluster.world.sleep(for: .microseconds(500 * cluster.random(below: 12)))
                 }
                 held.end()
-                // So that R0's write is accepted before the others are heard.
+                // Let R0's write be accepted before the others' requests arrive.
                 if isSpared { try await cluster.pass(2) }
                 unheard.lose()
                 for rule in pairing + [unheard] { rule.end() }
@@ -135,20 +138,21 @@ extension MultiMasterTests {
         }
     }
 
-    /// A write that has lost its slot is proposed anew, after all that its replica has seen by then. R0 hears late that
-    /// the others have left its slot empty, and has accepted a write of R2's meanwhile. R1, which it asks next, has
-    /// heard nothing of that. Another write loses its second slot, too, and gets a third.
+    /// A write that loses its slot must be proposed again, with the replica's current view as its dependencies.
+    ///
+    /// R0 learns late that its slot was left empty, and has accepted one of R2's writes in the meantime. R1, which it
+    /// asks next, does not know that write. Another write loses its second slot too, and needs a third.
     func testALostSlot() {
         masters(Master.self, points: 5) { cluster in
             try await cluster.pair([0: 1])
             let held = cluster.hold("a1 ")
             let first = cluster.append("a1 ", by: 0)
-            try await cluster.until("R0 asks for its write to be accepted") { held.heldCount > 0 }
+            try await cluster.until("R0 sends AcceptSlot for its write") { held.heldCount > 0 }
             let slot = cluster.ownSlot(of: first)
             let unheard = cluster.messages.drop(.requests(AcceptSlot.self, to: [0]) { $0.slot == slot })
             let news = cluster.messages.hold(.requests(CommitSlot.self, to: [0]) { $0.slot == slot })
             let second = cluster.append("a2 ", by: 0)
-            try await cluster.until("the others settle R0's slot, and tell it") { news.heldCount > 0 }
+            try await cluster.until("the others decide R0's slot and send it CommitSlot") { news.heldCount > 0 }
             cluster.world.network.setLink(from: 2, to: 1, isUp: false)
             try await cluster.end(of: cluster.append("c ", by: 2))
             for rule in [held, unheard, news] { rule.end() }
@@ -159,11 +163,12 @@ extension MultiMasterTests {
         }
     }
 
-    /// An answer comes when its ballot is over. R2 has accepted R0's write, and its answer is on the way when R0
-    /// accepts what R1 asks for, in a larger ballot: the test plays R1, which is down. Now the answer comes. It decides
-    /// nothing any more, for R0 has promised not to accept in that ballot. The first time R1's ballot is larger only by
-    /// its proposer, and R1 asks twice, which changes nothing, though R0 has seen more by then. The second time R1 asks
-    /// in a smaller ballot, too. At last the answer that comes too late is a refusal.
+    /// A reply arrives after the proposer has promised a larger ballot. That reply must not decide the slot or lower
+    /// the promise.
+    ///
+    /// R2's vote is in flight when R0 accepts a larger ballot from R1, which the test plays. In the first round, that
+    /// ballot is larger only by its proposer, and the request is repeated after R0's view has grown. In the second
+    /// round, a smaller ballot follows it. Finally, the late reply is a refusal.
     func testAnAnswerTooLate() {
         masters(Master.self, points: 6) { cluster in
             cluster.crash(1)
@@ -177,7 +182,7 @@ extension MultiMasterTests {
                         ballots.used.append(request.ballot)
                         return true
                     })
-                try await cluster.until("R2 asks for its write to be accepted") { other.heldCount > 0 }
+                try await cluster.until("R2 sends AcceptSlot for its write") { other.heldCount > 0 }
                 let call = cluster.append("a\(round) ", by: 0)
                 try await cluster.until("R2 accepts R0's write") { answers.heldCount > 0 }
                 guard let slot = cluster.ownSlot(of: call), let ballot = ballots.used.last else { return }
@@ -199,8 +204,8 @@ extension MultiMasterTests {
         }
     }
 
-    /// Who has missed a decision asks, and hears what was decided, not what has been seen since: R2 hears of none, and
-    /// must ask about each slot when it reads.
+    /// A replica misses every `CommitSlot` and asks about each slot. It must receive the decided values, with no newer
+    /// dependencies added.
     func testWhatIsDecidedStays() {
         masters(Master.self, points: 5) { cluster in
             try await cluster.pair([0: 1, 1: 0])
@@ -216,8 +221,10 @@ extension MultiMasterTests {
         }
     }
 
-    /// A replica knows what is decided without having voted, and then a request comes that was sent long before: R0's
-    /// slot was finished while R0 was down, as R1 had accepted it. R2, which has seen more, had asked R0 first.
+    /// A replica learns a decision without having voted, and then receives an old request for that slot. The decision
+    /// must not change.
+    ///
+    /// R0's slot is finished with R1's vote while R0 is down. R2, which has a larger view, had asked R0 first.
     func testALateQuestion() {
         masters(Master.self, points: 4) { cluster in
             try await cluster.pair([0: 1])
@@ -231,7 +238,7 @@ extension MultiMasterTests {
             let news = cluster.messages.hold(.requests(CommitSlot.self, to: [0]) { $0.slot == slot })
             let others = cluster.messages.drop(.requests(AcceptSlot.self, to: [1, 2]) { $0.slot == slot })
             try await cluster.end(of: cluster.append("c ", by: 2), within: 40)
-            try await cluster.until("R2 asks R0 about its slot, since R1 is silent") { late.heldCount > 0 }
+            try await cluster.until("R2 asks R0 about R0's slot, after R1 has not replied") { late.heldCount > 0 }
             others.end()
             try await cluster.expect(["a", "c"], by: [1, 2])
             cluster.start(0)
@@ -243,9 +250,11 @@ extension MultiMasterTests {
         }
     }
 
-    /// What a single other replica has accepted is kept when the owner is gone: R1 has said so, and R0 crashes before
-    /// it hears that. Nobody can know that it wasn't decided. R2, which has seen more, must find that out, for nobody
-    /// hears what R1 asks about that slot; and R1 refuses R2's first ballot, for it has promised itself a larger one.
+    /// Only one replica has accepted a write when its owner crashes. The write may be decided, so the others must keep
+    /// it unchanged.
+    ///
+    /// R1's requests for the slot are held, so R2, which has a larger view, must finish it. R1 refuses R2's first
+    /// ballot, because it has promised itself a larger one.
     func testAcceptedByOneOnly() {
         masters(Master.self, points: 6) { cluster in
             try await cluster.pair([0: 1])
@@ -269,14 +278,14 @@ extension MultiMasterTests {
 }
 
 extension MultiMasterCluster {
-    /// R0, which asks R1 only, is not heard, and the others leave its write's slot empty, since a later write tells of
-    /// it. They tell R0. For the next slot R1 accepts that, and R2 doesn't hear it: R0 finds out itself what it has
-    /// lost.
+    /// Makes a write lose two slots. R0's requests are held, and the others, which know of the slot from a later write,
+    /// leave it empty and announce that. For the second slot, R1 accepts the empty value but its reply to R2 is held,
+    /// so R0 must discover the loss itself.
     fileprivate func loseTwoSlots() async throws {
         let (held, unheard) = (hold("twice "), messages.drop(.requests(AcceptSlot.self, to: [0])))
         let call = append("twice ", by: 0)
         for count in 1...2 {
-            try await until("R0 asks for its write to be accepted in slot number \(count) of its") {
+            try await until("R0 sends AcceptSlot for its write in \(count) different slots") {
                 slots(of: call).count >= count
             }
             guard let slot = slots(of: call).last else { return }
@@ -287,12 +296,12 @@ extension MultiMasterCluster {
             }
             append("next\(count) ", by: 0)
             if count == 2 {
-                try await until("R1 accepts that \(slot) is empty") { (inspect(1, slot)?.voted ?? .zero) > .zero }
+                try await until("R1 accepts an empty value for \(slot)") { (inspect(1, slot)?.voted ?? .zero) > .zero }
                 rules.append(messages.hold(.requests(AcceptSlot.self, from: [2])))
                 held.lose()
                 held.end()
             }
-            try await until("R0 knows what is decided for \(slot)") { inspect(0, slot)?.isCommitted ?? false }
+            try await until("R0 knows the decision for \(slot)") { inspect(0, slot)?.isCommitted ?? false }
             for rule in rules {
                 rule.lose()
                 rule.end()
@@ -302,12 +311,12 @@ extension MultiMasterCluster {
         try await end(of: call)
     }
 
-    /// R2 has promised R1, which the test plays, a larger ballot for a slot of R0's, and refuses. While its answer is
-    /// on the way R0 accepts in a ballot of R1's that is larger still: what the refusal tells is old then.
+    /// R2 refuses R0's request, because it has promised a larger ballot to R1, which the test plays. While the refusal
+    /// is in flight, R0 accepts an even larger ballot, so the refusal is out of date when it arrives.
     fileprivate func refuseLate() async throws {
         let held = hold("late ")
         let call = append("late ", by: 0)
-        try await until("R0 asks for its write to be accepted") { held.heldCount > 0 }
+        try await until("R0 sends AcceptSlot for its write") { held.heldCount > 0 }
         guard let slot = ownSlot(of: call) else { return }
         let refusals = messages.hold(
             .replies(to: AcceptSlot.self, from: [2], to: [0]) { request, _ in request.slot == slot })
@@ -319,7 +328,7 @@ extension MultiMasterCluster {
                 value: SlotValue(write: nil, dependencies: frontier), voted: .zero)
         }
         try await expect(mayAccept: true, whenAsking: 2, for: request(1000))
-        // What R0 asks next is held up again, so that nothing is decided yet.
+        // R0's next request is held again, so the slot stays undecided.
         held.release()
         try await until("R2 refuses R0's request") { refusals.heldCount > 0 }
         try await expect(mayAccept: true, whenAsking: 0, for: request(2000))
@@ -330,7 +339,7 @@ extension MultiMasterCluster {
         try await end(of: call)
     }
 
-    /// R1 has accepted R0's write, and restarts before R0 hears of it. R0 asks again when it has waited long enough.
+    /// R1 accepts R0's write and restarts, and its reply is lost. R1 must leave R0 time to retry.
     fileprivate func expectPatienceAfterARestart() async throws {
         let pairing = try await pair([0: 1])
         let answers = messages.drop(.replies(to: AcceptSlot.self, from: [1], to: [0]))
@@ -346,22 +355,21 @@ extension MultiMasterCluster {
         try await end(of: call)
     }
 
-    /// Somebody has just begun to finish a slot before this call's: others may have heard of it when the call began, at
-    /// the earliest.
+    /// Checks a replica that has just begun to finish a slot. It cannot have known of the slot before this call began.
     fileprivate func expectPatience(with call: ClientCall) throws {
         let roundTrips = (now - call.start) / roundTrip
         world.enforces(4, "round trips", .finishedTooEarly)
         guard roundTrips < 4 else { return }
         let failure = LabFailure(
-            .finishedTooEarly, section: "rule 9",
+            .finishedTooEarly, section: "step 4",
             message: """
-                a slot of R\(call.replica)'s had been open for \
+                a slot of R\(call.replica) had been open for only \
                 \(roundTrips.formatted(.number.precision(.fractionLength(0...1)))) round trips when another replica \
                 began to finish it.
                 """,
             question: """
-                Its owner is probably waiting for an answer, and has to begin again if another promises a larger \
-                ballot. How long is it left in peace?
+                Does a replica leave an open slot to its owner for at least four round trips, even just after a \
+                restart?
                 """)
         try world.report(failure)
     }
@@ -369,17 +377,18 @@ extension MultiMasterCluster {
 
 private func sameBallot(_ ballots: [Ballot]) -> LabFailure {
     LabFailure(
-        .tooManyRPCs, nodes: [0], section: "rule 2",
+        .tooManyRPCs, nodes: [0], section: "step 1",
         message: """
-            R1 did not answer, and R0 asked for its write to be accepted in the ballots \
+            R1 did not reply, and R0 sent AcceptSlot for its write in these ballots: \
             \(ballots.map(\.words).joined(separator: ", ")).
             """,
         question: """
-            After a silence, does the replica ask the third one, in a larger ballot, instead of repeating its request?
+            After a timeout, does the replica ask the third replica in a larger ballot, instead of repeating its \
+            request?
             """)
 }
 
-/// Ballots that were used; used on the run's thread only.
+/// The ballots that were used. Used on the run's thread only.
 private final class Ballots: @unchecked Sendable {
     var used: [Ballot] = []
 }

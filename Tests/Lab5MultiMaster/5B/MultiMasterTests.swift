@@ -3,10 +3,10 @@ import Lab5MultiMasterGrading
 import Lab5MultiMasterSolution
 import LabKit
 
-/// Lab 5B: three replicas that all take writes, each in one round trip. Whatever a test does, all replicas do the same
-/// writes in an order that clients can't tell from one copy's.
+/// Lab 5B: three replicas that all take writes, each in one round trip. In every test, all replicas must apply the same
+/// writes in the same linearizable order.
 final class MultiMasterTests: LabTestCase {
-    /// One write at a time, at each replica in turn: one round trip each.
+    /// A client writes at each replica in turn. Every write must take one round trip and reach all stores.
     func testOneRoundTrip() {
         masters(Master.self, points: 6) { cluster in
             for number in 0..<9 {
@@ -17,8 +17,10 @@ final class MultiMasterTests: LabTestCase {
         }
     }
 
-    /// Eight clients at each replica write the same key, one write after the other: one round trip each, all the same,
-    /// and each is applied there soon after. There are always open slots, but none is open for long.
+    /// Eight clients at each replica write the same key. Every write must take one round trip and be applied soon
+    /// afterwards.
+    ///
+    /// There are always open slots, but none stays open long enough for another replica to finish it.
     func testAllWriteAtOnce() {
         masters(Master.self, points: 8) { cluster in
             let calls = try await cluster.load(clients: 8, for: 30)
@@ -29,22 +31,24 @@ final class MultiMasterTests: LabTestCase {
             cluster.world.enforces(2.5, "round trips", .tooSlow)
             guard roundTrips > 2.51 else { return }
             let failure = LabFailure(
-                .tooSlow, section: "rule 10",
+                .tooSlow, section: "step 2",
                 message: """
-                    a write was applied where it was written \
-                    \(roundTrips.formatted(.number.precision(.fractionLength(0...2)))) round trips after it had begun; \
-                    2.5 are enough.
+                    a write was applied at its own replica \
+                    \(roundTrips.formatted(.number.precision(.fractionLength(0...2)))) round trips after it began, but \
+                    the limit is 2.5.
                     """,
                 question: """
-                    What does the replica wait for before it applies a slot, and who tells it that the others are \
-                    decided?
+                    Does a replica send CommitSlot as soon as a slot is decided? Does it apply every slot that is \
+                    ready as soon as it learns a decision?
                     """)
             try cluster.world.report(failure)
         }
     }
 
-    /// A write takes four messages, and nobody finishes what others are about to, also if that takes two and a half
-    /// round trips.
+    /// A write must take only one `AcceptSlot`, its reply and two `CommitSlot` requests, and slow replies must not
+    /// cause extra attempts.
+    ///
+    /// The slow replies take two and a half round trips.
     func testFourMessages() {
         masters(Master.self, points: 4) { cluster in
             let accepts = cluster.messages.count(.requests(AcceptSlot.self))
@@ -59,14 +63,14 @@ final class MultiMasterTests: LabTestCase {
             try cluster.expectEverywhere(Set((0..<writes).map(String.init)))
             if accepts.count > writes || commits.count > 2 * writes {
                 let failure = LabFailure(
-                    .tooManyRPCs, section: "rule 5",
+                    .tooManyRPCs, section: "step 1",
                     message: """
-                        \(writes) writes, one after the other, took \(accepts.count) requests to accept and \
-                        \(commits.count) to commit; \(writes) and \(2 * writes) are enough.
+                        \(writes) sequential writes took \(accepts.count) AcceptSlot and \(commits.count) CommitSlot \
+                        requests, but the limits are \(writes) and \(2 * writes).
                         """,
                     question: """
-                        One of the others is asked, and both are told. If slots are finished a second time: who didn't \
-                        hear, or didn't heed, that they were decided, or couldn't wait?
+                        Does a write send AcceptSlot to only one replica? Do the others record CommitSlot, and wait \
+                        long enough, so that they do not finish the slot again?
                         """)
                 try cluster.world.report(failure.citing("5B.21"))
             }
@@ -74,12 +78,14 @@ final class MultiMasterTests: LabTestCase {
         }
     }
 
-    /// A write comes after all that had returned, also if only another write tells of it: R2's is on its way. R1's is
-    /// decided by R1 and R2, and so comes after R2's; then R0's is decided by R0 and R1. R0's must come after R1's, and
-    /// so it must depend on R2's too, of which nobody but R1 has told R0.
+    /// A write must be ordered after all writes that have returned, even when a dependency is known only through
+    /// another slot.
     ///
-    /// Then R1's and R2's depend on each other, and R1's next returns before R0's begins. All wait for R2's, and are
-    /// applied at once: R0's comes last. At last the first story again, and R1 restarts before R0 asks it.
+    /// R2's write is held. R1's write is decided by R1 and R2, so it depends on R2's. R0's write is then decided by R0
+    /// and R1. It must follow R1's, so it must also depend on R2's, which R0 knows only through R1.
+    ///
+    /// Next, R1's and R2's writes depend on each other, and R1's second write returns before R0's begins. All wait for
+    /// R2's and are applied together, with R0's last. Finally, the first case is repeated with a restart of R1.
     func testIndirectDependencies() {
         masters(Master.self, points: 7) { cluster in
             try await cluster.writeAfterHearsay(at: "x", isRestarted: false)
@@ -100,15 +106,16 @@ final class MultiMasterTests: LabTestCase {
         }
     }
 
-    /// A write that is decided before the one before it in its column waits for that. It may not return yet: a write
-    /// that begins elsewhere now could still be drawn before both, by the first. That holds wherever its client has
-    /// asked: R0 was asked for the second write, too, and hears that it is decided in R1's column.
+    /// A write that is decided before an earlier slot of its column must wait for that slot before it returns.
+    ///
+    /// Otherwise the earlier slot could pull a later write ahead of both. The same holds at any replica: R0 also
+    /// receives the second write, and learns that it is decided in R1's column.
     func testReturnsInOrder() {
         masters(Master.self, points: 7) { cluster in
             try await cluster.pair([0: 1, 1: 2])
             let held = cluster.hold("b1 ")
             let first = cluster.append("b1 ", by: 1)
-            try await cluster.until("R1 asks for its write to be accepted") { held.heldCount > 0 }
+            try await cluster.until("R1 sends AcceptSlot for its write") { held.heldCount > 0 }
             let answers = cluster.messages.count(.replies(to: AcceptSlot.self, to: [1]))
             let heldElsewhere = cluster.messages.hold(.requests(AcceptSlot.self, from: [0]))
             let second = cluster.append("b2 ", by: 1)
@@ -125,14 +132,14 @@ final class MultiMasterTests: LabTestCase {
 }
 
 extension MultiMasterCluster {
-    /// R2's write is held up. R1 knows of it only since its own depends on it, and then R0 asks R1.
-    /// - Parameter isRestarted: whether R1 restarts before that.
+    /// Holds R2's write. R1 knows of it only as a dependency of its own write, and then R0 asks R1.
+    /// - Parameter isRestarted: whether R1 restarts before R0 asks.
     fileprivate func writeAfterHearsay(at key: String, isRestarted: Bool) async throws {
         let pairing = try await pair([0: 1, 1: 2, 2: 0])
         let commits = loseCommits()
         let held = messages.hold(.requests(AcceptSlot.self, from: [2]))
         let late = append("c ", to: key, by: 2)
-        try await until("R2 asks for its write to be accepted") { held.heldCount > 0 }
+        try await until("R2 sends AcceptSlot for its write") { held.heldCount > 0 }
         try await end(of: append("b ", to: key, by: 1))
         if isRestarted {
             crash(1)
@@ -144,23 +151,22 @@ extension MultiMasterCluster {
         for rule in pairing + [commits] { rule.end() }
     }
 
-    /// Every owner decides its slots within a round trip, and so nobody else may have begun to finish one.
+    /// Checks that no replica finished another's slot, since every owner decides its slots within one round trip.
     fileprivate func expectNobodyToFinish(slotsOf writes: Int) throws {
         guard attemptCount > writes else { return }
         let failure = LabFailure(
-            .finishedTooEarly, section: "rule 9",
+            .finishedTooEarly, section: "step 4",
             message: """
-                \(writes) writes took \(attemptCount) attempts, though each was decided within a round trip by the \
-                replica that it was asked of: somebody finishes slots that are open for less than four.
+                \(writes) writes took \(attemptCount) attempts, although each owner decided its slot within one round \
+                trip. Some replica finishes slots that have been open for less than four round trips.
                 """,
             question: """
-                How long a slot has been open is counted from when it was first heard of. From when does your replica \
-                count while new slots come all the time?
+                Does the replica measure how long each slot has been open from when it first learned of that slot?
                 """)
         try world.report(failure)
     }
 
-    /// Answers take two and a half round trips: nobody may give up who asked, or who waits for a slot's owner.
+    /// Delays replies to two and a half round trips. Neither the proposer nor the other replicas may time out.
     fileprivate func expectPatience() async throws {
         let before = attemptCount
         let late = messages.delay(.replies(to: AcceptSlot.self), by: roundTrip * 1.5)
@@ -170,14 +176,14 @@ extension MultiMasterCluster {
             let attempts = attemptCount - before
             if attempts > replica + 1 {
                 let failure = LabFailure(
-                    .tooManyRPCs, section: "rules 2 and 9",
+                    .tooManyRPCs, section: "steps 1 and 4",
                     message: """
-                        answers took two and a half round trips, and replicas made \(attempts) attempts at slots for \
-                        \(replica + 1) writes, one after the other.
+                        replies took two and a half round trips, and the replicas made \(attempts) attempts for \
+                        \(replica + 1) sequential writes.
                         """,
                     question: """
-                        How long does a replica wait for the other before it asks the third, and how long may a slot \
-                        be open before somebody else finishes it?
+                        Does a replica wait about four round trips before it asks the third replica? Does it wait at \
+                        least as long before it finishes another replica's slot?
                         """)
                 try world.report(failure.citing("5B.22"))
             }
@@ -186,18 +192,21 @@ extension MultiMasterCluster {
         late.end()
     }
 
-    /// All stores must hold this by now, though nobody reads.
+    /// Checks that every store contains these writes, without performing a read.
     fileprivate func expectEverywhere(_ expected: Set<String>) throws {
         for replica in 0..<size {
             let missing = expected.subtracting(stored(by: replica).split(separator: " ").map(String.init))
             guard let first = missing.min() else { continue }
             let failure = LabFailure(
-                .tooSlow, nodes: [replica], section: "rule 5",
+                .tooSlow, nodes: [replica], section: "step 1",
                 message: """
-                    30 round trips after the last write R\(replica) has not applied '\(first)', and \
-                    \(missing.count - 1) more.
+                    30 round trips after the last write, R\(replica) has not applied '\(first)' and \
+                    \(missing.count - 1) other writes.
                     """,
-                question: "Who tells the others that a slot is decided, and what do they do when they hear it?")
+                question: """
+                    Does the proposer send CommitSlot to both other replicas? Do they apply the slot without waiting \
+                    for a read?
+                    """)
             try world.report(failure.citing("5B.20"))
         }
     }

@@ -3,11 +3,12 @@ import Lab5PaxosKVGrading
 import Lab5PaxosKVSolution
 import LabKit
 
-/// Lab 5A: a key/value store of versions, each decided by an instance of Paxos. Whatever a test does, what clients see
+/// Lab 5A: a key/value store in which an instance of Paxos decides each version. In every test, the clients' history
 /// must be linearizable.
 final class PaxosKVTests: LabTestCase {
-    /// One client at a time writes and reads, the newest version and older ones. The empty text is a value, too, and a
-    /// client that restarts is another, also if it was writing.
+    /// Clients take turns to write a key, and must read the correct value of its newest version and of older ones.
+    ///
+    /// The empty string is a value too. A restarted client is a new client, even if it crashed during a write.
     func testVersions() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let (writer, reader, idle) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
@@ -22,10 +23,10 @@ final class PaxosKVTests: LabTestCase {
             for client in [writer, reader] { try await client.expect("45", at: "x") }
             for (place, content) in ["1", "12", "123", "4", "45"].enumerated() {
                 try await cluster.makeClient().expect(content, at: "x", version: place + 1)
-                // Who knows the newest has read, or written, that one only.
+                // This client has seen only the newest version.
                 try await reader.expect(content, at: "x", version: place + 1)
             }
-            // What a client knew once doesn't say what there is by now.
+            // The version that a client saw last may be out of date.
             try await idle.expect("45", at: "x", version: 5)
             try await reader.expect("", at: "y")
             try await reader.expect(nil, at: "x", version: 6)
@@ -39,12 +40,12 @@ final class PaxosKVTests: LabTestCase {
             try await reader.expect("8", at: "x")
             let third = try await cluster.restartDuringAWrite(another, at: "x")
             try await third.append("x", "0")
-            // Whether the write of which nobody heard is there or not, this one is.
+            // The new write must be present, whether or not the interrupted one is.
             try await reader.get("x")
         }
     }
 
-    /// What writes cost that nobody hinders: how long they take, and how many calls.
+    /// One client writes 20 times without contention, and must stay within the limits on calls and round trips.
     func testWritesAreCheap() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
             let (client, writes) = (cluster.makeClient(), 20)
@@ -63,12 +64,12 @@ final class PaxosKVTests: LabTestCase {
                     LabFailure(
                         .tooManyRPCs, section: "2.5",
                         message: """
-                            \(writes) writes by one client alone took \(calls) calls between servers; \(limit) are \
-                            enough.
+                            \(writes) writes by a single client took \(calls) calls between servers, but the limit is \
+                            \(limit).
                             """,
                         question: """
-                            Does the clerk remember the newest version that it knows, and does a proposer ask each \
-                            acceptor once?
+                            Does the clerk remember the newest version that it has seen? Does the proposer send each \
+                            acceptor one request per phase?
                             """))
             }
             if roundTrips > longest {
@@ -76,17 +77,22 @@ final class PaxosKVTests: LabTestCase {
                     LabFailure(
                         .tooSlow, section: "2.5",
                         message: """
-                            \(writes) writes by one client alone took \
-                            \(roundTrips.formatted(.number.precision(.fractionLength(1)))) round trips each; 6 are \
-                            enough: one to the server, and its two phases.
+                            \(writes) writes by a single client took \
+                            \(roundTrips.formatted(.number.precision(.fractionLength(1)))) round trips each, but 6 are \
+                            enough for the clerk's request and both phases.
                             """,
-                        question: "What does a proposer wait for that nobody else hinders?"))
+                        question: """
+                            Does the proposer sleep, or wait for a timeout, even when no other proposer competes with \
+                            it?
+                            """))
             }
         }
     }
 
-    /// Equal writes are different writes. A client writes what it wrote before, and another has written since; then two
-    /// clients write the same to one key at the same time, and the key has two versions.
+    /// Writes of the same text are different writes, and each must get its own version.
+    ///
+    /// A client repeats an earlier write after another client has written. Then two clients write the same text to one
+    /// key at the same time.
     func testEqualWrites() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let (first, second) = (cluster.makeClient(), cluster.makeClient())
@@ -103,37 +109,38 @@ final class PaxosKVTests: LabTestCase {
                 throw LabFailure(
                     .wrongDecision, nodes: writers.map(\.machineNumber), section: "2.1",
                     message: """
-                        two clients wrote '5' to '\(key)' and were told that it is done, but \(count) of the key's \
-                        versions \(count == 1 ? "is" : "are") theirs.
+                        two clients each completed a write of '5' to '\(key)', but \(count) of the key's versions \
+                        \(count == 1 ? "is" : "are") theirs.
                         """,
-                    question: "By what does a clerk know that the value that was chosen is its own: by what it says?")
+                    question: "Does the clerk recognize its own write by the RequestID, and not by the text?")
             }
         }
     }
 
-    /// Answers are lost, so that a clerk asks again for what is done, whoever there is, while others write the same
-    /// key.
+    /// Replies to a clerk are lost while another client writes the same key. The retried write must take effect once.
     func testLostAnswers() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let (deaf, other) = (cluster.makeClient(), cluster.makeClient())
             for round in 0..<3 {
                 try await deaf.append("x", "a\(round) ")
-                cluster.setHearing(of: deaf, isDeaf: true)
+                cluster.setReplies(to: deaf, areDropped: true)
                 async let write: Void = deaf.append("x", "b\(round) ")
                 for number in 0..<4 {
                     try await cluster.pass(Double(10 + cluster.random(below: 60)))
                     try await other.append("x", "c\(round).\(number) ")
                 }
-                cluster.setHearing(of: deaf, isDeaf: false)
+                cluster.setReplies(to: deaf, areDropped: false)
                 try await write
                 try await other.get("x")
             }
         }
     }
 
-    /// A clerk hears nothing, and asks another server for the same write, whose acceptor is the only one that has
-    /// accepted it. That server is alone and can't know whether the write is done; the others decide that it isn't.
-    /// Then it hears of the next version, and still of nothing else in this one.
+    /// A clerk retries a write that only one acceptor has accepted, and another write wins that version. The write must
+    /// move to a later version.
+    ///
+    /// The clerk retries at that acceptor's server, which is cut off and cannot know the outcome. The server later sees
+    /// the next version, but still has no other vote in this one.
     func testAskingAgain() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let (writer, other) = (cluster.makeClient(), cluster.makeClient())
@@ -147,16 +154,16 @@ final class PaxosKVTests: LabTestCase {
             cluster.crash(0)
             for rule in blocked + [lost] { rule.end() }
             cluster.start(0)
-            cluster.part([0, 1, 0])
+            cluster.partition([0, 1, 0])
             cluster.connect(writer, to: [1])
-            // Three seconds: by then the clerk has asked S1.
+            // Within three seconds, the clerk has asked S1.
             try await cluster.pass(300)
             cluster.connect(other, to: [0, 2])
             try await other.append("x", "b ")
             cluster.connect(writer, to: [])
-            // Whatever S1 still does for the clerk comes to its end.
+            // Let S1 finish any work for the clerk.
             try await cluster.pass(100)
-            cluster.mend()
+            cluster.heal()
             try await other.append("x", "c ")
             cluster.connect(writer, to: [1])
             try await write
@@ -164,8 +171,8 @@ final class PaxosKVTests: LabTestCase {
         }
     }
 
-    /// A client that was away for many versions finds the newest, and doesn't look at each, also if all servers have
-    /// restarted since.
+    /// A client that has missed 120 versions must find the newest without visiting each, even after all servers
+    /// restart.
     func testALateClient() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
             let (late, busy, versions) = (cluster.makeClient(), cluster.makeClient(), 120)
@@ -185,20 +192,22 @@ final class PaxosKVTests: LabTestCase {
                 LabFailure(
                     .tooSlow, section: nil,
                     message: """
-                        a client that had missed \(versions) versions, and one that knew none, took \
-                        \(roundTrips.formatted(.number.precision(.fractionLength(0)))) round trips to write and to \
-                        read; \(limit) are allowed.
+                        a write by a client that had missed \(versions) versions and a read by a new client took \
+                        \(roundTrips.formatted(.number.precision(.fractionLength(0)))) round trips together, but the \
+                        limit is \(limit).
                         """,
                     question: """
-                        If an acceptor has accepted something in a version, what is known of the versions before it? \
-                        Then who is behind needn't look at each.
+                        If an acceptor has a vote in some version, all earlier versions are decided. Does the clerk \
+                        use this to skip ahead?
                         """))
         }
     }
 
-    /// Clients reach one server of five only, which was away for some versions. Its acceptor has votes for values that
-    /// lost, and one in a version that nobody else has seen. As long as the server is alone it answers nobody; then it
-    /// tells what a majority knows.
+    /// Clients reach only one of five servers, which missed several versions. It must answer from a majority, not from
+    /// its own stale votes.
+    ///
+    /// Its acceptor has votes for values that lost, and a vote in a version that no other server has seen. While the
+    /// server is cut off, it must not answer.
     func testAServerThatWasAway() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, points: 5) { cluster in
             let (reader, writer, busy) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
@@ -206,7 +215,7 @@ final class PaxosKVTests: LabTestCase {
             try await writer.expect("1", at: "x")
             for client in [reader, writer] { cluster.connect(client, to: [0]) }
             cluster.connect(busy, to: [1, 2, 3])
-            cluster.part([0, 1, 1, 1, 2])
+            cluster.partition([0, 1, 1, 1, 2])
             for version in 2...5 {
                 try await cluster.leaveAVote(at: 0, Instance(key: "x", version: version))
                 try await busy.put("x", "\(version)")
@@ -215,59 +224,61 @@ final class PaxosKVTests: LabTestCase {
             let deaf = cluster.block(0, from: [0])
             async let read: Void = reader.expect("5", at: "x")
             try await cluster.pass(100)
-            cluster.mend()
+            cluster.heal()
             try await read
             try await writer.append("x", "!")
-            // One more version, of which S0 hears from S1 alone: the other two that it reaches know nothing of it.
-            cluster.part([0, 1, 1, 1, 2])
+            // S0 can learn the next version only from S1. The other two acceptors that it reaches have not seen it.
+            cluster.partition([0, 1, 1, 1, 2])
             try await busy.append("x", "?")
-            cluster.mend()
+            cluster.heal()
             for rule in deaf { rule.end() }
             cluster.block(0, from: [2, 3])
             try await reader.expect("5!?", at: "x")
         }
     }
 
-    /// A server is down, or has lost the others, and clients ask another: one server after the other, and clients come
-    /// that know nobody. Others reach no server at all for a while, and go on soon when they do; and so do those that
-    /// have long asked servers which couldn't reach each other.
+    /// Clients must switch servers when one is down or cut off, and must finish soon after a long outage ends.
+    ///
+    /// Each server fails in turn while new clients append. Then clients reach no server for up to a minute. Finally,
+    /// clients keep retrying while no server can reach another.
     func testADeadServer() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
             for server in 0..<cluster.size {
                 cluster.crash(server)
                 for _ in 0..<2 { try await cluster.expectAnAppend(when: "S\(server) is down") }
                 cluster.start(server)
-                cluster.part((0..<cluster.size).map { $0 == server ? 1 : 0 })
+                cluster.partition((0..<cluster.size).map { $0 == server ? 1 : 0 })
                 for _ in 0..<2 { try await cluster.expectAnAppend(when: "S\(server) reaches no other server") }
-                cluster.mend()
+                cluster.heal()
             }
             try await cluster.cutClientsOff()
             try await cluster.askWithoutAMajority()
         }
     }
 
-    /// Five clients on three keys, in all weathers.
+    /// Five clients use three keys concurrently, under a fault profile that the seed selects. Their history must be
+    /// linearizable.
     func testClients() {
         paxos(PaxosServer.self, Clerk.self, hasWeather: true, points: 4) {
             try await $0.useKeys(clients: 5, operations: 12)
         }
     }
 
-    /// Messages are lost.
+    /// Five clients use three keys while the network loses messages. Their history must be linearizable.
     func testUnreliable() {
         paxos(PaxosServer.self, Clerk.self, isUnreliable: true, points: 4) {
             try await $0.useKeys(clients: 5, operations: 12)
         }
     }
 
-    /// Servers crash, one at a time.
+    /// Four clients use three keys while servers crash one at a time. Their history must be linearizable.
     func testCrashes() {
         paxos(PaxosServer.self, Clerk.self, hasWeather: true, points: 4) {
             try await $0.useKeys(clients: 4, operations: 12, crashes: true)
         }
     }
 
-    /// Servers are parted, and crash, and messages are lost; here they are five.
+    /// Four clients use five servers under partitions, crashes and message loss. Their history must be linearizable.
     func testPartitions() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, isUnreliable: true, points: 5) {
             try await $0.useKeys(clients: 4, operations: 12, crashes: true, partitions: true)
@@ -276,21 +287,21 @@ final class PaxosKVTests: LabTestCase {
 }
 
 extension PaxosCluster {
-    /// A client asks for an append, hears nothing, and restarts.
+    /// Restarts a client while it waits for the reply to an append.
     fileprivate func restartDuringAWrite(
         _ client: PaxosClient<Clerk>, at key: String
     ) async throws -> PaxosClient<Clerk> {
-        setHearing(of: client, isDeaf: true)
+        setReplies(to: client, areDropped: true)
         let write = Task { try await client.append(key, "9") }
         try await pass(20)
         let restarted = restart(client)
         write.cancel()
         _ = await write.result
-        setHearing(of: restarted, isDeaf: false)
+        setReplies(to: restarted, areDropped: false)
         return restarted
     }
 
-    /// A new client's append must be done in time.
+    /// Checks that a new client's append finishes in time.
     fileprivate func expectAnAppend(when situation: String) async throws {
         let (client, start) = (makeClient(), now)
         try await client.append("x", ".")
@@ -300,14 +311,16 @@ extension PaxosCluster {
         try world.report(
             LabFailure(
                 .tooSlow, nodes: [client.machineNumber],
-                message: "\(situation), and an append by a new client took \(duration.inSeconds) s; 3 are allowed.",
+                message: """
+                    while \(situation), an append by a new client took \(duration.inSeconds) s, but the limit is 3 s.
+                    """,
                 question: """
-                    How long does a clerk stay with a server that is silent, or that can't decide anything, and whom \
-                    does it ask then?
+                    Does the clerk time out on a server that does not reply or cannot reach a majority? Does it then \
+                    try a different server?
                     """))
     }
 
-    /// Clients reach nobody for a minute, or somewhat less. When they do again, what they had asked for is soon done.
+    /// Disconnects clients for up to a minute. Their appends must finish soon after they are reconnected.
     fileprivate func cutClientsOff() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             let clients = (0..<3).map { _ in makeClient() }
@@ -326,21 +339,21 @@ extension PaxosCluster {
             throw LabFailure(
                 .unanswered, nodes: clients.map(\.machineNumber),
                 message: """
-                    clients had reached no server for up to a minute, and when they did again their appends took \
-                    \(duration.inSeconds) s; 10 are allowed.
+                    clients could reach no server for up to a minute. After they were reconnected, their appends took \
+                    \(duration.inSeconds) s, but the limit is 10 s.
                     """,
-                question: "How long does a clerk wait until it asks again, and does that time ever stop growing?")
+                question: "Does the clerk's pause between retries have an upper limit?")
         }
     }
 
-    /// Clients ask again and again for the same key, while no server reaches another. When they do, all is soon done.
+    /// Clients keep retrying one key while no server can reach another. They must finish soon after the network heals.
     fileprivate func askWithoutAMajority() async throws {
-        part(Array(0..<size))
+        partition(Array(0..<size))
         let clients = (0..<3).map { _ in makeClient() }
         let appends = clients.map { client in Task { try await client.append("z", ".") } }
         defer { for append in appends { append.cancel() } }
         try await world.sleep(for: .seconds(5))
-        mend()
+        heal()
         let (start, before, isDone) = (now, world.network.traffic.calls, Flag())
         Task {
             for append in appends { try await append.value }
@@ -350,23 +363,22 @@ extension PaxosCluster {
         let (limit, mostCalls) = (Duration.seconds(10), 20_000)
         world.enforces(limit, .unanswered)
         world.enforces(mostCalls, "calls", .unanswered)
-        // Proposers that multiply would use up the steps of the run before the time is over, and that explains nothing.
+        // Stop early if proposers pile up. Otherwise the run would hit its step limit, which explains nothing.
         try await world.wait(within: limit) { isDone.isSet || calls > mostCalls }
         guard !isDone.isSet else { return }
         throw LabFailure(
             .unanswered, nodes: Array(0..<size),
             message: """
-                for 5 s three clients asked for an append to one key, while no server could reach another. Since then \
-                all have talked for \((now - start).inSeconds) s, in \(calls) calls, and not all three are done.
+                three clients tried for 5 s to append to one key while no server could reach another. The network \
+                healed \((now - start).inSeconds) s and \(calls) calls ago, but not all the appends have returned.
                 """,
             question: """
-                Each request of a clerk starts a proposer. What ends it when the clerk has given up and asked again? \
-                If nothing does, they become ever more, and thwart each other.
+                Does a server stop proposing for a request once the clerk has timed out? If not, every retry adds a \
+                proposer, and they block each other.
                 """)
     }
 
-    /// Somebody has promises of all, and one acceptor alone accepts the value: it isn't chosen, and whoever comes next
-    /// has a larger ballot.
+    /// Leaves a vote that is not chosen at one acceptor. All acceptors promise its ballot, so the next one is larger.
     fileprivate func leaveAVote(at acceptor: Int, _ instance: Instance) async throws {
         let (script, ballot) = (makeScript(), Ballot(number: 1000, proposer: 10))
         try await script.prepare(ballot, instance, at: Array(0..<size))

@@ -2,12 +2,14 @@ import Lab5PaxosKVGrading
 import Lab5PaxosKVSolution
 import LabKit
 
-// Servers crash and restart: what must be on their disks, and what the others can do without them.
+// Tests in which servers crash and restart.
 extension ScriptedPaxosTests {
-    /// A proposer restarts, and never uses a ballot again. It crashed when one acceptor had its value, and proposes
-    /// another to those that have none. First its own acceptor has never heard of the ballot, then it has accepted in
-    /// it. Then it comes back to that instance when it has had values chosen in others. Then the ballot is that of its
-    /// second attempt. At last a refusal has made it jump far ahead, and after the restart it hears only the same.
+    /// A proposer crashes after one acceptor has accepted its value. After it restarts, it must not use that ballot
+    /// again.
+    ///
+    /// It then proposes another value to the acceptors that have no vote. There are five cases: its own acceptor never
+    /// saw the ballot; its own acceptor accepted it; it decides other instances first; the ballot was that of its
+    /// second attempt; and a refusal had made it jump far ahead.
     func testAProposerRestarts() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let parts = [(1, 2, 0), (0, 1, 2), (1, 2, 0), (1, 2, 0), (1, 2, 0)]
@@ -28,7 +30,7 @@ extension ScriptedPaxosTests {
                 if isBusy { try await cluster.proposeElsewhere(below: used) }
                 var others = cluster.block(0, from: [voter])
                 if isBehind {
-                    // The witness's refusal would tell it of its own old ballot, and so make up for its disk.
+                    // The witness's refusal would reveal the proposer's old ballot, and so hide a missing save.
                     let low = MessageMatch.requests(Prepare.self, from: [0], to: [witness]) {
                         $0.ballot > .zero && $0.ballot < used
                     }
@@ -38,8 +40,14 @@ extension ScriptedPaxosTests {
                 if let vote = cluster.inspect(witness, x)?.vote, vote.ballot <= used {
                     throw LabFailure(
                         .notDurable, nodes: [0], section: "2.5",
-                        message: "S0 used ballot \(used.oneLine), restarted, and proposes in \(vote.ballot.oneLine).",
-                        question: "Is the largest number that a proposer has used on its disk before it uses it?")
+                        message: """
+                            S0 used ballot \(used.oneLine) before a restart and ballot \(vote.ballot.oneLine) after \
+                            it, which is not larger.
+                            """,
+                        question: """
+                            Does the proposer save its largest ballot number before it uses the ballot? Does init load \
+                            that number?
+                            """)
                 }
                 for rule in others { rule.end() }
                 for server in 0..<cluster.size { try await cluster.expect(cluster.read(x, by: server), "v1b") }
@@ -47,8 +55,10 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// An acceptor restarts, and knows what it has accepted: a value is chosen, and a proposer hears of that acceptor
-    /// and of one that knows nothing. Then a reader asks right behind an Accept: what it is told must be on disk, too.
+    /// An acceptor restarts after a value is chosen, and must still report its vote to the next proposer.
+    ///
+    /// The other acceptor in that proposer's majority has no vote. Then a query arrives just after an `Accept`, and the
+    /// vote that the reply reports must already be on disk.
     func testAnAcceptorRestarts() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let x = Instance(key: "x", version: 1)
@@ -71,9 +81,11 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// A minority decides nothing, and half of four servers is one: neither one acceptor that accepts, nor two that
-    /// answer, nor two that have accepted when three answer. When the others are back, everything is decided, also
-    /// after half a minute.
+    /// Two of four servers are not a majority and must decide nothing. All proposals must finish once the others
+    /// return.
+    ///
+    /// The cases are one acceptor that accepts, two that reply, two that have accepted when three reply, and an outage
+    /// of half a minute.
     func testAMinority() {
         paxos(PaxosServer.self, Clerk.self, servers: 4, points: 4) { cluster in
             try await cluster.acceptAlone()
@@ -92,7 +104,10 @@ extension ScriptedPaxosTests {
             }()
             try await cluster.pass(100)
             guard !proposal.isOver, !isWritten.isSet else {
-                throw cluster.wrongDecision("two servers of four, alone, have decided something.", nodes: [0, 3])
+                throw cluster.wrongDecision(
+                    """
+                    a proposal or write returned while only two of four servers were running.
+                    """, nodes: [0, 3])
             }
             cluster.servers.startAll()
             try await cluster.expect(proposal, "v")
@@ -101,8 +116,8 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// One acceptor that is down costs little: what is proposed or read goes on as soon as the other two have answered,
-    /// also if both refuse.
+    /// One acceptor is down or slow. Proposals and reads must continue as soon as the other two reply, even if both
+    /// refuse.
     func testADeadAcceptor() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             cluster.crash(1)
@@ -111,7 +126,7 @@ extension ScriptedPaxosTests {
                 try await cluster.proposeInHaste(value, at: x, by: version % 2 == 0 ? 0 : 2)
                 try await cluster.readInHaste(x, value)
             }
-            // Who asks a server that is down soon hears that nobody is there; one that answers late costs more time.
+            // A call to a crashed server fails quickly, so a slow server is the harder case.
             cluster.start(1)
             cluster.messages.delay(.replies(to: Prepare.self, from: [1]), by: .seconds(3))
             let x = Instance(key: "refused", version: 1)
@@ -120,8 +135,9 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// Reading what nobody has written leaves nothing on any disk, also not when something else is saved later.
-    /// Some of the time answers come one after the other, and then one acceptor gives none.
+    /// Hundreds of reads of unwritten versions must leave nothing on disk, even after a later write saves the state.
+    ///
+    /// For some reads, the replies arrive at different times. For others, one acceptor does not reply.
     func testReadsLeaveNothingBehind() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
             try await cluster.expect(cluster.propose("v", at: Instance(key: "x", version: 1), by: 0), "v")
@@ -143,19 +159,21 @@ extension ScriptedPaxosTests {
                 let failure = LabFailure(
                     .memoryGrows, nodes: [server], section: "2.5",
                     message: """
-                        299 versions that nobody had written were read, and one was written. S\(server)'s disk holds \
-                        \(grown) bytes more than before.
+                        after reads of 299 unwritten versions and one write, S\(server)'s disk has grown by \(grown) \
+                        bytes.
                         """,
                     question: """
-                        Who only asks needs no promise: the ballot zero is granted and leaves nothing behind. Or can \
-                        one promise stand for all versions in which nothing was accepted?
+                        Does a read first query the acceptors with the ballot zero? Does the acceptor store nothing \
+                        for such a query? Alternatively, does one promise cover all versions of a key that have no \
+                        vote?
                         """)
                 try cluster.world.report(failure)
             }
         }
     }
 
-    /// Proposers and readers at random, with losses, copies and crashes, on a few instances.
+    /// Servers propose and read at random under message loss, duplication and crashes. They must agree on the value of
+    /// each instance.
     func testRandomSchedules() {
         paxos(PaxosServer.self, Clerk.self, points: 6) { cluster in
             let world = cluster.world
@@ -180,8 +198,8 @@ extension ScriptedPaxosTests {
 }
 
 extension PaxosCluster {
-    /// S0 has restarted, and has values chosen in other instances. If its numbers begin too low, its next ballot is one
-    /// that it used before.
+    /// Has the restarted S0 decide other instances. If its numbers restart too low, its next ballot is one that it has
+    /// used before.
     fileprivate func proposeElsewhere(below used: Ballot) async throws {
         for version in 1...20 {
             let y = Instance(key: "elsewhere", version: version)
@@ -191,15 +209,15 @@ extension PaxosCluster {
         }
     }
 
-    /// Somebody else has a ballot promised with the same number as S0's, before S0's value comes.
+    /// Makes an acceptor promise a larger ballot with the same number as S0's, before S0's `Accept` arrives.
     fileprivate func refuse(_ accepts: MessageRule, at acceptor: Int, _ x: Instance) async throws {
-        try await until("S0 asks for its value to be accepted") { accepts.heldCount > 0 }
+        try await until("S0 sends Accept for its value") { accepts.heldCount > 0 }
         let number = inspect(acceptor, x)?.promised.number ?? 0
         try await makeScript().prepare(Ballot(number: number, proposer: 10), x, at: [acceptor])
         accepts.end()
     }
 
-    /// Three of four promise, but one acceptor alone accepts: nothing is decided, and no read returns the value.
+    /// Three of four acceptors promise, but only one accepts. No value is chosen, and no read may return one.
     fileprivate func acceptAlone() async throws {
         let x = Instance(key: "alone", version: 1)
         let blocked = block(0, from: [3])
@@ -209,15 +227,15 @@ extension PaxosCluster {
         let reading = read(x, by: 0)
         try await pass(10)
         guard !proposal.isOver else {
-            throw wrongDecision("S0 returned when no other acceptor had accepted. \(situation(of: x))", nodes: [0])
+            throw wrongDecision("S0 returned although no other acceptor had accepted. \(situation(of: x))", nodes: [0])
         }
         for rule in blocked + [lost] { rule.end() }
         try await expect(proposal, "v")
         try await end(of: reading)
     }
 
-    /// Three acceptors of four have accepted a value. A server that reads it reaches two of them, of which none is its
-    /// own, and can't know whether it is chosen.
+    /// Three of four acceptors have accepted a value. A reader reaches only two of them, and not its own acceptor, so
+    /// it cannot know that the value is chosen.
     fileprivate func askHalf() async throws {
         let x = Instance(key: "half", version: 1)
         try await makeScript().accept(value("v"), in: Ballot(number: 1, proposer: 10), x, at: [0, 1, 3])
@@ -228,10 +246,10 @@ extension PaxosCluster {
         if reading.isOver {
             let failure = LabFailure(
                 .networkBypassed, nodes: [3], section: "2.2",
-                message: "S3 read a value and returned, though only S0 and S1 of four acceptors got its messages.",
+                message: "S3 returned from a read although its requests reached only S0 and S1 of the four acceptors.",
                 question: """
-                    How many acceptors of four are a majority? And is a server's own acceptor asked by message, like \
-                    the others?
+                    Does a majority of four acceptors require three? Does the server consult its own acceptor by \
+                    message, as it does the others?
                     """)
             try world.report(failure)
         }
@@ -239,8 +257,8 @@ extension PaxosCluster {
         try await expect(reading, "v")
     }
 
-    /// Two acceptors of four have accepted a value. They are most of the three that a reader hears, but no majority: it
-    /// must finish the value before it returns it.
+    /// Two of four acceptors have accepted a value. They are most of the three that reply to a reader, but they are not
+    /// a majority, so the reader must complete the proposal.
     fileprivate func finishHalf() async throws {
         let x = Instance(key: "accepted by half", version: 1)
         try await makeScript().accept(value("v"), in: Ballot(number: 1, proposer: 10), x, at: [0, 1])
@@ -249,7 +267,7 @@ extension PaxosCluster {
         for rule in blocked { rule.end() }
     }
 
-    /// A server reaches no acceptor for half a minute. When it does again, what it was to propose is soon decided.
+    /// A server reaches no acceptor for half a minute. Its proposals must finish soon after the outage ends.
     fileprivate func askNobody() async throws {
         for server in 1..<size { crash(server) }
         let blocked = block(0, from: [0])
@@ -263,47 +281,47 @@ extension PaxosCluster {
         throw LabFailure(
             .noDecision, nodes: [0], section: "2.4",
             message: """
-                no acceptor had heard S0 for half a minute. Now all hear it, and after 10 s it has not returned all \
-                values that it was to propose then.
+                S0 could reach no acceptor for half a minute. The network healed 10 s ago, but some of its proposals \
+                have still not returned.
                 """,
-            question: "How long does a proposer pause after an attempt that failed, and does that ever stop growing?")
+            question: "Does the proposer's pause after a failed attempt have an upper limit?")
     }
 
-    /// With S1 silent a server has a value chosen, and goes on whenever two acceptors have answered.
+    /// Checks that a proposer continues as soon as two acceptors have replied, while S1 is down.
     fileprivate func proposeInHaste(_ value: String, at x: Instance, by server: Int) async throws {
         let promises = messages.count(.replies(to: Prepare.self, to: [server]) { $0.ballot > .zero && $1.isGranted })
         let accepts = messages.count(.requests(Accept.self, from: [server]))
         let accepted = messages.count(.replies(to: Accept.self, to: [server]) { $1.isGranted })
         let proposal = propose(value, at: x, by: server)
-        try await until("two acceptors of three promise S\(server) a ballot", within: 30) { promises.count > 1 }
-        try await until("S\(server), whom two of three promised, proposes a value", within: 3) { accepts.count > 0 }
-        try await until("two acceptors of three accept S\(server)'s value", within: 30) { accepted.count > 1 }
+        try await until("two of three acceptors promise S\(server)'s ballot", within: 30) { promises.count > 1 }
+        try await until("S\(server) sends Accept after two of three promises", within: 3) { accepts.count > 0 }
+        try await until("two of three acceptors accept S\(server)'s value", within: 30) { accepted.count > 1 }
         try await until("S\(server) returns the value that two of three have accepted", within: 3) { proposal.isOver }
         try await expect(proposal, value)
         for rule in [promises, accepts, accepted] { rule.end() }
     }
 
-    /// With S1 silent S0 reads a value, and goes on when two acceptors have answered.
+    /// Checks that S0's read continues as soon as two acceptors have replied, while S1 is down.
     fileprivate func readInHaste(_ x: Instance, _ value: String) async throws {
         let answers = messages.count(.replies(to: Prepare.self, to: [0]))
         let requests = [
             messages.count(.requests(Prepare.self, from: [0])), messages.count(.requests(Accept.self, from: [0])),
         ]
         let reading = read(x, by: 0)
-        // Who knows already what is chosen asks nobody.
-        try await until("two acceptors of three answer S0, which reads", within: 30) {
+        // A server that already knows the chosen value needs no messages.
+        try await until("two of three acceptors reply to S0's read", within: 30) {
             reading.isOver || answers.count > 1
         }
         let asked = requests.map(\.count)
-        try await until("S0, whose read two of three have answered, returns or asks for more", within: 3) {
+        try await until("S0's read returns or continues after two of three replies", within: 3) {
             reading.isOver || requests.map(\.count) != asked
         }
         try await expect(reading, value)
         for rule in requests + [answers] { rule.end() }
     }
 
-    /// Once a server has read a value, all read it. Before that a majority may know of no vote, and a read returns
-    /// nothing, though a single vote is left that the next reader meets and finishes.
+    /// Checks that once a read has returned a value, all later reads return it. An earlier read may return nil, if its
+    /// majority misses a single vote that the next reader finds and completes.
     fileprivate func expectOneValue(of x: Instance) async throws {
         let values = [
             try await end(of: read(x, by: 0)), try await end(of: read(x, by: 1)), try await end(of: read(x, by: 2)),
@@ -311,7 +329,7 @@ extension PaxosCluster {
         guard Set(values.drop { $0 == nil }).count > 1 else { return }
         throw wrongDecision(
             """
-            servers read one after the other different values of \(x.oneLine): \
+            consecutive reads of \(x.oneLine) returned different values: \
             \(values.map { $0?.content ?? "nothing" }.joined(separator: ", ")).
             """)
     }

@@ -2,29 +2,38 @@ import Lab5PaxosKVGrading
 import Lab5PaxosKVSolution
 import LabKit
 
-// Servers propose and read, and the test holds, loses and repeats their messages.
+// Tests in which servers propose and read while their messages are held, dropped and duplicated.
 extension ScriptedPaxosTests {
-    /// One proposer, two acceptors: two phases, and each acceptor is asked once in each. Nobody tells a vote.
+    /// A single proposer reaches two acceptors. Its proposal, and later reads, must stay within the limits on calls and
+    /// round trips.
     func testOneProposer() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let (x, size) = (Instance(key: "x", version: 1), cluster.size)
             let votes = cluster.messages.count(.replies(to: Prepare.self) { $1.vote != nil })
             let blocked = cluster.block(0, from: [2])
-            // Who asks S2 again does right.
-            try await cluster.expectCost("have a value chosen", within: 4, calls: 4, to: [0, 1]) {
+            // Calls to S2 do not count, because retrying them is correct.
+            try await cluster.expectCost("a proposal", within: 4, calls: 4, to: [0, 1]) {
                 cluster.propose("10", at: x, by: 0)
             }
             guard votes.count == 0 else {
-                throw cluster.wrongDecision("an acceptor tells a vote, though none was asked for one.")
+                throw cluster.wrongDecision("an acceptor reported a vote before any value had been proposed.")
             }
             for rule in blocked { rule.end() }
-            try await cluster.expectCost("read a value", within: 6, calls: 3 * size) { cluster.read(x, by: 1) }
+            try await cluster.expectCost(
+                """
+                a read of a chosen value
+                """, within: 6, calls: 3 * size
+            ) { cluster.read(x, by: 1) }
             let empty = Instance(key: "x", version: 2)
-            try await cluster.expectCost("read nothing", within: 4, calls: 2 * size) { cluster.read(empty, by: 2) }
+            try await cluster.expectCost(
+                """
+                a read of an unwritten version
+                """, within: 4, calls: 2 * size
+            ) { cluster.read(empty, by: 2) }
         }
     }
 
-    /// The proposers' part of a duel: who is refused finishes what the other has had chosen.
+    /// Two proposers compete. The one that is refused must adopt and return the value that the other got chosen.
     func testADuel() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let (x, messages) = (Instance(key: "x", version: 1), cluster.messages)
@@ -32,11 +41,11 @@ extension ScriptedPaxosTests {
             cluster.block(2, from: [0])
             let firstAccepts = messages.hold(.requests(Accept.self, from: [0]))
             let first = cluster.propose("100", at: x, by: 0)
-            try await cluster.until("S0 asks for its value to be accepted") { firstAccepts.heldCount > 0 }
+            try await cluster.until("S0 sends Accept for its value") { firstAccepts.heldCount > 0 }
             let prepares = messages.hold(.requests(Prepare.self, from: [0]))
             let secondAccepts = messages.hold(.requests(Accept.self, from: [2]))
             let second = cluster.propose("200", at: x, by: 2)
-            try await cluster.until("S2 asks for its value to be accepted") { secondAccepts.heldCount > 0 }
+            try await cluster.until("S2 sends Accept for its value") { secondAccepts.heldCount > 0 }
             let refusals = messages.count(.replies(to: Accept.self, from: [1], to: [0]) { !$1.isGranted })
             firstAccepts.end()
             try await cluster.until("S1 refuses S0's value") { refusals.count > 0 }
@@ -47,8 +56,10 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// A read of what nobody has written proposes nothing, and who writes later has its own value chosen. Another key's
-    /// first version is another instance than this one's eleventh, though the letters are the same.
+    /// A read of an unwritten version must return nil and propose nothing, so that a later proposal gets its own value
+    /// chosen.
+    ///
+    /// Version 1 of "x1" and version 11 of "x" must also be different instances.
     func testAReadOfNothing() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let x = Instance(key: "x", version: 1)
@@ -56,7 +67,7 @@ extension ScriptedPaxosTests {
             try await cluster.expect(cluster.read(x, by: 0), nil, within: 4)
             guard accepts.count == 0 else {
                 throw cluster.wrongDecision(
-                    "S0 read what nobody had written, and asked \(accepts.count) times to accept a value.")
+                    "S0 sent \(accepts.count) Accept requests while it read a version that had never been written.")
             }
             try await cluster.expect(cluster.propose("first", at: x, by: 1), "first")
             try await cluster.expect(cluster.read(x, by: 2), "first")
@@ -65,8 +76,7 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// Answers that come twice or late are no more acceptors: every request arrives four times, and answers to the
-    /// first attempt come during later ones, when only one acceptor is left. That is no majority.
+    /// Every request arrives four times, and old replies arrive late. A proposer must not mistake them for a majority.
     func testAcceptorsCountOnce() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let (x, messages) = (Instance(key: "x", version: 1), cluster.messages)
@@ -77,8 +87,7 @@ extension ScriptedPaxosTests {
             let attempts = messages.count(.requests(Prepare.self, from: [0], to: [0]))
             let proposal = cluster.propose("v", at: x, by: 0)
             try await cluster.pass(3)
-            // A proposer that gives up on silent acceptors begins again; one that waits will hear these answers in
-            // time.
+            // A proposer that times out starts again. One that keeps waiting receives these replies in time.
             try await cluster.wait(roundTrips: 60) { attempts.count > 1 }
             cluster.crash(1)
             cluster.crash(2)
@@ -86,15 +95,16 @@ extension ScriptedPaxosTests {
             try await cluster.pass(100)
             guard !proposal.isOver else {
                 throw cluster.wrongDecision(
-                    "S0 returned with no other acceptor alive. \(cluster.situation(of: x))", nodes: [0])
+                    "S0 returned while all other acceptors were down. \(cluster.situation(of: x))", nodes: [0])
             }
             cluster.servers.startAll()
             try await cluster.expect(proposal, "v")
         }
     }
 
-    /// Two acceptors that have accepted in different ballots are no majority: in one ballot S0's own accepts, in later
-    /// ones only S1's. Each of the two has accepted the value, and it is not chosen, unless S0 asks again in the first.
+    /// Two acceptors accept the same value in different ballots. The proposer must not treat that value as chosen.
+    ///
+    /// S0's own acceptor accepts in one ballot, and only S1 accepts in later ones. S0 may also resend its first ballot.
     func testVotesOfTwoBallots() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let x = Instance(key: "x", version: 1)
@@ -111,14 +121,15 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// One server proposes and reads for several at once, and each has ballots and answers of its own. Of two values
-    /// one is chosen. And who begins to read or to propose when a value is chosen finds it, though others, who began
-    /// before, still wait for an acceptor that knew nothing of it.
+    /// One server runs several proposals and reads at once. Each must use its own ballots and its own replies.
+    ///
+    /// A call that begins after a value is chosen must find it, even while earlier calls still wait for an acceptor
+    /// that had no vote.
     func testSeveralAtOneServer() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let (x, y, messages) = (Instance(key: "x", version: 1), Instance(key: "y", version: 1), cluster.messages)
             for (y, server) in [(y, 0), (Instance(key: "y", version: 2), 2)] {
-                // S2's first ballots are refused for one of a smaller name.
+                // S2's first ballots are refused because of a ballot with a smaller proposer ID.
                 if server == 2 {
                     try await cluster.makeScript().prepare(Ballot(number: 1000, proposer: 1), y, at: [0, 1, 2])
                 }
@@ -130,12 +141,12 @@ extension ScriptedPaxosTests {
             for (client, server) in [(writer, 2), (early, 0), (late, 0)] { cluster.connect(client, to: [server]) }
             let accepts = messages.hold(.requests(Accept.self, from: [2]))
             async let write: Void = writer.put("x", "new")
-            try await cluster.until("S2 asks for its value to be accepted") { accepts.heldCount > 0 }
+            try await cluster.until("S2 sends Accept for its value") { accepts.heldCount > 0 }
             let blocked = cluster.block(0, from: [2])
             let answers = messages.hold(.replies(to: Prepare.self, from: [1], to: [0]))
             async let before = early.get("x")
             let reading = cluster.read(x, by: 0)
-            try await cluster.until("S1 answers S0") { answers.heldCount > 0 }
+            try await cluster.until("S1 replies to S0") { answers.heldCount > 0 }
             try await cluster.pass(1)
             for rule in blocked + [accepts] { rule.end() }
             try await write
@@ -151,9 +162,10 @@ extension ScriptedPaxosTests {
         }
     }
 
-    /// Two proposers thwart each other in lockstep, until chance ends it: each asks for promises just before the
-    /// other's value comes to be accepted. If neither waits for a time that nobody can foresee, that goes on for ever.
-    /// Two on one server do the same, so a time of the server's own is no way out.
+    /// Two proposers keep preempting each other in lockstep. Random pauses must let both finish with the same value.
+    ///
+    /// Each sends `Prepare` just before the other's `Accept` arrives. The test repeats this with two proposers on one
+    /// server, so a fixed pause per server does not help.
     func testADuelInLockstep() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             for (server, delay) in [(2, 11), (0, 20)] {
@@ -167,7 +179,10 @@ extension ScriptedPaxosTests {
                 slow.end()
                 guard one != other else { continue }
                 throw cluster.wrongDecision(
-                    "S0 returned '\(one?.content ?? "")', and S\(server) '\(other?.content ?? "")'.",
+                    """
+                    two proposals for one instance returned different values: S0 returned '\(one?.content ?? "")', and \
+                    S\(server) returned '\(other?.content ?? "")'.
+                    """,
                     nodes: [0, server])
             }
         }
@@ -175,10 +190,9 @@ extension ScriptedPaxosTests {
 }
 
 extension PaxosCluster {
-    /// S1 reads what nobody has had chosen, and waits for S2's answer. Meanwhile a value is chosen, and S1 is asked to
-    /// propose another one, and to read again: neither may end as the first read does, which may find nothing.
-    /// - Parameter isVoted: whether the first read finds a vote when it only asks, so that it must have a ballot
-    ///   promised; it waits for S2 then.
+    /// S1 reads an undecided instance and waits for S2's reply. Meanwhile a value is chosen, and S1 starts a proposal
+    /// and a second read. Neither may share the result of the first read, which may be nil.
+    /// - Parameter isVoted: whether the first read's query finds a vote, so that the read waits for S2 in phase 1.
     fileprivate func comeDuringARead(isVoted: Bool) async throws {
         let (x, script) = (Instance(key: isVoted ? "a vote" : "no vote", version: 1), makeScript())
         if isVoted { try await script.accept(value("lost"), in: Ballot(number: 1, proposer: 10), x, at: [0]) }
@@ -188,7 +202,7 @@ extension PaxosCluster {
         ]
         let answers = messages.hold(.replies(to: Prepare.self, from: [2], to: [1]))
         let first = read(x, by: 1)
-        try await until("S2 answers S1, which reads") { answers.heldCount > 0 }
+        try await until("S2 replies to S1's read") { answers.heldCount > 0 }
         let larger = Ballot(number: (inspect(2, x)?.promised.number ?? 0) + 1000, proposer: 10)
         try await script.accept(value("new"), in: larger, x, at: [0, 2])
         let (proposal, second) = (propose("own", at: x, by: 1), read(x, by: 1))
@@ -200,8 +214,8 @@ extension PaxosCluster {
         try await end(of: first, within: 300)
     }
 
-    /// What one proposer alone may take.
-    /// - Parameter acceptors: whom calls count to; nil for all.
+    /// Checks the cost of one call without contention.
+    /// - Parameter acceptors: the acceptors whose requests are counted, or nil for all.
     fileprivate func expectCost(
         _ deed: String, within roundTrips: Double, calls limit: Int, to acceptors: Set<Int>? = nil,
         _ body: () -> Proposal
@@ -217,10 +231,10 @@ extension PaxosCluster {
         try world.report(
             LabFailure(
                 .tooManyRPCs, section: "2.5",
-                message: "to \(deed), with nobody else there, took \(count) calls; \(limit) are enough.",
+                message: "without contention, \(deed) took \(count) calls, but the limit is \(limit).",
                 question: """
-                    Each phase asks each acceptor once. Who is asked more often, or in a third phase? Or was a ballot \
-                    refused, being below one that this server had heard of?
+                    Does each phase send one request to each acceptor? Is there a third phase? Does the first ballot \
+                    exceed every ballot that this server has seen?
                     """))
     }
 }

@@ -2,11 +2,11 @@ import Lab5PaxosKVGrading
 import Lab5PaxosKVSolution
 import LabKit
 
-/// Lab 5A: one instance of Paxos, message by message. Here proposers of the test have acceptors promise and accept what
-/// a scenario needs: what must an acceptor answer, and what must a server make of such answers?
+/// Lab 5A: single instances of Paxos, message by message. Scripted proposers set up the acceptors' state, and the tests
+/// check the acceptors' replies and what a server concludes from them.
 final class ScriptedPaxosTests: LabTestCase {
-    /// The acceptors' part of a duel: proposers of the test have promises of overlapping majorities. The first is
-    /// refused by the acceptor that they have in common, and must finish what the second has had chosen.
+    /// Two scripted proposers use overlapping majorities. Every acceptor must reply correctly, and a final read must
+    /// return the chosen value.
     func testAcceptorsInADuel() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let (x, script) = (Instance(key: "x", version: 1), cluster.makeScript())
@@ -21,10 +21,10 @@ final class ScriptedPaxosTests: LabTestCase {
                     LabFailure(
                         .impreciseReply, nodes: [1], section: "2.2",
                         message: """
-                            S1 refuses \(first.oneLine), and says that it promised \(refused[1].promised.oneLine); it \
-                            promised \(second.oneLine).
+                            S1 refused ballot \(first.oneLine) and reported a promise of \
+                            \(refused[1].promised.oneLine), but it had promised \(second.oneLine).
                             """,
-                        question: "Which ballot does a refusal report?"))
+                        question: "Does a refusal report the larger ballot that the acceptor has promised?"))
             }
             let accepted = try await script.accept(twoHundred, in: second, x, at: [1, 2])
             try cluster.expectGrants(accepted.map(\.isGranted), [true, true], of: x)
@@ -36,10 +36,12 @@ final class ScriptedPaxosTests: LabTestCase {
         }
     }
 
-    /// A read finds two votes, of which none is chosen, and finishes the one of the larger ballot before it returns it,
-    /// so that the next reader finds the same elsewhere. The ballots differ in their numbers, or in the proposers
-    /// alone; and two votes for one value, in two ballots, are no majority either, for a third acceptor may have voted
-    /// between. At last the vote that it finds first is not the one that it must finish, and return.
+    /// A read finds two votes, neither of them chosen. It must get the vote with the larger ballot chosen before it
+    /// returns that value.
+    ///
+    /// The ballots differ in their numbers, or only in their proposers. Two votes for one value in different ballots
+    /// are not a majority either, because a third acceptor may have voted in between. In the last case, the first vote
+    /// that the read finds is not the one that it must return.
     func testAReadFinishesAWrite() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let script = cluster.makeScript()
@@ -56,7 +58,7 @@ final class ScriptedPaxosTests: LabTestCase {
                 guard votes.count >= 2, votes.allSatisfy({ $0.value == foo && $0.ballot == votes[0].ballot }) else {
                     throw cluster.wrongDecision(
                         """
-                        S0 has returned 'foo', which no majority has accepted in a ballot of its own. \
+                        S0 returned 'foo' before a majority had accepted it in a new ballot. \
                         \(cluster.situation(of: x))
                         """, nodes: [0])
                 }
@@ -69,8 +71,8 @@ final class ScriptedPaxosTests: LabTestCase {
         }
     }
 
-    /// An Accept of a smaller ballot comes late to an acceptor that has accepted in a larger one, without having
-    /// promised it. It did promise the smaller one; that must not undo what it has accepted.
+    /// An acceptor accepts a ballot whose `Prepare` it missed. It must then refuse a late `Accept` for a smaller
+    /// ballot.
     func testALateAccept() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let (x, script) = (Instance(key: "x", version: 1), cluster.makeScript())
@@ -85,10 +87,11 @@ final class ScriptedPaxosTests: LabTestCase {
         }
     }
 
-    /// The vote of the largest ballot counts, in whatever order the answers come: a value is chosen in it, and an
-    /// acceptor of the majority that a proposer hears voted in a smaller one. That has a smaller number, or the same
-    /// and a smaller proposer. What an acceptor tells that refuses counts for nothing, though its ballot is larger
-    /// still.
+    /// Promises report votes from different ballots. The proposer must adopt the vote with the largest ballot, in
+    /// whatever order the replies arrive.
+    ///
+    /// The ballots differ in their numbers, or only in their proposers. A vote that a refusal reports does not count,
+    /// even if its ballot is larger.
     func testTheLargestVote() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let script = cluster.makeScript()
@@ -106,13 +109,13 @@ final class ScriptedPaxosTests: LabTestCase {
             let x = Instance(key: "S0 refuses", version: 1)
             try await script.accept(cluster.value("v1"), in: ballot(1000, 10), x, at: [0])
             cluster.messages.delay(.replies(to: Prepare.self, from: [1, 2]), by: cluster.latency)
-            // Who begins again in a larger ballot finishes v1, and does right.
+            // It is also correct to retry with a larger ballot and complete v1.
             try await cluster.end(of: cluster.propose("v2", at: x, by: 0))
         }
     }
 
-    /// A vote of the smallest ballot of all is a vote: a value is chosen in it. A proposer hears of it from one
-    /// acceptor, and nothing from the other, before or after.
+    /// A value is chosen in the smallest possible ballot. A later proposer must adopt it, although only one promise
+    /// reports a vote.
     func testTheSmallestBallot() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let script = cluster.makeScript()
@@ -127,9 +130,10 @@ final class ScriptedPaxosTests: LabTestCase {
         }
     }
 
-    /// A proposer that is refused goes on above the largest ballot that it has heard of, not above the last: acceptors
-    /// have promised very different ballots, and the one that has promised most answers first. In another instance it
-    /// hears of a large one when its value is refused.
+    /// Acceptors have promised very different ballots. A refused proposer must retry above the largest one reported,
+    /// not above the last one.
+    ///
+    /// The acceptor with the largest promise replies first. In a second instance, the refusal comes in phase 2.
     func testCatchingUp() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, points: 3) { cluster in
             let (x, script) = (Instance(key: "x", version: 1), cluster.makeScript())
@@ -151,11 +155,12 @@ final class ScriptedPaxosTests: LabTestCase {
                 let failure = LabFailure(
                     .tooManyRPCs, nodes: [0], section: "2.4",
                     message: """
-                        acceptors had promised numbers up to 5000, and S0 attempted \(ballots.seen.count) ballots \
-                        until it was above them: \(ballots.seen.sorted().map(\.oneLine).joined(separator: ", ")).
+                        acceptors had promised ballot numbers up to 5000, and S0 needed \(ballots.seen.count) ballots \
+                        to exceed them: \(ballots.seen.sorted().map(\.oneLine).joined(separator: ", ")).
                         """,
                     question: """
-                        Of all the promised ballots that the refusals report, above which does the next attempt begin?
+                        Is the next ballot above the largest ballot that any refusal reported, and not only above the \
+                        last one?
                         """)
                 try cluster.world.report(failure)
             }
@@ -163,9 +168,10 @@ final class ScriptedPaxosTests: LabTestCase {
         }
     }
 
-    /// What an attempt saw is forgotten with it: a proposer sees another's vote, is refused, and has a majority the
-    /// next time that has seen none, or a third one's. Then it proposes its own value, and a reader finds nothing; or
-    /// both finish the third one's.
+    /// A proposer sees a vote and is refused. Its next attempt must forget that vote and use only the new promises.
+    ///
+    /// If the new promises report no vote, a proposal uses its own value and a read returns nil. If they report a third
+    /// value, both complete that value.
     func testOthersValuesAreForgotten() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             for (isRead, third) in [(false, nil), (true, nil), (false, "bar"), (true, "bar")] {
@@ -173,7 +179,7 @@ final class ScriptedPaxosTests: LabTestCase {
                 let script = cluster.makeScript()
                 try await script.accept(cluster.value("foo"), in: ballot(1, 10), x, at: [0])
                 let accepts = cluster.messages.hold(.requests(Accept.self, from: [1]))
-                // Meanwhile S1 has no larger ballot promised than the test knows, whatever its numbers are.
+                // Keep S1 from getting a larger ballot promised in the meantime, however it numbers its ballots.
                 let prepares = cluster.messages.drop(.requests(Prepare.self, from: [1]) { _ in accepts.heldCount > 0 })
                 let blocked = cluster.block(1, from: [2])
                 let proposal = isRead ? cluster.read(x, by: 1) : cluster.propose("own", at: x, by: 1)
@@ -184,7 +190,7 @@ final class ScriptedPaxosTests: LabTestCase {
                 for rule in blocked { rule.end() }
                 let others = cluster.block(1, from: [0])
                 accepts.end()
-                // Finishing "foo" when nobody reports a vote is safe, and an invariant has reported that slip.
+                // Completing "foo" when no promise reports a vote is safe, and an invariant has reported that slip.
                 let isBorrowed = try await cluster.end(of: proposal)?.content == "foo" && third == nil
                 if !isBorrowed { try await cluster.expect(proposal, third ?? (isRead ? nil : "own")) }
                 for rule in others + [prepares] { rule.end() }
@@ -192,8 +198,7 @@ final class ScriptedPaxosTests: LabTestCase {
         }
     }
 
-    /// A ballot has one value, also if it was met with silence: a proposer sees another's vote and hears nothing more,
-    /// and has a majority the next time that has seen none. Nobody has refused it; still it may not propose another
+    /// A proposer's `Accept` requests are lost, and its next majority reports no vote. It must not propose a different
     /// value in the same ballot.
     func testASilentMajority() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
@@ -205,7 +210,7 @@ final class ScriptedPaxosTests: LabTestCase {
             try await cluster.until("S1 proposes what S0 has accepted") { accepts.count > 0 }
             let others = cluster.block(1, from: [0])
             for rule in blocked + [accepts] { rule.end() }
-            // Who asks for foo again, in the ballot in which it did, is right too.
+            // It is also correct to resend "foo" in the same ballot.
             try await cluster.end(of: proposal)
             for rule in others { rule.end() }
             try await cluster.end(of: cluster.read(x, by: 2))
@@ -216,8 +221,8 @@ final class ScriptedPaxosTests: LabTestCase {
 func ballot(_ number: Int, _ proposer: Int) -> Ballot { Ballot(number: number, proposer: proposer) }
 
 extension PaxosCluster {
-    /// S1 reads, and finds a vote at S0 when it only asks. Those who promise it a ballot have accepted another value,
-    /// in a larger ballot: that one it must finish, and return.
+    /// S1's query finds a vote at S0, but the promises for its ballot report another value with a larger ballot. The
+    /// read must complete and return that other value.
     fileprivate func finishAnotherWrite() async throws {
         let (x, script) = (Instance(key: "found first", version: 1), makeScript())
         try await script.accept(value("foo"), in: ballot(3, 10), x, at: [0])
@@ -228,12 +233,12 @@ extension PaxosCluster {
         for rule in [asked, promised] { rule.end() }
     }
 
-    /// A server has promises, and its value is refused for a much larger ballot: the next attempt is above that.
+    /// A server's `Accept` is refused because of a much larger ballot. Its next attempt must be above that ballot.
     fileprivate func refuseAValue(of server: Int) async throws {
         let x = Instance(key: "refused", version: 1)
         let accepts = messages.hold(.requests(Accept.self, from: [server]))
         let proposal = propose("v", at: x, by: server)
-        try await until("S\(server) asks for its value to be accepted") { accepts.heldCount > 0 }
+        try await until("S\(server) sends Accept for its value") { accepts.heldCount > 0 }
         let larger = ballot((inspect(server, x)?.promised.number ?? 0) + 5000, 10)
         try await makeScript().prepare(larger, x, at: [0, 1, 2])
         let refusals = messages.count(.replies(to: Accept.self, to: [server]) { !$1.isGranted })
@@ -248,39 +253,41 @@ extension PaxosCluster {
             LabFailure(
                 .tooManyRPCs, nodes: [server], section: "2.4",
                 message: """
-                    acceptors refused S\(server)'s value, for they had promised \(larger.oneLine), and said so. Its \
-                    next attempt was in a smaller ballot.
+                    acceptors refused S\(server)'s Accept and reported a promise of \(larger.oneLine), but its next \
+                    attempt used a smaller ballot.
                     """,
-                question: "What does a proposer learn from a refusal, in the first phase and in the second?"))
+                question: """
+                    Does the proposer record the ballot that a refusal reports in phase 2, as well as in phase 1?
+                    """))
     }
 
-    /// These acceptors must promise, and tell these votes, and which ballots they had promised before.
+    /// Checks that the acceptors promise, and that they report these votes and these earlier promises.
     fileprivate func expect(_ promises: [Promise], _ expected: [PaxosValue?], after earlier: [Ballot]) throws {
         try expectGrants(promises.map(\.isGranted), promises.map { _ in true }, of: promises[0].instance)
         for (promise, ballot) in zip(promises, earlier) where promise.promised != ballot {
             let failure = LabFailure(
                 .impreciseReply, nodes: [promise.from], section: "2.2",
                 message: """
-                    S\(promise.from) promises \(promise.ballot.oneLine) and says that the largest ballot that it had \
-                    promised before was \(promise.promised.oneLine); it was \(ballot.oneLine).
+                    S\(promise.from) promised \(promise.ballot.oneLine) and reported \(promise.promised.oneLine) as \
+                    its previous promise, but its previous promise was \(ballot.oneLine).
                     """,
-                question: "Is the answer made of what the acceptor knew before this request, or of what it knows now?")
+                question: "Does the reply report the promise from before this request, and not the updated one?")
             try world.report(failure)
         }
         for (promise, value) in zip(promises, expected) where promise.vote?.value != value {
             throw LabFailure(
                 .brokenPromise, nodes: [promise.from], section: "2.2",
                 message: """
-                    S\(promise.from) promises \(promise.ballot.oneLine) and tells \
+                    S\(promise.from) promised \(promise.ballot.oneLine) and reported \
                     \(promise.vote.map { "its vote for '\($0.value.content)'" } ?? "no vote"), but it has accepted \
                     \(value.map { "'\($0.content)'" } ?? "nothing").
                     """,
-                question: "A promise tells what the acceptor accepted last.")
+                question: "Does every promise report the acceptor's latest vote?")
         }
     }
 }
 
-/// Ballots that were seen; used on the run's thread only.
+/// The ballots that were seen. Used on the run's thread only.
 private final class Ballots: @unchecked Sendable {
     var seen: Set<Ballot> = []
 }

@@ -1,21 +1,21 @@
 import LabKit
 import Simulation
 
-/// What a client asked a replica for, and what came of it.
+/// A client's write or read at a replica, and its result.
 public final class ClientCall: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// By which replica.
+    /// The replica that was called.
     public let replica: Int
-    /// What is to be written; nil for a read.
+    /// The write, or nil for a read.
     public let write: Write?
-    /// When it began.
+    /// The time at which the call began.
     public let start: VirtualTime
-    /// When it was over; nil if it isn't.
+    /// The time at which the call returned, or nil if it has not.
     public private(set) var end: VirtualTime?
-    /// When its replica had applied a write for the first time; nil if it hasn't.
+    /// The time at which this replica first applied the write, or nil if it has not.
     public internal(set) var applied: VirtualTime?
-    /// What a read has found.
+    /// The value that a read returned.
     public private(set) var value: String?
 
     init(_ write: Write?, by replica: Int, at time: VirtualTime) {
@@ -24,7 +24,7 @@ public final class ClientCall: @unchecked Sendable {
         start = time
     }
 
-    /// Whether the replica has returned.
+    /// Whether the call has returned.
     public var isOver: Bool { end != nil }
 
     func end(_ value: String?, at time: VirtualTime) {

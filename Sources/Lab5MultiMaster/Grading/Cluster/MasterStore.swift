@@ -1,15 +1,15 @@
 import LabKit
 
-/// The store above a replica, in one life of it: what it was handed over, done.
+/// The key/value store of one incarnation of a replica.
 final class MasterStore: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     private var values: [String: String] = [:]
 
-    /// What a key holds; empty if it was never written.
+    /// The value of a key, or the empty string if it was never written.
     subscript(key: String) -> String { values[key] ?? "" }
 
-    /// Does a write.
+    /// Applies a write.
     func apply(_ write: Write) {
         values[write.key] = write.isAppend ? self[write.key] + write.value : write.value
     }

@@ -4,17 +4,17 @@ import LabKit
 // Clients at all replicas.
 
 extension MultiMasterCluster {
-    /// Clients at each replica write one key, each one write after the other.
+    /// Runs clients at every replica that all append to one key, each with one write at a time.
     /// - Parameters:
-    ///   - clients: how many at each replica.
-    ///   - roundTrips: for how long they begin new writes.
-    /// - Returns: their calls, which had ten round trips more to come to their ends.
+    ///   - clients: the number of clients per replica.
+    ///   - roundTrips: how long they keep starting new writes.
+    /// - Returns: their calls, which were given ten more round trips to return.
     public func load(clients: Int, for roundTrips: Double) async throws -> [ClientCall] {
         let (end, calls) = (world.now + roundTrip * roundTrips, CallList())
         for (replica, running) in replicas.running.enumerated() {
             guard let running else { continue }
             for client in 0..<clients {
-                // Each at a time of its own, or all messages would cross at the same instants.
+                // Stagger the clients, or all messages would cross at the same instants.
                 let start = Duration.microseconds(random(below: 10_000))
                 running.platform.machine.spawn(on: running.replica) {
                     guard (try? await running.replica.node.clock.sleep(for: start)) != nil else { return }
@@ -32,8 +32,8 @@ extension MultiMasterCluster {
         return calls.all
     }
 
-    /// A replica is cut off, and its clients give up a write and a read: their tasks are cancelled. Nobody else has
-    /// heard of the write's slot, so when the replica is back it must finish that itself, or no read returns there.
+    /// Cuts off a replica, and cancels a write and a read there. No other replica knows of the write's slot, so the
+    /// replica must finish it when it reconnects. Otherwise no read there can return.
     /// - Throws: `tooSlow` or `notSettled`.
     public func giveUp(at replica: Int) async throws {
         guard let running = replicas.running[replica] else { return }
@@ -42,7 +42,7 @@ extension MultiMasterCluster {
         rules.order.didBegin(write)
         let (master, patience) = (running.replica, roundTrip * 10)
         running.platform.machine.spawn(on: master) {
-            // Who has given up doesn't care how a call ends.
+            // The result of a cancelled call does not matter.
             await withTaskGroup(of: Void.self) { group in
                 group.addTask { try? await master.write(write) }
                 group.addTask { try? await master.synchronize() }
@@ -57,20 +57,20 @@ extension MultiMasterCluster {
         if try await world.wait(within: roundTrip * 100, until: isOver) { return }
         try await awaitOverdue(citing: requirement, until: isOver) { kind in
             LabFailure(
-                kind, nodes: [replica], section: "rule 9",
+                kind, nodes: [replica], section: "step 4",
                 message: """
-                    R\(replica) was cut off, and its clients gave up a write and a read: their tasks were cancelled. \
-                    For 100 round trips it has reached the others again, and a new read there has not returned.
+                    while R\(replica) was cut off, the tasks of a write and a read there were cancelled. It \
+                    reconnected 100 round trips ago, but a new read there has not returned.
                     """,
                 question: """
-                    A slot stays open when its client gives up, and only its owner may know of it. Who finishes it \
-                    then? What does a task leave behind that ends with a CancellationError?
+                    Does a replica finish its own open slot after the client's task is cancelled? Does a task that \
+                    ends with a CancellationError leave state behind that blocks later calls?
                     """)
         }
     }
 
-    /// Clients write and read everywhere; each that hears nothing for long asks another replica.
-    /// - Parameter isCut: whether replicas are cut off meanwhile, one at a time.
+    /// Runs random writes and reads at all replicas. A client that waits too long retries at another replica.
+    /// - Parameter isCut: whether replicas are cut off during the run, one at a time.
     public func use(rounds: Int, isCut: Bool = false) async throws {
         var calls: [ClientCall] = []
         for round in 0..<rounds {
@@ -96,7 +96,7 @@ extension MultiMasterCluster {
     }
 }
 
-/// Calls that were begun; used on the run's thread only.
+/// The calls that have begun. Used on the run's thread only.
 private final class CallList: @unchecked Sendable {
     var all: [ClientCall] = []
 }

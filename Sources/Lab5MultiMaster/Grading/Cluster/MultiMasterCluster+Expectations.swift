@@ -1,14 +1,14 @@
 import Harness
 import LabKit
 
-// What scenarios expect.
+// Assertions for scenarios.
 
 extension MultiMasterCluster {
-    /// Waits until something has happened.
+    /// Waits until a condition holds.
     /// - Parameters:
-    ///   - fact: what that is, in words: "R0 asks for its write to be accepted".
-    ///   - roundTrips: how long it may take.
-    /// - Throws: `tooSlow` if it happens late, and `notSettled` if it doesn't happen.
+    ///   - fact: the condition as a clause, such as "R0 sends AcceptSlot for its write".
+    ///   - roundTrips: the time limit.
+    /// - Throws: `tooSlow` if the condition holds late, and `notSettled` if it never holds.
     public func until(_ fact: String, within roundTrips: Double = 100, _ hasHappened: () -> Bool) async throws {
         let requirement = enforce(roundTrips: roundTrips)
         awaited = (now, { fact })
@@ -16,14 +16,20 @@ extension MultiMasterCluster {
         if try await wait(roundTrips: roundTrips, until: hasHappened) { return }
         try await awaitOverdue(citing: requirement, until: hasHappened) { kind in
             LabFailure(
-                kind, section: "rule 9",
-                message: "in \(roundTrips.formatted()) round trips it didn't happen that \(fact).",
-                question: "What does the replica wait for? One of the others is enough, and one may be silent.")
+                kind, section: "step 4",
+                message: """
+                    the test waited \(roundTrips.formatted()) round trips for this event, which did not occur: \
+                    \(fact).
+                    """,
+                question: """
+                    Does the replica continue after one reply, and time out if there is none? Does it finish other \
+                    replicas' open slots?
+                    """)
         }
     }
 
-    /// A call must end in time, from now on.
-    /// - Returns: what a read has found; nil for a write.
+    /// Waits for a call to return within a time limit, counted from now.
+    /// - Returns: the value of a read, or nil for a write.
     /// - Throws: `tooSlow` or `notSettled`.
     @discardableResult
     public func end(of call: ClientCall, within roundTrips: Double = 100) async throws -> String? {
@@ -34,28 +40,27 @@ extension MultiMasterCluster {
         if try await wait(roundTrips: roundTrips + 1, until: isOver), let end = call.end, end <= limit {
             return call.value
         }
-        let deed = call.write.map { "do \($0.oneLine)" } ?? "let its store be read"
+        let deed = call.write.map { "the write \($0.oneLine)" } ?? "a read"
         let places = slots(of: call).map { slot in
             let known = (0..<size).map { "R\($0) \(words(of: inspect($0, slot)))" }
             return " \(slot): \(known.joined(separator: ", "))."
         }
         try await awaitOverdue(citing: requirement, until: isOver) { kind in
             LabFailure(
-                kind, nodes: [call.replica], section: "rule 9",
+                kind, nodes: [call.replica], section: "step 4",
                 message: """
-                    R\(call.replica) was asked to \(deed), and has not returned after \(roundTrips.formatted()) round \
-                    trips, though another replica answers it.\(places.joined())
+                    R\(call.replica) has not returned from \(deed) after \(roundTrips.formatted()) round trips, \
+                    although it can reach another replica.\(places.joined())
                     """,
                 question: """
-                    Whom does the replica ask, how long does it wait for one that is silent, and who is asked then? \
-                    And who finishes the slots that this one waits for, and how many at a time? If a write has lost \
-                    its slot: does it get another, each time?
+                    After a timeout, does the replica try the third replica? Does it finish the open slots that this \
+                    call waits for, many at a time? Does a write get a new slot every time it loses one?
                     """)
         }
         return call.value
     }
 
-    /// A write must take one round trip.
+    /// Checks that a write takes one round trip.
     /// - Throws: `tooSlow`.
     public func expectOneRoundTrip(_ call: ClientCall) async throws {
         try await end(of: call)
@@ -64,28 +69,27 @@ extension MultiMasterCluster {
         world.enforces(1, "round trip", .tooSlow)
         guard roundTrips > 1.01 else { return }
         let failure = LabFailure(
-            .tooSlow, nodes: [call.replica], section: "rule 8",
+            .tooSlow, nodes: [call.replica], section: "step 1",
             message: """
-                \(write.oneLine) took R\(call.replica) \
-                \(roundTrips.formatted(.number.precision(.fractionLength(0...2)))) round trips. One is enough: to one \
-                of the others and back.
+                \(write.oneLine) took \(roundTrips.formatted(.number.precision(.fractionLength(0...2)))) round trips \
+                at R\(call.replica), but one round trip to another replica is enough.
                 """,
             question: """
-                What does the replica do before it asks, and what after the answer? Nobody else proposes in its \
-                column, and one of the others with itself is a majority.
+                Does the replica send AcceptSlot at once, with no separate phase 1? Does the write return after one \
+                reply, without waiting for CommitSlot or for the slot to be applied?
                 """)
         try world.report(failure)
     }
 
     private func words(of state: SlotState?) -> String {
         guard let state else { return "is down" }
-        guard let value = state.value else { return "knows nothing" }
-        if state.isCommitted { return "knows it is \(value.oneLine)" }
+        guard let value = state.value else { return "has no value" }
+        if state.isCommitted { return "knows the decision \(value.oneLine)" }
         return state.voted == .zero
-            ? "has written down \(value.oneLine)" : "accepted \(value.oneLine) in \(state.voted.words)"
+            ? "has recorded \(value.oneLine)" : "accepted \(value.oneLine) in \(state.voted.words)"
     }
 
-    /// A key must hold this, in every order in which replicas read it.
+    /// Checks that each reader finds exactly the expected appends at a key, in any order.
     /// - Throws: `wrongStore`.
     public func expect(_ expected: Set<String>, at key: String = "x", by readers: [Int] = [0, 1, 2]) async throws {
         for reader in readers {
@@ -93,14 +97,14 @@ extension MultiMasterCluster {
             let parts = value.split(separator: " ").map(String.init)
             guard parts.count != expected.count || Set(parts) != expected else { continue }
             throw LabFailure(
-                .wrongStore, nodes: [reader], section: "rule 12",
+                .wrongStore, nodes: [reader], section: "step 2",
                 message: """
-                    R\(reader)'s store has '\(value)' at '\(key)', where \(expected.sorted().joined(separator: ", ")) \
-                    were written, each once.
+                    R\(reader)'s store has '\(value)' at '\(key)', but it should contain each of these exactly once: \
+                    \(expected.sorted().joined(separator: ", ")).
                     """,
                 question: """
-                    A write that a replica has taken on is done once: what becomes of it if its slot is given to \
-                    something else, or if the replica crashes?
+                    If a write's slot is decided as empty, does the write get a new slot? Does that also happen after \
+                    a crash?
                     """)
         }
     }

@@ -2,9 +2,9 @@ import Experiments
 import Harness
 import Simulation
 
-// How long writes take at three replicas while nothing goes wrong, for `labs compare`. A round trip is 10 ms.
+// The metrics of three replicas without faults, for `labs compare`. A round trip is 10 ms.
 
-/// What is measured, by name.
+/// The names of the metrics.
 private enum Masters3 {
     static let write = "a write returns, one client"
     static let applied = "it is applied"
@@ -26,34 +26,42 @@ private enum Masters3 {
         reasons: [
             .init(
                 [write], and: [applied, busyWrite, busyApplied, requests, bytes],
-                "A write takes more than one round trip: a replica needs one other, and asks it to promise and to "
-                    + "accept in "
-                    + "one message.",
-                section: "rules 2 to 4", file: home + "Voting.swift"),
+                """
+                A write takes more than one round trip. Ask one other replica to promise and accept in a single \
+                message.
+                """,
+                section: "step 1", file: home + "Voting.swift"),
             .init(
                 [busyWrite], and: [busyApplied],
-                "Writes of one replica wait for each other: ask about the next slot while the one before is open, "
-                    + "and return "
-                    + "once all before it in the column are decided.",
-                section: "rule 8", file: home + "Waiting.swift"),
+                """
+                The writes of one replica wait for each other. Propose the next slot while the previous one is open, \
+                and return once all earlier slots of the column are decided.
+                """,
+                section: "step 1", file: home + "Waiting.swift"),
             .init(
                 [applied], and: [busyApplied],
-                "What is decided is told late: tell both others at "
-                    + "once.", section: "rule 5", file: home + "Master.swift"),
+                """
+                Decisions are announced late. Send CommitSlot to both other replicas at once.
+                """, section: "step 1", file: home + "Master.swift"),
             .init(
                 [busyApplied],
-                "Decided slots wait for others that they needn't wait for: only for what the head depends on.",
-                section: "rule 10", file: home + "ApplyOrder.swift"),
+                "Decided slots wait longer than necessary. A head only needs to wait for the slots that it depends on.",
+                section: "step 2", file: home + "ApplyOrder.swift"),
             .init(
-                [requests], and: [bytes], "More is sent than one question and two notes that a slot is decided.",
-                section: "rules 3 and 5", file: home + "Master.swift"),
+                [requests], and: [bytes], "A write takes more than one AcceptSlot and two CommitSlot requests.",
+                section: "step 1", file: home + "Master.swift"),
             .init(
                 [bytes],
-                "Messages carry all slots that a write depends on: the last of each column stands for "
-                    + "those before.",
-                section: "rule 1", file: home + "Messages.swift"),
+                """
+                Messages list every slot that a write depends on. The last slot of each column implies the earlier \
+                ones.
+                """,
+                section: "step 1", file: home + "Messages.swift"),
             .init(
-                [Measured.memory], "More is kept than the slots and who waits for them.", section: "rule 1",
+                [Measured.memory],
+                """
+                The replica stores more than its slots and the tasks that wait for them.
+                """, section: "step 1",
                 file: home + "Columns.swift"),
         ])
 }

@@ -2,7 +2,7 @@ import Harness
 import LabKit
 import LabRPC
 
-// Whatever a scenario does, every message, every replica and every client is held to the rules.
+// Checks the invariants on every message, replica and client call.
 
 extension MultiMasterCluster: MessageWatcher {
     package func messageDidLeave(_ message: Message) {
@@ -45,7 +45,7 @@ extension MultiMasterCluster: MessageWatcher {
         }
     }
 
-    /// What is decided nobody refuses to hear: before anybody would finish the slot the replica must know it.
+    /// Checks that a replica records a decision it has received, before any replica would start to finish the slot.
     private func expect(_ replica: Int, toKnow decision: CommitSlot) {
         let life = replicas.running[replica]?.replica
         let roundTrips = 3
@@ -56,14 +56,14 @@ extension MultiMasterCluster: MessageWatcher {
             else { return }
             world.violate(
                 LabFailure(
-                    .tooSlow, nodes: [replica], section: "rule 5",
+                    .tooSlow, nodes: [replica], section: "step 1",
                     message: """
-                        R\(replica) was told that \(decision.slot) is decided as \(decision.value.oneLine), and three \
-                        round trips later it doesn't know that.
+                        R\(replica) received CommitSlot for \(decision.slot) with \(decision.value.oneLine), but three \
+                        round trips later it has not recorded the decision.
                         """,
                     question: """
-                        CommitSlot has no ballot, and is never refused: does it matter what the replica had promised \
-                        or accepted there?
+                        Does the replica handle CommitSlot whatever it has promised or accepted for the slot? Does \
+                        inspect report the slot as committed?
                         """
                 ).citing("5B.20"))
         }
@@ -71,7 +71,7 @@ extension MultiMasterCluster: MessageWatcher {
 
     private func isReplica(_ number: Int) -> Bool { (0..<size).contains(number) }
 
-    /// Looks at what a replica knows of a slot, and at what would be left of it if it crashed now.
+    /// Checks a replica's state for a slot, and the state that it would recover if it crashed now.
     private func look(
         at replica: Int, _ slot: Slot, isDiskRead: Bool, _ rules: inout MasterRules
     ) throws(LabFailure) {
@@ -84,16 +84,16 @@ extension MultiMasterCluster: MessageWatcher {
         try rules.lookAtDisk(of: replica, slot, restored, isTrial: true)
     }
 
-    /// A replica has told somebody that a slot is decided. If its own vote has decided it, that must be on its disk.
+    /// Checks a replica that has announced a decision. If its own vote decided the slot, that vote must be on disk.
     private func lookAtVote(of replica: Int, _ slot: Slot, _ rules: inout MasterRules) throws(LabFailure) {
         guard rules.replica(replica, didTellOf: slot) else { return }
         try look(at: replica, slot, isDiskRead: true, &rules)
     }
 
-    /// Whether to read a disk: the less often the more is on it, since that is how long it takes.
+    /// Whether to check the disk now. Large disks take longer to load, so they are checked less often.
     private func isTrialDue(_ slots: Int) -> Bool { slots <= 8 || trialChoices.chance(4 / Double(slots)) }
 
-    /// Reports slips, and ends the run if any other rule is broken.
+    /// Reports slips, and ends the run if an invariant is violated.
     func check(_ body: (inout MasterRules) throws(LabFailure) -> Void) {
         do throws(LabFailure) { try body(&rules) } catch { world.fail(error) }
         for slip in rules.takeSlips() { world.violate(slip) }
@@ -101,8 +101,8 @@ extension MultiMasterCluster: MessageWatcher {
 }
 
 extension MultiMasterCluster: StepObserver, LifeObserver {
-    /// A replica hands over a slot. It is in the middle of a step, so it is looked at when that is over: what was
-    /// decided wrongly shows before the order does that follows from it.
+    /// Records an applied slot. The replica is inspected after its current step, so that a wrong decision is reported
+    /// before the wrong order that results from it.
     func replica(_ replica: Int, didApply slot: Slot, _ write: Write?) {
         unseen[replica].append((slot, write))
         world.simulator.lookAfterThisStep()
@@ -118,7 +118,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         unseen[server] = []
         check { (rules) throws(LabFailure) in
             for (slot, write) in applied {
-                // Who is the first to apply it may have decided other heads itself, and not told anybody yet.
+                // The first replica to apply a slot may have decided other heads without announcing them yet.
                 let heads = rules.order.isAhead(server) ? rules.turns.heads : []
                 for slot in [slot] + heads { try look(at: server, slot, isDiskRead: false, &rules) }
                 try rules.replica(server, didApply: slot, write)
@@ -126,10 +126,10 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         }
     }
 
-    /// A write has returned: its place must be certain.
+    /// Checks that the position of a returning write is certain.
     func didReturn(_ write: Write, at replica: Int) {
         check { (rules) throws(LabFailure) in
-            // Who has just decided it may not have told anybody yet.
+            // The replica may have just decided the slot without announcing it yet.
             for slot in rules.unsure(about: write) {
                 try look(at: replica, slot, isDiskRead: false, &rules)
                 try lookAtVote(of: replica, slot, &rules)
@@ -139,7 +139,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         }
     }
 
-    /// A replica was created from its disk: it must know all that it has told.
+    /// Checks that a restarted replica remembers everything that it has reported.
     package func serverDidStart(_ server: Int, isRestart: Bool) {
         rules.replicaDidStart(server)
         check { (rules) throws(LabFailure) in

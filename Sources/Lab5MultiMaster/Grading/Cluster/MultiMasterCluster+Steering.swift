@@ -1,25 +1,24 @@
 import Harness
 import LabKit
 
-// Who asks whom. A replica may ask either of the others; where a scenario needs one of them, it loses what goes to the
-// other.
+// A replica may ask either of the others. A scenario that needs a particular one drops the requests to the other.
 
 extension MultiMasterCluster {
-    /// Lets each replica settle its slots with one of the others only, and has it find that out by a write.
-    /// - Parameter partners: whom each replica may ask; those that are left out may ask both.
-    /// - Returns: the rules that do it; ending them lets messages through again.
+    /// Restricts replicas to one partner each, and runs a write at each so that it learns which replica replies.
+    /// - Parameter partners: the partner of each replica. A replica that is not listed may ask both others.
+    /// - Returns: the message rules. End them to let the requests through again.
     @discardableResult
     public func pair(_ partners: [Int: Int]) async throws -> [MessageRule] {
         let rules = partners.sorted { $0.key < $1.key }.map { replica, partner in
             messages.drop(.requests(AcceptSlot.self, from: [replica], to: [3 - replica - partner]))
         }
         for replica in partners.keys.sorted() { try await end(of: append("paired ", to: "paired", by: replica)) }
-        // So that all know of these, and nothing of them is on its way.
+        // Let all replicas learn of these writes, so that none of their messages is in flight.
         try await pass(1)
         return rules
     }
 
-    /// Cuts a replica off from the others, or joins it to them again. Its clients reach it.
+    /// Disconnects a replica from the others, or reconnects it. Its clients can still reach it.
     public func setLinks(of replica: Int, areUp isUp: Bool) {
         for other in 0..<size where other != replica {
             world.network.setLink(from: replica, to: other, isUp: isUp)
@@ -27,26 +26,27 @@ extension MultiMasterCluster {
         }
     }
 
-    /// Loses all that tells of decided slots: who doesn't take part in one hears of it only through others.
+    /// Drops every `CommitSlot`, so a replica that did not vote on a slot learns of it only indirectly.
     public func loseCommits() -> MessageRule { messages.drop(.requests(CommitSlot.self)) }
 
-    /// Holds what asks to accept a write, whoever asks.
+    /// Holds every `AcceptSlot` for a write with this text, from any sender.
     public func hold(_ value: String) -> MessageRule {
         messages.hold(.requests(AcceptSlot.self) { $0.value.write?.value == value })
     }
 
-    /// How many attempts there were at all slots, each in a ballot of its own.
+    /// The number of attempts on all slots. Each attempt has its own ballot.
     public var attemptCount: Int { rules.attemptCount }
 
-    /// The slot of a call in its replica's own column, once somebody was asked to accept it.
+    /// The slot of a write in its replica's own column, once an `AcceptSlot` has been sent for it.
     public func ownSlot(of call: ClientCall) -> Slot? { slots(of: call).first { $0.column == call.replica } }
 
-    /// Asks a replica to accept, as one that is down would.
+    /// Sends `AcceptSlot` to a replica on behalf of one that is down.
     /// - Parameters:
-    ///   - mayAccept: whether it may accept. It may always refuse, for it may have promised itself a larger ballot.
-    ///   - replica: who is asked.
-    ///   - request: what for.
-    /// - Throws: `wrongAnswer` if it accepts and may not, and `notSettled` if it neither accepts nor refuses.
+    ///   - mayAccept: whether the replica may accept. It may always refuse, as it may have promised itself a larger
+    ///     ballot.
+    ///   - replica: the receiver.
+    ///   - request: the request to send.
+    /// - Throws: `wrongAnswer` if it accepts when it must not, and `notSettled` if it neither accepts nor refuses.
     public func expect(mayAccept: Bool, whenAsking replica: Int, for request: AcceptSlot) async throws {
         let platform = world.boot(scriptMachine, disk: SimulatedDisk())
         let peer = Peer(from: Node(platform: platform), to: replica, name: world.names[replica])
@@ -59,13 +59,16 @@ extension MultiMasterCluster {
         default:
             let kind: LabFailure.Kind = if case .accepted = reply { .wrongAnswer } else { .notSettled }
             throw LabFailure(
-                kind, nodes: [replica], section: "rule 3",
+                kind, nodes: [replica], section: "step 1",
                 message: """
                     R\(replica) was asked to accept \(request.value.oneLine) for \(request.slot) in ballot \
-                    \(request.ballot.words), and \(reply.map { "answers \(oneLine($0))" } ?? "doesn't answer"). It \
-                    must \(mayAccept ? "accept or " : "")refuse.
+                    \(request.ballot.words), and \(reply.map { "replied \(oneLine($0))" } ?? "did not reply"). It must \
+                    \(mayAccept ? "accept or " : "")refuse.
                     """,
-                question: "What has the replica promised for that slot, and does it answer whoever asks?")
+                question: """
+                    Does the replica refuse every ballot below its promise? Does it reply to every AcceptSlot, from \
+                    any sender?
+                    """)
         }
     }
 }

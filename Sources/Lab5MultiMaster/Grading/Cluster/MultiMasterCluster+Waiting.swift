@@ -1,21 +1,27 @@
 import Harness
 
 extension MultiMasterCluster {
-    /// How much longer a test waits for what is late, to tell a slow solution from one that is stuck.
+    /// How much longer a test waits after a deadline, to distinguish a slow solution from a stuck one.
     private static var grace: Duration { .seconds(10) }
 
-    /// What the test was waiting for when its time was up.
+    /// Explains a time limit by the event that the test was waiting for.
     package var whatWasWaitedFor: LabFailure? {
         awaited.map { awaited in
             LabFailure(
-                .init(rawValue: "timeLimit"), since: awaited.since, section: "rule 9",
+                .init(rawValue: "timeLimit"), since: awaited.since, section: "step 4",
                 message:
-                    "the time of the test is up, and since \(awaited.since) it has waited until \(awaited.fact()).",
-                question: "How long does a replica wait for a silent one, and before it finishes an open slot?")
+                    """
+                    the test reached its time limit. Since \(awaited.since) it had been waiting until \
+                    \(awaited.fact()).
+                    """,
+                question: """
+                    Is the replica's timeout about four round trips? Does it start to finish an open slot soon after \
+                    that?
+                    """)
         }
     }
 
-    /// Waits until something has happened, without judging.
+    /// Waits until a condition holds, without reporting a failure.
     /// - Returns: whether it happened in time.
     func wait(roundTrips: Double, until hasHappened: () -> Bool) async throws -> Bool {
         let end = world.now + roundTrip * roundTrips
@@ -27,9 +33,9 @@ extension MultiMasterCluster {
     }
 
     /// Declares the bound of a wait.
-    /// - Returns: the requirement that a delay breaks; nil for the one that is about this test.
+    /// - Returns: the requirement that a delay violates, or nil for the test's own requirement.
     func enforce(roundTrips: Double) -> String? {
-        // Of the generous bounds the requirement states the shortest.
+        // For the generous bounds, the requirement states only the shortest.
         let requirement = roundTrips >= 30 ? "5B.26" : nil
         world.enforces(min(roundTrips, 30), "round trips", .tooSlow, citing: requirement)
         world.enforces(Self.grace, .notSettled)

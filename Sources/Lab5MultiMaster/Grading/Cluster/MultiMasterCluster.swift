@@ -3,7 +3,7 @@ import LabKit
 import LabRPC
 import Simulation
 
-/// Three replicas under test, each with a store above it, and clients beside it.
+/// The three replicas under test, each with a store and local clients.
 ///
 /// ```swift
 /// func testIndirectDependencies() {
@@ -15,30 +15,30 @@ import Simulation
 ///     }
 /// }
 /// ```
-/// Every message, every replica and every client is held to the rules of the lab.
+/// The lab's invariants are checked on every message, replica and client call.
 public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How long a message takes, unless a scenario says otherwise. A round trip is 10 ms, exactly.
+    /// The one-way delay of a message, unless the scenario changes it.
     public var latency: Duration { .milliseconds(5) }
-    /// How long it takes until an answer can be there.
+    /// The time from a request to its reply: exactly 10 ms.
     public var roundTrip: Duration { latency * 2 }
-    /// How many replicas there are: with more, two of them would be no majority.
+    /// The number of replicas. With more than three, two would not be a majority.
     public let size = 3
 
-    /// The run: its network, its time, its randomness.
+    /// The simulated network, clock and randomness of the run.
     public let world: World
-    /// The replicas: who runs, and their disks.
+    /// The replicas and their disks.
     public private(set) var replicas: ReplicaGroup<Master>!
     var stores: [MasterStore]
     var rules = MasterRules()
-    /// What each replica has applied since it was looked at.
+    /// The slots that each replica has applied since it was last inspected.
     var unseen: [[(slot: Slot, write: Write?)]]
-    /// Who asked first for each write.
+    /// The first call for each write.
     var calls: [RequestID: ClientCall] = [:]
     /// Whether any replica has answered another.
     var isBegun = false
-    /// Decides when a disk is read.
+    /// Decides when a disk is checked.
     var trialChoices: ChoiceStream
     /// What the test is waiting for, in words that follow "until".
     var awaited: (since: VirtualTime, fact: () -> String)?
@@ -52,7 +52,7 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
         stores = (0..<size).map { _ in MasterStore() }
         unseen = Array(repeating: [], count: size)
         replicas = ReplicaGroup(names: ["R0", "R1", "R2"], world: world) { [unowned self] node, peers, me, platform in
-            // On a trial nobody hears of what is applied.
+            // A replica that is created only to check a disk has no store.
             let apply: ApplySlot = if platform.isTrial { { _, _ in } } else { self.newStore(of: me) }
             return setup.make(node, peers, me, apply)
         }
@@ -63,51 +63,51 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
         }
     }
 
-    /// A replica begins a life: its store is empty, and it applies all from the first slot on.
+    /// Starts an incarnation with an empty store. The replica applies every slot again.
     private func newStore(of replica: Int) -> ApplySlot {
         let store = MasterStore()
         stores[replica] = store
         unseen[replica] = []
         rules.order.replicaWillStart(replica)
         return { [unowned self] slot, write in
-            // Who has crashed tells nothing any more.
+            // Ignore an incarnation that has crashed.
             guard self.stores[replica] === store else { return }
             self.replica(replica, didApply: slot, write)
         }
     }
 
-    /// Single messages, for scenarios that pick them.
+    /// Controls individual messages, so that a scenario can hold, drop or count them.
     public var messages: MessageControl { world.messages }
 
-    /// A number from 0 up to, but not including, `bound`.
+    /// Returns a random number in `0..<bound`.
     public func random(below bound: Int) -> Int { world.random(below: bound) }
 
-    /// The virtual time, which begins with the run.
+    /// The virtual time since the start of the run.
     public var now: VirtualTime { world.now }
 
-    /// Lets virtual time pass, in round trips.
+    /// Sleeps for a number of round trips of virtual time.
     public func pass(_ roundTrips: Double) async throws {
         try await world.sleep(for: roundTrip * roundTrips)
     }
 
-    /// Crashes a replica: what it was doing stops, what it had saved stays. Does nothing if it isn't running.
+    /// Crashes a replica, if it is running. Its tasks stop, and its disk is kept.
     public func crash(_ replica: Int) { replicas.crash(replica) }
 
     /// Starts a replica from its disk, if it isn't running.
     public func start(_ replica: Int) { replicas.start(replica) }
 
-    /// What a running replica knows of a slot; nil if it isn't running.
+    /// Returns a replica's state for a slot, or nil if the replica is down.
     public func inspect(_ replica: Int, _ slot: Slot) -> SlotState? { replicas.look(at: replica) { $0.inspect(slot) } }
 
-    /// What a replica's store holds at a key, though nobody reads it there.
+    /// Returns a key's value in a replica's store, without performing a read.
     public func stored(by replica: Int, at key: String = "x") -> String { stores[replica][key] }
 
-    /// Where a write was proposed, first column first; nowhere if nobody was asked to accept it yet.
+    /// The slots for which a write has been proposed, sorted by column. Empty until an `AcceptSlot` is sent for it.
     public func slots(of call: ClientCall) -> [Slot] { call.write.map { rules.slots(of: $0) } ?? [] }
 
     // MARK: - Clients
 
-    /// Has a replica add to the end of what a key holds.
+    /// Starts an append at a replica.
     @discardableResult
     public func append(_ value: String, to key: String = "x", by replica: Int) -> ClientCall {
         writes += 1
@@ -115,13 +115,13 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
         return begin(Write(id: id, key: key, value: value, isAppend: true), by: replica)
     }
 
-    /// Has a replica do what another was asked for: its client has heard nothing.
+    /// Retries a call at a replica, as a client does after a timeout.
     public func ask(again call: ClientCall, by replica: Int) -> ClientCall { begin(call.write, by: replica) }
 
-    /// Reads a key, at a replica.
+    /// Starts a read of a key at a replica.
     public func read(_ key: String = "x", by replica: Int) -> ClientCall { begin(nil, key, by: replica) }
 
-    /// Begins a write, or a read if there is none.
+    /// Starts a write, or a read if `write` is nil.
     private func begin(_ write: Write?, _ key: String = "x", by replica: Int) -> ClientCall {
         let call = ClientCall(write, by: replica, at: world.now)
         guard let running = replicas.running[replica] else { return call }
@@ -131,7 +131,7 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
         return call
     }
 
-    /// One call, on the replica's own machine: no message passes between a client and its replica.
+    /// Runs a call on the replica's own machine, so no message passes between the client and the replica.
     func run(_ call: ClientCall, _ key: String, _ master: Master) async throws {
         if let write = call.write {
             rules.order.didBegin(write)

@@ -1,11 +1,10 @@
 import Harness
 import LabKit
 
-/// All replicas apply the slots in one order (rule 10), in which each write is done once (rule 12), and none comes
-/// before a write that had returned when it began (rules 1 and 8).
+/// All replicas apply the slots in one order (5B.10). In it, each write is applied once (5B.12), and after every write
+/// that had returned when it began (5B.8).
 ///
-/// This is all of linearizability: the order is known, so nobody need search for one. A read belongs after what its
-/// replica had applied, and `Reads` holds it to that.
+/// Together with `Reads`, this checks linearizability without a search, because the order is known.
 struct AgreedOrder {
     private struct Begun {
         /// How many writes had returned.
@@ -14,7 +13,7 @@ struct AgreedOrder {
     }
 
     private var order: [(slot: Slot, write: Write?)] = []
-    /// How many slots each replica has applied, in this life.
+    /// How many slots each replica's current incarnation has applied.
     private var positions: [Int]
     private var begun: [RequestID: Begun] = [:]
     private var places: [RequestID: Int] = [:]
@@ -27,13 +26,13 @@ struct AgreedOrder {
         positions = Array(repeating: 0, count: replicas)
     }
 
-    /// How many slots a replica has applied, in this life.
+    /// How many slots a replica's current incarnation has applied.
     func position(of replica: Int) -> Int { positions[replica] }
 
-    /// Whether nobody has applied more than a replica: what comes next, it is the first to say.
+    /// Whether no replica has applied more than this one, so that it is the first to apply the next slot.
     func isAhead(_ replica: Int) -> Bool { positions[replica] == order.count }
 
-    /// A write's place in the order; nil if nobody has applied it.
+    /// A write's position in the order, or nil if no replica has applied it.
     func place(of write: Write) -> Int? { places[write.id] }
 
     /// A replica begins with the first slot again.
@@ -44,7 +43,7 @@ struct AgreedOrder {
         if begun[write.id] == nil { begun[write.id] = Begun(returned: returned.count, write: write) }
     }
 
-    /// A client hears that a write is done.
+    /// Records that a write has returned.
     mutating func didReturn(_ write: Write) { returned.append(write) }
 
     /// A replica applies its next slot.
@@ -70,14 +69,14 @@ struct AgreedOrder {
         guard firstMissing < begun[write.id]?.returned ?? 0 else { return }
         let earlier = returned[firstMissing]
         throw LabFailure(
-            .orderInverted, section: "rule 8",
+            .orderInverted, section: "step 1",
             message: """
-                \(earlier.oneLine) had returned before \(write.oneLine) began, and \(write.oneLine), at \(slot), is \
+                \(earlier.oneLine) had returned before \(write.oneLine) began, but \(write.oneLine), in \(slot), is \
                 applied before it. The order so far: \(latest()).
                 """,
             question: """
-                Does \(slot) depend on the earlier one, and on all that this depends on itself? And was all decided \
-                that came before the earlier one in its column when it returned?
+                Does \(slot) depend on the earlier write, and on all of that write's dependencies? When the earlier \
+                write returned, were all earlier slots of its column decided?
                 """)
     }
 
@@ -85,23 +84,27 @@ struct AgreedOrder {
         let agreed = order[position]
         func words(_ slot: Slot, _ write: Write?) -> String { "\(slot) (\(write?.oneLine ?? "nothing to do"))" }
         return LabFailure(
-            .ordersDiffer, nodes: [replica], section: "rule 10",
+            .ordersDiffer, nodes: [replica], section: "step 2",
             message: """
-                R\(replica) applies \(words(slot, write)) as its slot number \(position + 1), and another replica had \
-                \(words(agreed.slot, agreed.write)) there.
+                R\(replica) applied \(words(slot, write)) at position \(position + 1) of its order, but another \
+                replica applied \(words(agreed.slot, agreed.write)) there.
                 """,
             question: """
-                The order follows from what is decided, and from nothing else: does it also depend on what this \
-                replica happened to know, on when it knew it, or on who it is? A slot whose dependencies aren't all \
-                known must wait.
+                Does the order depend only on decided values, and not on timing or on the replica's index? Does the \
+                replica wait until every head that a slot leads to is decided?
                 """)
     }
 
     private func twice(_ replica: Int, _ write: Write, _ slot: Slot, _ earlier: Slot) -> LabFailure {
         LabFailure(
-            .doneTwice, nodes: [replica], section: "rule 12",
-            message: "R\(replica) does \(write.oneLine) at \(slot), which was done at \(earlier).",
-            question: "A client that hears nothing asks again, also another replica. By what do you know its write?")
+            .doneTwice, nodes: [replica], section: "step 2",
+            message: """
+                R\(replica) applied \(write.oneLine) in \(slot), but that write was already applied in \(earlier).
+                """,
+            question: """
+                A client may retry at another replica. Does the replica remember the RequestIDs that it has applied, \
+                and pass nil for a duplicate?
+                """)
     }
 
     private func latest() -> String {
@@ -110,13 +113,13 @@ struct AgreedOrder {
     }
 }
 
-/// Who reads finds all that was written and read before (rule 11).
+/// A read sees everything that was written or read before it began (5B.11).
 struct Reads {
     /// What a read must find.
     struct Goal {
         /// How many writes had returned.
         fileprivate let returned: Int
-        /// How many slots anybody who had read had applied.
+        /// The largest number of applied slots that any earlier read saw.
         fileprivate let position: Int
     }
 
@@ -125,7 +128,7 @@ struct Reads {
     /// A client asks to read.
     func begin(_ order: AgreedOrder) -> Goal { Goal(returned: order.returned.count, position: position) }
 
-    /// A replica lets its store be read.
+    /// Checks a replica whose `synchronize()` has returned.
     mutating func replica(_ replica: Int, didReach goal: Goal, _ order: AgreedOrder) throws(LabFailure) {
         let applied = order.position(of: replica)
         let missed = order.returned.prefix(goal.returned).first { order.place(of: $0).map { $0 >= applied } ?? true }
@@ -134,18 +137,21 @@ struct Reads {
         }
         if applied < goal.position {
             throw stale(
-                replica, "has applied \(applied) slots, but a client had read a store with \(goal.position) before")
+                replica,
+                """
+                has applied only \(applied) slots, although a client had read a store with \(goal.position) before
+                """)
         }
         position = max(position, applied)
     }
 
     private func stale(_ replica: Int, _ fact: String) -> LabFailure {
         LabFailure(
-            .readTooEarly, nodes: [replica], section: "rule 11",
-            message: "R\(replica) lets its store be read, and \(fact) the read began.",
+            .readTooEarly, nodes: [replica], section: "step 3",
+            message: "R\(replica) returned from synchronize(), but its store \(fact) the read began.",
             question: """
-                A replica alone can't know what the other two have decided. Whom must it ask, and what must it have \
-                applied before its store may be read?
+                Does every read ask another replica for its view, with a new request? Does it wait until both views \
+                are applied?
                 """)
     }
 }

@@ -1,7 +1,7 @@
 import Harness
 import LabKit
 
-/// Every attempt has a ballot of its own, and every write a slot (rules 1 and 2).
+/// Every attempt has its own ballot, and every write its own slot (5B.1 and 5B.2).
 struct Attempts {
     private struct Attempt: Hashable {
         let slot: Slot
@@ -11,7 +11,7 @@ struct Attempts {
     private var asked: [Attempt: (receiver: Int, request: AcceptSlot)] = [:]
     private var writes: [Slot: Write] = [:]
 
-    /// How many there were. To send a message again is no new one.
+    /// The number of attempts. Resending a request is not a new attempt.
     var count: Int { asked.count }
 
     /// A replica asks another to accept.
@@ -23,12 +23,15 @@ struct Attempts {
         writes[request.slot] = first
         guard first != write else { return }
         throw LabFailure(
-            .slotReused, nodes: [sender], section: "rule 1",
+            .slotReused, nodes: [sender], section: "step 1",
             message:
-                "R\(sender) proposes \(write.oneLine) for \(request.slot), where it had proposed \(first.oneLine).",
+                """
+                R\(sender) proposed \(write.oneLine) for \(request.slot), but it had already proposed \(first.oneLine) \
+                for that slot.
+                """,
             question: """
-                Which slot of its column is free a replica must know after a crash, too: what is on its disk before \
-                the first message about a slot leaves?
+                Does the replica save a new slot before it sends the first message about it? After a restart, does it \
+                continue after the last slot that it used?
                 """)
     }
 
@@ -38,34 +41,37 @@ struct Attempts {
         let attempt = Attempt(slot: request.slot, ballot: request.ballot)
         guard request.ballot.number >= 1, request.ballot.proposer == sender + 1 else {
             throw LabFailure(
-                .malformedBallot, nodes: [sender], section: "rule 2",
+                .malformedBallot, nodes: [sender], section: "step 1",
                 message: """
-                    R\(sender) uses ballot \(request.ballot.words) for \(request.slot). Its ballots have numbers from \
-                    1, and \(sender + 1) as their proposer.
+                    R\(sender) used ballot \(request.ballot.words) for \(request.slot). Its ballots must have a number \
+                    of at least 1, and \(sender + 1) as their proposer.
                     """,
-                question: "Two replicas must never have the same ballot: who guarantees that?")
+                question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?")
         }
         guard let first = asked[attempt] else { return asked[attempt] = (receiver, request) }
         // The same message again asks for nothing new.
         if first.receiver == receiver, first.request == request { return }
         throw LabFailure(
-            .ballotReused, nodes: [sender], section: "rule 2",
+            .ballotReused, nodes: [sender], section: "step 1",
             message: """
-                R\(sender) has asked R\(first.receiver) to accept \(first.request.value.oneLine) for \(request.slot) \
-                in ballot \(request.ballot.words), and asks R\(receiver) for \(request.value.oneLine) in the same \
-                ballot.
+                R\(sender) asked R\(first.receiver) to accept \(first.request.value.oneLine) for \(request.slot) in \
+                ballot \(request.ballot.words), and then asked R\(receiver) to accept \(request.value.oneLine) in the \
+                same ballot.
                 """,
             question: """
-                Each of the others adds what it has seen itself, so the two may accept different values. Who could \
-                tell these apart later, if their ballot is the same?
+                Each receiver adds its own view, so one ballot could get two values. Does the replica use a new ballot \
+                when it asks the third replica, and after a restart?
                 """)
     }
 
     private func blind(_ request: AcceptSlot, _ sender: Int) -> LabFailure {
         LabFailure(
-            .unrelatedSlots, nodes: [sender], section: "rule 1",
-            message: "R\(sender) proposes \(request.value.oneLine) for \(request.slot), which doesn't see itself.",
-            question: "A slot depends on all that is seen when it is proposed: is it written down before that is asked?"
+            .unrelatedSlots, nodes: [sender], section: "step 1",
+            message: """
+                R\(sender) proposed \(request.value.oneLine) for \(request.slot), but those dependencies do not \
+                include the slot itself.
+                """,
+            question: "Does the replica add the new slot to its dependencies before it sends AcceptSlot?"
         )
     }
 }

@@ -1,10 +1,10 @@
 import Harness
 import LabKit
 
-/// What a replica accepts follows from what the two know that take part in the attempt (rule 3): what either has
-/// accepted, in the larger ballot, unchanged; else the write, after all that either had seen.
+/// The value that a replica accepts follows from the state of the two replicas in the attempt (5B.3). It is the vote
+/// with the larger ballot, unchanged. If neither has voted, it is the write, with both views as dependencies.
 ///
-/// That holds before anybody knows whether the slot is decided, for whoever accepts doesn't know it either.
+/// This holds whether or not the slot is decided, because the receiver cannot know that.
 struct Choices {
     private struct Place: Hashable {
         let replica: Int
@@ -14,7 +14,7 @@ struct Choices {
     private struct Question {
         /// What the replica knew when it was asked.
         let known: SlotState
-        /// How many requests it is dealing with. Of several nobody knows which one comes first.
+        /// The number of requests in progress. If there are several, the checker cannot know which is handled first.
         var count = 0
         var isAlone = true
     }
@@ -27,7 +27,7 @@ struct Choices {
     private var questions: [Place: Question] = [:]
     private var accepted: [Vote: SlotValue] = [:]
 
-    /// A replica begins a life: it deals with nothing.
+    /// Forgets the requests that a restarted replica was handling.
     mutating func replicaDidStart(_ replica: Int) {
         questions = questions.filter { $0.key.replica != replica }
     }
@@ -57,14 +57,14 @@ struct Choices {
             return
         }
         throw LabFailure(
-            .wrongVote, nodes: [sender], section: "rule 2",
+            .wrongVote, nodes: [sender], section: "step 1",
             message: """
-                R\(sender) says that it has accepted \(request.value.oneLine) for \(request.slot) in ballot \
-                \(request.voted.words). What was accepted there in that ballot is \(value.oneLine).
+                R\(sender) reported that it accepted \(request.value.oneLine) for \(request.slot) in ballot \
+                \(request.voted.words), but the value accepted in that ballot was \(value.oneLine).
                 """,
             question: """
-                What was accepted may be decided, and somebody may know it: may who brings it to others add what it \
-                has seen since?
+                An accepted value may already be decided. Does the replica send its vote unchanged, without adding \
+                newer dependencies?
                 """)
     }
 
@@ -82,15 +82,15 @@ struct Choices {
         let votes = [(known.voted, known.value), (request.voted, request.value)].filter { $0.0 == last }.compactMap(\.1)
         guard let first = votes.first, !votes.contains(value) else { return nil }
         throw LabFailure(
-            .wrongVote, nodes: [replica], section: "rule 3",
+            .wrongVote, nodes: [replica], section: "step 1",
             message: """
-                \(known.voted == last ? "R\(replica)" : "Who asks R\(replica)") had accepted \(first.oneLine) for \
-                \(request.slot) in ballot \(last.words). Now R\(replica) accepts \(value.oneLine) there, in ballot \
+                \(known.voted == last ? "R\(replica)" : "R\(replica)'s proposer") had accepted \(first.oneLine) for \
+                \(request.slot) in ballot \(last.words), but R\(replica) now accepts \(value.oneLine) in ballot \
                 \(request.ballot.words).
                 """,
             question: """
-                Two replicas may have accepted the earlier value, and then it is decided. May anything be added to it, \
-                or taken from it?
+                The earlier value may already be decided. Does the replica accept the vote with the larger ballot \
+                unchanged, including its dependencies?
                 """)
     }
 
@@ -105,15 +105,15 @@ struct Choices {
         // A write that loses its slot gets another, so that does no harm.
         let isHarmless = seesAll && value.write == nil
         let failure = LabFailure(
-            isHarmless ? .slotLeftEmpty : .wrongVote, nodes: [replica], section: "rule 3",
+            isHarmless ? .slotLeftEmpty : .wrongVote, nodes: [replica], section: "step 1",
             message: """
-                R\(replica) is asked to accept \(request.value.oneLine) for \(request.slot), where it had \
-                \(own.map { "written down \($0.oneLine)" } ?? "nothing"). Neither of the two has accepted anything \
-                there, and R\(replica) accepts \(value.oneLine).
+                R\(replica) was asked to accept \(request.value.oneLine) for \(request.slot), for which it had \
+                recorded \(own?.oneLine ?? "no value"). Neither replica had voted for that slot, but R\(replica) \
+                accepted \(value.oneLine).
                 """,
             question: """
-                What is only written down binds nobody. If one of the two knows the write, what stands there, and \
-                after what?
+                If neither replica has voted, does the receiver keep the write that either one knows? Does it take the \
+                union of both replicas' dependencies?
                 """)
         guard isHarmless else { throw failure }
         return failure

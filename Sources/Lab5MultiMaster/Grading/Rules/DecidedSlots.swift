@@ -1,10 +1,10 @@
 import Harness
 import LabKit
 
-/// A slot is decided once (rules 3 to 6): when two replicas have accepted the same value in the same ballot, whoever
-/// accepts anything there in that ballot or a larger one accepts that value.
+/// A slot is decided once (5B.4 and 5B.5): after two replicas have accepted a value in one ballot, every vote in that
+/// ballot or a larger one is for that value.
 ///
-/// What counts is what replicas tell. Who proposes accepts last, and tells it by taking the slot for decided.
+/// Only reported votes count. The proposer accepts last, and reports its vote by treating the slot as decided.
 struct DecidedSlots {
     private struct Vote {
         let replica: Int
@@ -13,20 +13,20 @@ struct DecidedSlots {
     }
 
     private var votes: [Slot: [Vote]] = [:]
-    /// Those that have reached who asked for them.
+    /// The votes whose reply has reached the proposer.
     private var answers: [Slot: [Vote]] = [:]
     private var decided: [Slot: (ballot: Ballot, value: SlotValue)] = [:]
 
-    /// What is decided for a slot; nil if nothing is, as far as anybody has told.
+    /// The decided value of a slot, or nil if no replica has reported one.
     func value(at slot: Slot) -> SlotValue? { decided[slot]?.value }
 
-    /// What is decided for a slot, and in which ballot; nil if nothing is, as far as anybody has told.
+    /// The decided value of a slot and its ballot, or nil if no replica has reported one.
     func decision(at slot: Slot) -> (ballot: Ballot, value: SlotValue)? { decided[slot] }
 
     /// How many slots are decided.
     var count: Int { decided.count }
 
-    /// A replica tells that it has accepted a value.
+    /// Checks a vote that a replica reports.
     mutating func replica(
         _ replica: Int, didAccept value: SlotValue, in ballot: Ballot, at slot: Slot
     ) throws(LabFailure) {
@@ -37,20 +37,26 @@ struct DecidedSlots {
         votes[slot, default: []].append(vote)
     }
 
-    /// A replica hears that another has accepted the value that it asked for.
+    /// Records that a vote has reached the proposer.
     mutating func answer(_ value: SlotValue, in ballot: Ballot, of replica: Int, didArriveAt slot: Slot) {
         answers[slot, default: []].append(Vote(replica: replica, ballot: ballot, value: value))
     }
 
-    /// A replica takes a slot for decided.
-    /// - Returns: whether nobody had told that before.
+    /// Checks a replica that treats a slot as decided.
+    /// - Returns: whether this is the first report of the decision.
     mutating func replica(_ replica: Int, takesForDecided value: SlotValue, at slot: Slot) throws(LabFailure) -> Bool {
         if let decided = decided[slot] {
             guard decided.value != value else { return false }
             throw LabFailure(
-                .slotDecidedTwice, nodes: [replica], section: "rule 5",
-                message: "\(slot) is decided as \(decided.value.oneLine), and for R\(replica) as \(value.oneLine).",
-                question: "What is decided never changes, not even in what it depends on: who has touched it?")
+                .slotDecidedTwice, nodes: [replica], section: "step 1",
+                message: """
+                    \(slot) is decided as \(decided.value.oneLine), but R\(replica) treats it as decided as \
+                    \(value.oneLine).
+                    """,
+                question: """
+                    Does the replica leave a decided slot unchanged, including its dependencies? Does it reply \
+                    `.committed` before it does anything else?
+                    """)
         }
         let own = (answers[slot] ?? []).filter { $0.ballot.proposer == replica + 1 && $0.value == value }
         guard let ballot = own.map(\.ballot).max() else { throw notDecided(slot, value, replica) }
@@ -61,31 +67,30 @@ struct DecidedSlots {
     }
 
     private func notDecided(_ slot: Slot, _ value: SlotValue, _ replica: Int) -> LabFailure {
-        let told = (votes[slot] ?? []).map { "R\($0.replica) accepted \($0.value.oneLine) in \($0.ballot.words)" }
+        let reported = (votes[slot] ?? []).map { "R\($0.replica) accepted \($0.value.oneLine) in \($0.ballot.words)" }
         return LabFailure(
-            .notDecided, nodes: [replica], section: "rule 4",
+            .notDecided, nodes: [replica], section: "step 1",
             message: """
-                R\(replica) takes \(slot) for decided as \(value.oneLine). No other replica has told it that it \
-                accepted just that in a ballot of R\(replica)'s, and nobody else knows it to be decided. \
-                \(told.isEmpty ? "Nobody has accepted anything there" : told.joined(separator: "; ")).
+                R\(replica) treats \(slot) as decided as \(value.oneLine), but it has received no reply that accepts \
+                this value in a ballot of R\(replica)'s, and no other replica knows of a decision. \
+                \(reported.isEmpty ? "No replica has voted for the slot" : reported.joined(separator: "; ")).
                 """,
             question: """
-                Two of three must have accepted the same value in the same ballot. Which two were that, and what did \
-                the other one answer: what was asked, or what it made of it?
+                Does the replica decide only after an `.accepted` reply to its own ballot? Does it decide the value in \
+                the reply, and not the value that it sent?
                 """)
     }
 
     private func twice(_ slot: Slot, _ value: SlotValue, _ ballot: Ballot, _ vote: Vote) -> LabFailure {
         LabFailure(
-            .slotDecidedTwice, nodes: [vote.replica], section: "rule 3",
+            .slotDecidedTwice, nodes: [vote.replica], section: "step 1",
             message: """
-                \(slot) was decided in ballot \(ballot.words) as \(value.oneLine), and R\(vote.replica) accepts \
-                \(vote.value.oneLine) there in ballot \(vote.ballot.words).
+                \(slot) was decided in ballot \(ballot.words) as \(value.oneLine), but R\(vote.replica) accepted \
+                \(vote.value.oneLine) for it in ballot \(vote.ballot.words).
                 """,
             question: """
-                Any two replicas have one in common with those that decided. What had it accepted, in which ballot, \
-                and did it tell, or keep what it was told? And had the first proposer promised another ballot when it \
-                heard the answer?
+                Do both replicas of an attempt use the vote with the larger ballot? Does a proposer ignore a reply if \
+                it has promised a larger ballot since it sent the request?
                 """)
     }
 }

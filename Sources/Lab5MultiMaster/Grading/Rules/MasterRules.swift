@@ -1,7 +1,7 @@
 import Harness
 import LabKit
 
-/// All rules of the lab: what is told of messages, replicas and clients is held to each.
+/// All the invariants of the lab. Passes each message, replica state and client call to the invariants that need it.
 struct MasterRules {
     /// What is decided.
     private(set) var slots = DecidedSlots()
@@ -9,7 +9,7 @@ struct MasterRules {
     var order = AgreedOrder(replicas: 3)
     /// Which slot comes next.
     private(set) var turns = Turns()
-    /// What those find who read.
+    /// What reads must see.
     var reads = Reads()
     private var attempts = Attempts()
     private var choices = Choices()
@@ -47,7 +47,7 @@ struct MasterRules {
     ) throws(LabFailure) {
         switch reply {
         case .accepted(let value):
-            // Who finishes a hole may hear of its write only now, before its owner has asked anybody.
+            // A replica that finishes a hole may learn its write here, before the owner has sent any request.
             note(value, at: request.slot)
             votes.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
             try slots.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
@@ -56,13 +56,13 @@ struct MasterRules {
         case .refused(let ballot):
             guard ballot <= request.ballot else { return }
             let slip = LabFailure(
-                .needlessRefusal, nodes: [replica], section: "rule 3",
+                .needlessRefusal, nodes: [replica], section: "step 1",
                 message: """
-                    R\(replica) refuses ballot \(request.ballot.words) for \(request.slot), and says that it had \
-                    promised \(ballot.words).
+                    R\(replica) refused ballot \(request.ballot.words) for \(request.slot), but the promise that it \
+                    reported, \(ballot.words), is not larger.
                     """,
                 question:
-                    "A replica refuses only what is below its promise, and who is refused must hear which that is.")
+                    "Does the replica refuse only ballots below its promise? Does the refusal report that promise?")
             slips.append(slip)
         }
     }
@@ -72,20 +72,20 @@ struct MasterRules {
         choices.replica(replica, isAskedAbout: slot, knowing: state)
     }
 
-    /// A replica has answered, and was looked at since.
+    /// Checks the value in a reply, after the replica's state has been inspected.
     mutating func replica(
         _ replica: Int, didChoose reply: AcceptSlot.Reply, for request: AcceptSlot
     ) throws(LabFailure) {
         let known = choices.replica(replica, didAnswerAbout: request.slot)
         guard case .accepted(let value) = reply else { return }
-        // What is decided must stand there, whatever this replica knew.
+        // The decided value is always correct, whatever this replica knew.
         let isDecided = value == slots.value(at: request.slot)
         if let slip = try choices.replica(replica, didAccept: value, request, knowing: isDecided ? nil : known) {
             slips.append(slip)
         }
     }
 
-    /// An answer reaches who asked.
+    /// Records that a reply has reached the proposer.
     mutating func answer(_ reply: AcceptSlot.Reply, to request: AcceptSlot, didArriveFrom replica: Int) {
         guard case .accepted(let value) = reply else { return }
         slots.answer(value, in: request.ballot, of: replica, didArriveAt: request.slot)
@@ -93,16 +93,16 @@ struct MasterRules {
 
     // MARK: - Replicas
 
-    /// A replica tells that a slot is decided, or shows it.
+    /// Checks a replica that announces a decision or reports one through `inspect`.
     mutating func replica(_ replica: Int, takesForDecided value: SlotValue, at slot: Slot) throws(LabFailure) {
         guard try slots.replica(replica, takesForDecided: value, at: slot) else { return }
         try related.slot(slot, isDecidedAs: value)
         while slots.value(at: next(of: slot.column)) != nil { decided.insert(next(of: slot.column)) }
     }
 
-    /// A replica lets others or a client know that a slot is decided. If it has decided that itself, its own vote
-    /// counts from now on, like an answer.
-    /// - Returns: whether that is so, and new.
+    /// Records that a replica has revealed a decision to other replicas or a client. If it made the decision itself,
+    /// its own vote now counts as reported.
+    /// - Returns: whether this is the first report of that vote.
     mutating func replica(_ replica: Int, didTellOf slot: Slot) -> Bool {
         guard let (ballot, value) = slots.decision(at: slot), ballot.proposer == replica + 1,
             votes.vote(of: replica, at: slot) < ballot
@@ -111,18 +111,18 @@ struct MasterRules {
         return true
     }
 
-    /// A replica begins a life.
+    /// Starts a new incarnation of a replica.
     mutating func replicaDidStart(_ replica: Int) { choices.replicaDidStart(replica) }
 
     private func next(of column: Int) -> Slot { Slot(column: column, number: decided[column] + 1) }
 
-    /// Looks at what a replica knows of a slot.
+    /// Checks a replica's state for a slot.
     mutating func look(at replica: Int, _ slot: Slot, _ state: SlotState) throws(LabFailure) {
         try votes.look(at: replica, slot, state)
         if state.isCommitted, let value = state.value { try self.replica(replica, takesForDecided: value, at: slot) }
     }
 
-    /// Looks at what a replica would know, or does, that was created from its disk.
+    /// Checks the state that a replica loads from its disk.
     mutating func lookAtDisk(
         of replica: Int, _ slot: Slot, _ restored: SlotState, isTrial: Bool
     ) throws(LabFailure) {
@@ -132,19 +132,22 @@ struct MasterRules {
     /// How many attempts there were at all slots.
     var attemptCount: Int { attempts.count }
 
-    /// Of which slots a replica has told anything.
+    /// The slots for which a replica has reported anything.
     func slots(of replica: Int) -> [Slot] { votes.slots(of: replica) }
 
-    /// Of how many slots a replica has told anything.
+    /// The number of slots for which a replica has reported anything.
     func slotCount(of replica: Int) -> Int { votes.count(of: replica) }
 
-    /// A replica has applied a slot, and was looked at since.
+    /// Checks an applied slot, after the replica's state has been inspected.
     mutating func replica(_ replica: Int, didApply slot: Slot, _ write: Write?) throws(LabFailure) {
         guard let value = slots.value(at: slot) else {
             throw LabFailure(
-                .notDecided, nodes: [replica], section: "rule 10",
-                message: "R\(replica) applies \(slot), and nobody knows that to be decided.",
-                question: "Only what is decided is applied: what else may still come to stand there?"
+                .notDecided, nodes: [replica], section: "step 2",
+                message: "R\(replica) applied \(slot), but no replica knows that slot to be decided.",
+                question: """
+                    Does the replica apply a slot only when it is decided, and not when it has merely accepted a \
+                    value?
+                    """
             ).citing("5B.6")
         }
         let isDone = value.write.map { order.place(of: $0) != nil } ?? true
@@ -156,18 +159,21 @@ struct MasterRules {
             return try order.replica(replica, didApply: slot, write)
         }
         throw LabFailure(
-            .leftOut, nodes: [replica], section: "rule 12",
+            .leftOut, nodes: [replica], section: "step 2",
             message: """
-                R\(replica) hands over \(write?.oneLine ?? "nothing") at \(slot), where \(value.oneLine) is decided\
-                \(write == nil ? ", and that was never done" : "").
+                R\(replica) applied \(write?.oneLine ?? "nothing") for \(slot), but the decided value is \
+                \(value.oneLine)\(write == nil ? ", whose write has not been applied before" : "").
                 """,
-            question: "A write is left out only if it was done before: is it known by its client and its number?")
+            question: """
+                Does the replica skip a write only if it has already applied the same RequestID? Does it compare both \
+                the client and the sequence number?
+                """)
     }
 
     // MARK: - Clients
 
-    /// The slots for which a write was proposed, with those before them in their columns that nobody has told to be
-    /// decided.
+    /// The slots for which a write was proposed, and the earlier slots of their columns, from the first that is not
+    /// known to be decided.
     func unsure(about write: Write) -> [Slot] {
         (proposed[write.id] ?? []).sorted().flatMap { slot in
             (decided[slot.column]..<max(decided[slot.column], slot.number)).map {
@@ -179,7 +185,7 @@ struct MasterRules {
     /// Where a write was proposed.
     func slots(of write: Write) -> [Slot] { (proposed[write.id] ?? []).sorted() }
 
-    /// A write returns at a replica: its place must be certain.
+    /// Checks that the position of a returning write is certain.
     func check(_ replica: Int, didReturn write: Write) throws(LabFailure) {
         let own = slots(of: write).filter { slots.value(at: $0)?.write?.id == write.id }
         if order.place(of: write) != nil || own.contains(where: decided.contains) { return }
@@ -187,13 +193,14 @@ struct MasterRules {
             (1..<slot.number).map { Slot(column: slot.column, number: $0) }.first { slots.value(at: $0) == nil }
         }
         let fact =
-            open.map { "it is decided at \(own[0]), but \($0), which comes before that, isn't" } ?? "it isn't decided"
+            open.map { "the earlier slot \($0) is not decided, although its own slot \(own[0]) is" }
+            ?? "its slot is not decided"
         throw LabFailure(
-            .returnedTooEarly, nodes: [replica], section: "rule 8",
-            message: "R\(replica) returns from \(write.oneLine), and \(fact).",
+            .returnedTooEarly, nodes: [replica], section: "step 1",
+            message: "R\(replica) returned from \(write.oneLine), but \(fact).",
             question: """
-                What is open may still come to depend on writes that begin only now, and all that follows it in its \
-                column waits for it. When is a write's place certain?
+                Does a write wait until its slot and all earlier slots of that column are decided? An open slot can \
+                still come to depend on later writes, and delays every slot after it.
                 """)
     }
 }

@@ -1,8 +1,7 @@
 import Harness
 import LabKit
 
-/// Of any two slots that are decided, at least one depends on the other (rules 1 and 3). From this all replicas find
-/// the same order.
+/// Of any two decided slots, at least one depends on the other (5B.1). This lets all replicas find the same order.
 struct RelatedSlots {
     private var dependencies: [[Int: Frontier]] = Frontier.columns.map { _ in [:] }
     private var last = Frontier()
@@ -10,7 +9,7 @@ struct RelatedSlots {
     /// A slot is decided.
     mutating func slot(_ slot: Slot, isDecidedAs value: SlotValue) throws(LabFailure) {
         for column in Frontier.columns where column != slot.column {
-            // Those up to here it depends on itself.
+            // The slot itself depends on all slots before this one.
             let first = value.dependencies[column] + 1
             for number in first..<max(first, last[column] + 1) {
                 guard let others = dependencies[column][number], !others.contains(slot) else { continue }
@@ -23,14 +22,14 @@ struct RelatedSlots {
 
     private func unrelated(_ slot: Slot, _ view: Frontier, _ other: Slot, _ others: Frontier) -> LabFailure {
         LabFailure(
-            .unrelatedSlots, section: "rule 3",
+            .unrelatedSlots, section: "step 1",
             message: """
-                \(slot) and \(other) are decided, and neither depends on the other: \(slot) depends on \(view), and \
-                \(other) on \(others). So nobody can tell which comes first.
+                \(slot) and \(other) are decided, but neither depends on the other, so their order is undefined. \
+                \(slot) depends on \(view), and \(other) on \(others).
                 """,
             question: """
-                Two replicas decided each of them, and one replica was in both. It heard of one first: did what it had \
-                seen by then become a part of what the other depends on?
+                Does the receiver of AcceptSlot add its own view to the dependencies? Does the view include every slot \
+                that the replica has recorded, even after a restart?
                 """)
     }
 }

@@ -1,19 +1,19 @@
 import Harness
 import LabKit
 
-/// Whose turn it is (rule 10): of a slot and all heads that it leads to, the one that needs the fewest columns comes
-/// first, and of equals the one of the first column. That follows from what is decided, so a single replica can get it
-/// wrong.
+/// The apply order (5B.17): among a head and all heads that it leads to, the one that needs the fewest columns comes
+/// first, and ties go to the first column. The order follows from the decided values, so it can be checked on one
+/// replica.
 struct Turns {
-    /// What was applied by whoever was first.
+    /// The slots that any replica has applied.
     private var applied = Frontier()
 
     /// The next slot of each column.
     var heads: [Slot] { Frontier.columns.map { Slot(column: $0, number: applied[$0] + 1) } }
 
     /// A replica applies a slot, and none has applied it before.
-    /// - Parameter decided: what is decided for a slot; nil if nobody knows it.
-    /// - Returns: a slip, if it is another slot's turn.
+    /// - Parameter decided: the decided value of a slot, or nil if no replica knows it.
+    /// - Returns: a slip, if another slot is next.
     mutating func replica(
         _ replica: Int, isFirstToApply slot: Slot, decided: (Slot) -> SlotValue?
     ) -> LabFailure? {
@@ -30,14 +30,14 @@ struct Turns {
         guard turn != slot else { return nil }
         let needed = candidates.sorted { $0 < $1 }.map { "\(heads[$0.column]) needs \($0.needs)" }
         return LabFailure(
-            .outOfTurn, nodes: [replica], section: "rule 10",
+            .outOfTurn, nodes: [replica], section: "step 2",
             message: """
-                R\(replica) applies \(slot), and it is \(turn)'s turn. \
-                Of the other columns \(needed.joined(separator: ", ")).
+                R\(replica) applied \(slot), but \(turn) is next. The number of other columns that each head needs: \
+                \(needed.joined(separator: ", ")).
                 """,
             question: """
-                Of a head and all those that it leads to, the one comes first that needs the fewest columns, and of \
-                equals the one of the first column: are those counted that are applied already?
+                Does the replica pick the head that needs the fewest columns, and break ties by the first column? Does \
+                it ignore dependencies that are already applied?
                 """)
     }
 }

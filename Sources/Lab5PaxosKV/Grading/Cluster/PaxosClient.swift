@@ -2,15 +2,15 @@ import Harness
 import KeyValueClients
 import LabKit
 
-/// One client of a Paxos store: it does one thing after the other, and what it asks and hears is recorded.
+/// A client of a Paxos store. It runs one operation at a time, and its requests and results are recorded.
 public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     fileprivate let client: KVClient<Clerk>
     private let clerk: Clerk
-    /// Whether a key has a version whose text passes.
+    /// Whether some version of a key has a value that satisfies the predicate.
     private let hasVersion: (_ key: String, _ passes: (String) -> Bool) -> Bool
-    /// The number of its machine.
+    /// The number of the client's machine.
     public var machineNumber: Int { client.machineNumber }
 
     init(
@@ -22,7 +22,7 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
         self.hasVersion = hasVersion
     }
 
-    /// Asks for a key's value.
+    /// Returns a key's value.
     @discardableResult
     public func get(_ key: String) async throws -> String { try await client.get(key) }
 
@@ -32,7 +32,7 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
         if !hasVersion(key, { $0 == value }) { throw withoutVersion(key, value) }
     }
 
-    /// Adds to a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         try await client.append(key, value)
         if !hasVersion(key, { $0.hasSuffix(value) }) { throw withoutVersion(key, value) }
@@ -41,15 +41,17 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
     private func withoutVersion(_ key: String, _ value: String) -> LabFailure {
         LabFailure(
             .wrongDecision, nodes: [machineNumber],
-            message: "a client was told that its write of '\(value)' to '\(key)' is done, and no version holds it.",
-            question: "Another write has the version that this one was proposed for: where is this one then?")
+            message: "a client's write of '\(value)' to '\(key)' returned, but no version of the key contains it.",
+            question: """
+                When another write wins the version, does the clerk propose its own write again for the next version?
+                """)
     }
 
-    /// A key must have this value.
+    /// Checks that a key has the expected value.
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String, at key: String) async throws { try await client.expect(expected, at: key) }
 
-    /// A version of a key must have this value, or none if it is nil.
+    /// Checks that a version of a key has the expected value, or is unwritten if `expected` is nil.
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String?, at key: String, version: Int) async throws {
         let value = try await clerk.get(key, version: version)
@@ -57,23 +59,23 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
         throw LabFailure(
             .wrongValue, nodes: [machineNumber],
             message: """
-                get of version \(version) of '\(key)' returned \(value.map { "'\($0)'" } ?? "nil"), and \
+                get of version \(version) of '\(key)' returned \(value.map { "'\($0)'" } ?? "nil"), but \
                 \(expected.map { "'\($0)' is chosen there" } ?? "nothing was written there").
                 """,
-            question: "Of which instance did the server return the value, and was that one decided?")
+            question: "Does the server read the instance that the clerk asked for? Does it return only a chosen value?")
     }
 }
 
-/// The clerk that was made last: a client's history needs less of it than a `PaxosClient`.
+/// The most recently created clerk. `PaxosClient` needs methods that `KVClient` does not expose.
 final class LatestClerk<Clerk: PaxosClerk> {
     var clerk: Clerk?
 }
 
 extension PaxosCluster {
-    /// A new client on a machine of its own, with a clerk that knows the servers in an order of its own.
+    /// Creates a client on a new machine. Its clerk receives the servers in a random order.
     public func makeClient() -> PaxosClient<Clerk> { wrap(clients.make()) }
 
-    /// Crashes a client's machine, and starts it again from its disk with a new clerk.
+    /// Crashes a client's machine and restarts it with the same disk and a new clerk.
     public func restart(_ client: PaxosClient<Clerk>) -> PaxosClient<Clerk> { wrap(clients.restart(client.client)) }
 
     private func wrap(_ client: KVClient<Clerk>) -> PaxosClient<Clerk> {

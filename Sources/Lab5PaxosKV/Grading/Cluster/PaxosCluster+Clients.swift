@@ -4,12 +4,12 @@ import LabKit
 // Clients that write and read at random.
 
 extension PaxosCluster {
-    /// Clients write and read a few keys, all at once; what they saw must be linearizable.
+    /// Runs concurrent clients that write and read a few keys. Their history must be linearizable.
     /// - Parameters:
-    ///   - count: how many clients.
-    ///   - operations: how many operations each does.
-    ///   - crashes: whether servers crash meanwhile, one at a time.
-    ///   - partitions: whether the servers are parted meanwhile.
+    ///   - count: the number of clients.
+    ///   - operations: the number of operations per client.
+    ///   - crashes: whether servers crash during the run, one at a time.
+    ///   - partitions: whether the network is partitioned during the run.
     public func useKeys(
         clients count: Int, operations: Int, crashes: Bool = false, partitions: Bool = false
     ) async throws {
@@ -42,10 +42,10 @@ extension PaxosCluster {
         while !isDone.isSet, crashes || partitions {
             let server = random(below: size)
             if crashes { crash(server) }
-            if partitions { part((0..<size).map { _ in random(below: 2) }) }
+            if partitions { partition((0..<size).map { _ in random(below: 2) }) }
             try await pass(Double(5 + random(below: 30)))
             start(server)
-            mend()
+            heal()
             try await pass(Double(5 + random(below: 20)))
         }
     }

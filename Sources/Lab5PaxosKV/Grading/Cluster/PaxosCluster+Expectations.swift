@@ -1,30 +1,33 @@
 import Harness
 import LabKit
 
-// What scenarios expect.
+// Assertions for scenarios.
 
 extension PaxosCluster {
-    /// Waits until something has happened.
+    /// Waits until a condition holds.
     /// - Parameters:
-    ///   - fact: what that is, in words: "S0 asks for its value to be accepted".
-    ///   - roundTrips: how long it may take.
-    /// - Throws: `tooSlow` if it happens late, and `noDecision` if it doesn't happen.
+    ///   - fact: the condition as a clause, such as "S0 sends Accept for its value".
+    ///   - roundTrips: the time limit.
+    /// - Throws: `tooSlow` if the condition holds late, and `noDecision` if it never holds.
     public func until(_ fact: String, within roundTrips: Double = 100, _ hasHappened: () -> Bool) async throws {
         let requirement = enforce(roundTrips: roundTrips)
         if try await wait(roundTrips: roundTrips, until: hasHappened) { return }
         try await awaitOverdue(citing: requirement, until: hasHappened) { kind in
             LabFailure(
                 kind, section: "2.2",
-                message: "in \(roundTrips.formatted()) round trips it didn't happen that \(fact).",
+                message: """
+                    the test waited \(roundTrips.formatted()) round trips for this event, which did not occur: \
+                    \(fact).
+                    """,
                 question: """
-                    Whom has the proposer asked, who has answered, and what does it do next? A majority is enough; \
-                    after a refusal, or silence, it begins again.
+                    Does the proposer send to all acceptors, and continue as soon as a majority has replied? Does it \
+                    start a new attempt after a refusal or a timeout?
                     """)
         }
     }
 
-    /// A proposal must end in time.
-    /// - Returns: the value.
+    /// Waits for a proposal or read to return within a time limit.
+    /// - Returns: the value that the server returned.
     /// - Throws: `tooSlow` or `noDecision`.
     @discardableResult
     public func end(of proposal: Proposal, within roundTrips: Double = 100) async throws -> PaxosValue? {
@@ -35,44 +38,44 @@ extension PaxosCluster {
             LabFailure(
                 kind, nodes: [proposal.server], section: "2.4",
                 message: """
-                    S\(proposal.server) was asked about \(proposal.instance.oneLine), and has not returned after \
-                    \(roundTrips.formatted()) round trips, though a majority answers it. \
+                    S\(proposal.server) has not returned from a proposal or read of \(proposal.instance.oneLine) after \
+                    \(roundTrips.formatted()) round trips, although it can reach a majority. \
                     \(situation(of: proposal.instance))
                     """,
                 question: """
-                    How many acceptors does the proposer wait for, how long for one that is silent, and what does it \
-                    do when it is refused: with which ballot does it go on, and when?
+                    Does the proposer wait only for a majority, and use a timeout for the other acceptors? After a \
+                    refusal, does it retry soon with a larger ballot?
                     """)
         }
         return proposal.value
     }
 
-    /// A proposal must end in time with this value, or with none if it is nil.
+    /// Checks that a proposal or read returns the expected value, which may be nil, within a time limit.
     /// - Throws: `tooSlow`, `noDecision` or `wrongDecision`.
     public func expect(_ proposal: Proposal, _ expected: String?, within roundTrips: Double = 100) async throws {
         let value = try await end(of: proposal, within: roundTrips)?.content
         guard value != expected else { return }
         throw wrongDecision(
             """
-            S\(proposal.server) returned \(value.map { "'\($0)'" } ?? "nothing") for \(proposal.instance.oneLine) \
-            where \(expected.map { "'\($0)'" } ?? "nothing") can be chosen. \(situation(of: proposal.instance))
+            S\(proposal.server) returned \(value.map { "'\($0)'" } ?? "nothing") for \(proposal.instance.oneLine), but \
+            the only correct result is \(expected.map { "'\($0)'" } ?? "nothing"). \(situation(of: proposal.instance))
             """, nodes: [proposal.server])
     }
 
-    /// A scenario has come to another end than it can.
+    /// Creates the failure for an outcome that Paxos does not allow.
     /// - Parameters:
-    ///   - message: what was returned or told, and why that can't be.
-    ///   - nodes: the servers that did it.
+    ///   - message: what was returned or reported, and why that is wrong.
+    ///   - nodes: the servers involved.
     public func wrongDecision(_ message: String, nodes: [Int] = []) -> LabFailure {
         LabFailure(
             .wrongDecision, nodes: nodes, section: "2.2", message: message,
             question: """
-                A proposer may propose what it likes only if a majority, having promised its ballot, has told no vote; \
-                else the value of the vote with the largest ballot.
+                Does the proposer adopt the value of the vote with the largest ballot, and use its own only if a \
+                majority of promises report no vote? Does it return only after a majority has accepted?
                 """)
     }
 
-    /// What all acceptors know of an instance, in words.
+    /// Describes every acceptor's state for an instance.
     public func situation(of instance: Instance) -> String {
         let parts = (0..<size).map { server in
             guard let state = inspect(server, instance) else { return "S\(server) is down" }
@@ -82,20 +85,23 @@ extension PaxosCluster {
         return parts.joined(separator: "; ") + "."
     }
 
-    /// Acceptors must have answered so.
+    /// Checks which acceptors granted a request.
     /// - Parameters:
-    ///   - granted: whether each took part.
-    ///   - expected: whether each should have.
-    /// - Throws: `brokenPromise` if one took part that should have refused, and otherwise `wrongReply`.
+    ///   - granted: whether each acceptor granted it.
+    ///   - expected: whether each acceptor should have granted it.
+    /// - Throws: `brokenPromise` if an acceptor granted a request that it had to refuse, and otherwise `wrongReply`.
     public func expectGrants(_ granted: [Bool], _ expected: [Bool], of instance: Instance) throws {
         guard granted != expected else { return }
         throw LabFailure(
             zip(granted, expected).contains { $0 && !$1 } ? .brokenPromise : .wrongReply, section: "2.2",
             message: """
-                acceptors were asked to take part in a ballot of \(instance.oneLine); they said \(words(granted)), and \
-                it should be \(words(expected)). \(situation(of: instance))
+                the test asked acceptors to grant a ballot for \(instance.oneLine). They replied \(words(granted)), \
+                but the correct replies are \(words(expected)). \(situation(of: instance))
                 """,
-            question: "An acceptor takes part in every ballot that isn't smaller than the largest it has promised.")
+            question: """
+                Does the acceptor grant exactly the ballots that are not below its promise? Does accepting a ballot \
+                also raise the promise?
+                """)
     }
 
     private func words(_ answers: [Bool]) -> String { answers.map { $0 ? "yes" : "no" }.joined(separator: ", ") }

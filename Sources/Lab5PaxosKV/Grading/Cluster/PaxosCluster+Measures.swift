@@ -2,9 +2,9 @@ import Experiments
 import Harness
 import Simulation
 
-// What a Paxos store takes while nothing goes wrong but one server, for `labs compare`. A round trip is 10 ms.
+// The metrics of a Paxos store for `labs compare`. The only fault is one crashed server. A round trip is 10 ms.
 
-/// What is measured, by name.
+/// The names of the metrics.
 private enum Paxos5 {
     static let write = "an append returns"
     static let read = "a get returns"
@@ -24,40 +24,45 @@ private enum Paxos5 {
         reasons: [
             reason(
                 [write], and: [read, requests, bytes, crowd, loss],
-                "More rounds are made than two, or one waits for all servers: ask all at once, and go on with the "
-                    + "first "
-                    + "majority.",
+                """
+                A write uses more than two phases, or waits for all servers. Send to all acceptors at once, and \
+                continue when a majority has replied.
+                """,
                 section: "2.2", file: "Round.swift"),
             reason(
                 [requests], and: [bytes, saved],
-                "More is asked than needed: one Prepare and one Accept to each server, and no attempt at versions "
-                    + "that are "
-                    + "known to be chosen.",
+                """
+                The proposer sends more requests than it needs. Send one Prepare and one Accept to each server, and \
+                skip versions that are known to be chosen.
+                """,
                 section: "2.2", file: "PaxosServer.swift"),
             reason(
                 [crowd],
-                "Proposers keep thwarting each other: after an attempt that failed wait at random, each time longer.",
+                "Proposers keep blocking each other. After a failed attempt, wait for a random time that grows.",
                 section: "2.4", file: "Backoff.swift"),
             reason(
                 [loss], and: [crowd],
-                "A server that is down is waited for: a majority is enough, and a clerk that hears nothing asks "
-                    + "another.",
+                """
+                The solution waits for a server that is down. A majority is enough, and a clerk that gets no reply \
+                should try another server.
+                """,
                 section: "2.2", file: "Round.swift"),
             reason(
                 [read],
-                "A get finishes more than it must: what a majority has accepted in one ballot is chosen, and can "
-                    + "be returned.",
+                """
+                A get proposes a value that is already chosen. If a majority has accepted a value in one ballot, \
+                return it at once.
+                """,
                 section: "2.3", file: "Survey.swift"),
             reason(
                 [saved],
-                "The disk is written more often than needed, or with more than has changed: save once for each answer.",
+                "The server saves too often, or saves more than has changed. Save once per reply.",
                 section: "2.5", file: "DurableState.swift"),
             reason(
                 [bytes],
-                "Messages carry more than one instance and its "
-                    + "value.", section: "2.2", file: "Messages.swift"),
+                "Messages carry more than one instance and its value.", section: "2.2", file: "Messages.swift"),
             reason(
-                [Measured.memory], "More is kept than an acceptor must remember of each instance.", section: "2.5",
+                [Measured.memory], "The server stores more than an acceptor needs for each instance.", section: "2.5",
                 file: "Acceptor.swift"),
         ])
 

@@ -2,11 +2,11 @@ import Harness
 import LabKit
 import LabRPC
 
-// Who reaches whom.
+// Network faults.
 
 extension PaxosCluster {
-    /// Keeps a server's proposer from some acceptors: what it sends them is lost. Its own acceptor may be one of them.
-    /// - Returns: the rules that do it; ending them lets messages through again.
+    /// Drops a proposer's requests to some acceptors, which may include its own.
+    /// - Returns: the message rules. End them to let the requests through again.
     @discardableResult
     public func block(_ proposer: Int, from acceptors: Set<Int>) -> [MessageRule] {
         [
@@ -15,19 +15,19 @@ extension PaxosCluster {
         ]
     }
 
-    /// Parts the servers: those of different sides can't talk. Clients reach all.
-    public func part(_ sides: [Int]) {
+    /// Partitions the servers: only servers with the same number in `sides` can communicate. Clients are not affected.
+    public func partition(_ sides: [Int]) {
         for from in 0..<size {
             for to in 0..<size { world.network.setLink(from: from, to: to, isUp: sides[from] == sides[to]) }
         }
     }
 
-    /// Mends the links between servers.
-    public func mend() {
-        part((0..<size).map { _ in 0 })
+    /// Restores all links between servers.
+    public func heal() {
+        partition((0..<size).map { _ in 0 })
     }
 
-    /// Lets a client talk to some servers only.
+    /// Connects a client to the given servers and disconnects it from all others.
     public func connect(_ client: PaxosClient<Clerk>, to servers: Set<Int>) {
         for server in 0..<size {
             let isUp = servers.contains(server)
@@ -36,8 +36,20 @@ extension PaxosCluster {
         }
     }
 
-    /// Lets a client hear nothing, or again what it is answered.
-    public func setHearing(of client: PaxosClient<Clerk>, isDeaf: Bool) {
-        for server in 0..<size { world.network.setLink(from: server, to: client.machineNumber, isUp: !isDeaf) }
+    /// Drops all replies to a client, or delivers them again.
+    public func setReplies(to client: PaxosClient<Clerk>, areDropped: Bool) {
+        for server in 0..<size { world.network.setLink(from: server, to: client.machineNumber, isUp: !areDropped) }
     }
+
+    /// A deprecated name for `partition(_:)`.
+    @available(*, deprecated, renamed: "partition(_:)")
+    public func part(_ sides: [Int]) { partition(sides) }
+
+    /// A deprecated name for `heal()`.
+    @available(*, deprecated, renamed: "heal()")
+    public func mend() { heal() }
+
+    /// A deprecated name for `setReplies(to:areDropped:)`.
+    @available(*, deprecated, renamed: "setReplies(to:areDropped:)")
+    public func setHearing(of client: PaxosClient<Clerk>, isDeaf: Bool) { setReplies(to: client, areDropped: isDeaf) }
 }

@@ -2,7 +2,7 @@ import Harness
 import LabKit
 import LabRPC
 
-// Whatever a scenario does, every message and the acceptor that it shows something of are held to the rules.
+// Checks the invariants on every message, and on the acceptor that sends it.
 
 extension PaxosCluster: MessageWatcher {
     package func messageDidLeave(_ message: Message) {
@@ -43,7 +43,7 @@ extension PaxosCluster: MessageWatcher {
 
     private func isServer(_ number: Int) -> Bool { (0..<size).contains(number) }
 
-    /// Looks at an acceptor whose answer is leaving, and at what would be left of it if it crashed now.
+    /// Checks an acceptor whose reply is leaving, and the state that it would recover if it crashed now.
     private func look(
         at acceptor: Int, _ instance: Instance, isDiskRead: Bool, _ rules: inout PaxosRules
     ) throws(LabFailure) {
@@ -57,13 +57,13 @@ extension PaxosCluster: MessageWatcher {
         try rules.lookAtDisk(of: acceptor, instance, restored, isTrial: true)
     }
 
-    /// Whether to read a disk: the less often the more is on it, since that is how long it takes.
+    /// Whether to check the disk now. Large disks take longer to load, so they are checked less often.
     private func isTrialDue(_ instances: Int) -> Bool {
         instances <= 12 || trialChoices.chance(4 / Double(instances))
     }
 
-    /// A server has returned a value, or nothing.
-    /// - Parameter earlier: the value that was chosen when it was asked.
+    /// Checks the result of a proposal or read.
+    /// - Parameter earlier: the value that was already chosen when the call began.
     func checkReturned(
         _ value: PaxosValue?, at instance: Instance, by server: Int, chosenBefore earlier: PaxosValue?
     ) throws(LabFailure) {
@@ -72,26 +72,28 @@ extension PaxosCluster: MessageWatcher {
             throw LabFailure(
                 .returnedUnchosen, nodes: [server], section: "2.1",
                 message: """
-                    S\(server) returns '\(value.content)' for \(instance.oneLine), which no majority has told it had \
-                    accepted in one ballot.
+                    S\(server) returned '\(value.content)' for \(instance.oneLine), but no majority has reported \
+                    accepting that value in one ballot.
                     """,
                 question: """
-                    A vote that a reader sees may be that of a single acceptor, and a value of one's own may have \
-                    lost. Is what is returned the value that a majority has accepted in the last ballot, or one from \
-                    before?
+                    Does the server return a value only after a majority has accepted it in one ballot? Does it return \
+                    the value of that ballot, and not its own value or a vote that it saw earlier?
                     """)
         }
         guard let earlier else { return }
         throw LabFailure(
             .missedValue, nodes: [server], section: "2.3",
             message: """
-                S\(server) finds nothing in \(instance.oneLine), but '\(earlier.content)' was chosen before it was \
-                asked.
+                S\(server) found no value in \(instance.oneLine), but '\(earlier.content)' was chosen before the read \
+                began.
                 """,
-            question: "Of how many acceptors must a reader know that they have accepted nothing?")
+            question: """
+                Does a read return nil only when a majority of acceptors report no vote? Does it count only replies to \
+                requests that it sent after it began?
+                """)
     }
 
-    /// Reports slips, and ends the run if any other rule is broken.
+    /// Reports slips, and ends the run if an invariant is violated.
     func check(_ body: (inout PaxosRules) throws(LabFailure) -> Void) {
         do throws(LabFailure) { try body(&rules) } catch { world.fail(error) }
         for slip in rules.takeSlips() { world.violate(slip) }
@@ -99,7 +101,7 @@ extension PaxosCluster: MessageWatcher {
 }
 
 extension PaxosCluster: LifeObserver {
-    /// A server was created from its disk: it must know all that it has told.
+    /// Checks that a restarted server remembers every promise and vote that it has reported.
     package func serverDidStart(_ server: Int, isRestart: Bool) {
         check { (rules) throws(LabFailure) in
             for instance in rules.instances(of: server) {

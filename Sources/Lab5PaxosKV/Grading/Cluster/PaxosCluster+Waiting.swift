@@ -1,10 +1,10 @@
 import Harness
 
 extension PaxosCluster {
-    /// How much longer a test waits for what is late, to tell a slow solution from one that is stuck.
+    /// How much longer a test waits after a deadline, to distinguish a slow solution from a stuck one.
     private static var grace: Duration { .seconds(10) }
 
-    /// Waits until something has happened, without judging.
+    /// Waits until a condition holds, without reporting a failure.
     /// - Returns: whether it happened in time.
     @discardableResult
     package func wait(roundTrips: Double, until hasHappened: () -> Bool) async throws -> Bool {
@@ -17,9 +17,9 @@ extension PaxosCluster {
     }
 
     /// Declares the bound of a wait.
-    /// - Returns: the requirement that a delay breaks; nil for the one that is about this test.
+    /// - Returns: the requirement that a delay violates, or nil for the test's own requirement.
     func enforce(roundTrips: Double) -> String? {
-        // Of the generous bounds the requirement states the shortest.
+        // For the generous bounds, the requirement states only the shortest.
         let requirement = roundTrips >= 100 ? "5A.20" : nil
         world.enforces(min(roundTrips, 100), "round trips", .tooSlow, citing: requirement)
         world.enforces(Self.grace, .noDecision)

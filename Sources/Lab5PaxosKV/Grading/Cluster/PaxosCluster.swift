@@ -5,7 +5,7 @@ import LabRPC
 import RunRecord
 import Simulation
 
-/// Servers of a Paxos store under test, with clients, and proposers that the test plays itself.
+/// The Paxos servers under test, with clients and scripted proposers.
 ///
 /// ```swift
 /// func testADuel() {
@@ -18,25 +18,25 @@ import Simulation
 ///     }
 /// }
 /// ```
-/// Every message is held to the rules of Paxos, and every acceptor that it shows something of.
+/// The invariants of Paxos are checked on every message, and on the acceptor that sends it.
 public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How long a message takes, unless a scenario says otherwise. A round trip is 10 ms, exactly.
+    /// The one-way delay of a message, unless the scenario changes it.
     public var latency: Duration { .milliseconds(5) }
-    /// How long it takes until an answer can be there.
+    /// The time from a request to its reply: exactly 10 ms.
     public var roundTrip: Duration { latency * 2 }
 
-    /// The run: its network, its time, its randomness.
+    /// The simulated network, clock and randomness of the run.
     public let world: World
-    /// The servers: who runs, and their disks.
+    /// The servers and their disks.
     public let servers: ReplicaGroup<Server>
     let clients: KVClients<Clerk>
     let latest = LatestClerk<Clerk>()
     var rules: PaxosRules
     /// Whether any acceptor has promised or accepted anything.
     var isBegun = false
-    /// Decides when a disk is read.
+    /// Decides when a disk is checked.
     var trialChoices: ChoiceStream
 
     private var proposals = 0
@@ -62,56 +62,54 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
         }
         clients.sectionOfOrder = nil
         clients.questionOfValues = """
-            A key holds what its newest version does. Was a write taken for done that has no version (has an older one \
-            the same `RequestID`?), or done in two, or was a version passed over? And did a majority say what was \
-            read, or a server that knows no more than what its own acceptor has accepted?
+            Does each write get exactly one version and a new `RequestID`? Does the clerk skip a version that is not \
+            decided yet? Does a server answer a read from a majority, and not from its own acceptor alone?
             """
         clients.questionOfOrder = """
-            A read may return nothing only if a majority has accepted nothing, and a value only if it is chosen: did a \
-            read return a vote that it hadn't finished, or a write count as done because another had written the same, \
-            or had the same `RequestID`?
+            Does a read return nil only if a majority has accepted nothing? Does it complete a vote before it returns \
+            the value? Does the clerk recognize its own write by a unique `RequestID`, and not by the text?
             """
     }
 
-    /// Single messages, for scenarios that pick them.
+    /// Controls individual messages, so that a scenario can hold, drop or count them.
     public var messages: MessageControl { world.messages }
 
-    /// A number from 0 up to, but not including, `bound`.
+    /// Returns a random number in `0..<bound`.
     public func random(below bound: Int) -> Int { world.random(below: bound) }
 
-    /// The virtual time, which begins with the run.
+    /// The virtual time since the start of the run.
     public var now: VirtualTime { world.now }
 
-    /// Lets virtual time pass, in round trips.
+    /// Sleeps for a number of round trips of virtual time.
     public func pass(_ roundTrips: Double) async throws {
         try await world.sleep(for: roundTrip * roundTrips)
     }
 
     // MARK: - Servers
 
-    /// How many servers there are.
+    /// The number of servers.
     public var size: Int { servers.size }
 
-    /// Crashes a server: what it was doing stops, what it had saved stays. Does nothing if it isn't running.
+    /// Crashes a server, if it is running. Its tasks stop, and its disk is kept.
     public func crash(_ server: Int) { servers.crash(server) }
 
     /// Starts a server from its disk, if it isn't running.
     public func start(_ server: Int) { servers.start(server) }
 
-    /// What a running server's acceptor knows of an instance; nil if it isn't running.
+    /// Returns an acceptor's state for an instance, or nil if its server is down.
     public func inspect(_ server: Int, _ instance: Instance) -> AcceptorState? {
         servers.look(at: server) { $0.inspect(instance) }
     }
 
-    /// How many bytes a server's disk holds.
+    /// Returns the number of bytes on a server's disk.
     public func diskSize(of server: Int) -> Int { servers.disks[server].size(of: \.raftState) }
 
-    /// How many writes are chosen in versions of a key.
+    /// Returns the number of distinct writes that are chosen in the versions of a key.
     public func countWrites(of key: String) -> Int { rules.chosen.writes(of: key).count }
 
     // MARK: - Proposals
 
-    /// A value that nobody else writes.
+    /// Creates a value with a unique request ID.
     public func value(_ content: String) -> PaxosValue {
         proposals += 1
         let value = PaxosValue(id: RequestID(client: 0, sequence: proposals), content: content)
@@ -119,14 +117,14 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
         return value
     }
 
-    /// Has a server propose a value that nobody else writes.
+    /// Asks a server to propose a value with a unique request ID.
     public func propose(_ content: String, at instance: Instance, by server: Int) -> Proposal {
         let value = value(content)
         rules.value(value, isGivenTo: server)
         return begin("propose", content, at: instance, by: server) { try await $0.propose(value, at: instance) }
     }
 
-    /// Has a server read.
+    /// Asks a server to read an instance.
     public func read(_ instance: Instance, by server: Int) -> Proposal {
         begin("read", nil, at: instance, by: server) { try await $0.read(instance) }
     }

@@ -1,21 +1,21 @@
 import LabKit
 import Simulation
 
-/// What a server was asked to propose or to read, and what came of it.
+/// A call of `propose` or `read` on a server, and its result.
 public final class Proposal: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// In which instance.
+    /// The instance of the call.
     public let instance: Instance
-    /// By which server.
+    /// The server that was called.
     public let server: Int
-    /// Whether the server has returned.
+    /// Whether the call has returned.
     public private(set) var isOver = false
-    /// What it has returned.
+    /// The value that the call returned.
     public private(set) var value: PaxosValue?
-    /// When it has.
+    /// The time at which the call returned.
     public private(set) var time = VirtualTime.zero
-    /// By which a record knows it.
+    /// The number of the operation in the run's record.
     var number: Int?
 
     init(at instance: Instance, by server: Int) {

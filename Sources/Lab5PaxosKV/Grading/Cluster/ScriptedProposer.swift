@@ -1,7 +1,7 @@
 import Harness
 import LabKit
 
-/// A proposer that the test plays, with ballots as it likes.
+/// A proposer that the test controls. It can use any ballot.
 public final class ScriptedProposer: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -16,17 +16,17 @@ public final class ScriptedProposer: @unchecked Sendable {
         self.acceptors = acceptors
     }
 
-    /// Asks acceptors to promise, one after the other.
-    /// - Returns: their answers.
-    /// - Throws: `wrongReply` if there is none.
+    /// Sends `Prepare` to acceptors, one after another.
+    /// - Returns: their replies.
+    /// - Throws: `wrongReply` if an acceptor does not reply.
     @discardableResult
     public func prepare(_ ballot: Ballot, _ instance: Instance, at acceptors: [Int]) async throws -> [Promise] {
         try await ask(Prepare(instance: instance, ballot: ballot), at: acceptors)
     }
 
-    /// Asks acceptors to accept, one after the other.
-    /// - Returns: their answers.
-    /// - Throws: `wrongReply` if there is none.
+    /// Sends `Accept` to acceptors, one after another.
+    /// - Returns: their replies.
+    /// - Throws: `wrongReply` if an acceptor does not reply.
     @discardableResult
     public func accept(
         _ value: PaxosValue, in ballot: Ballot, _ instance: Instance, at acceptors: [Int]
@@ -34,14 +34,14 @@ public final class ScriptedProposer: @unchecked Sendable {
         try await ask(Accept(instance: instance, ballot: ballot, value: value), at: acceptors)
     }
 
-    /// Attempts until a value is chosen, each time with all acceptors at once: what a proposer does, at its plainest.
+    /// Runs a minimal proposer until a value is chosen. Each phase asks all acceptors at once.
     /// - Parameters:
-    ///   - value: what to propose.
-    ///   - instance: in which instance.
-    ///   - proposer: whose the ballots are.
-    ///   - isPatient: whether it waits at random after an attempt that failed, each time up to twice as long.
+    ///   - value: the value to propose.
+    ///   - instance: the instance to decide.
+    ///   - proposer: the proposer ID for the ballots.
+    ///   - isPatient: whether to use random exponential backoff after a failed attempt.
     ///   - limit: when to give up.
-    /// - Returns: the chosen value; nil if it has given up.
+    /// - Returns: the chosen value, or nil after giving up.
     @discardableResult
     package func decide(
         _ value: PaxosValue, at instance: Instance, as proposer: Int, isPatient: Bool, within limit: Duration
@@ -80,8 +80,8 @@ public final class ScriptedProposer: @unchecked Sendable {
             guard let reply = await self.acceptors[acceptor].call(request, timeout: Self.patience) else {
                 throw LabFailure(
                     .wrongReply, nodes: [acceptor], section: "2.2",
-                    message: "S\(acceptor) doesn't answer \(oneLine(request)), though it runs and can be reached.",
-                    question: "An acceptor always answers, if only to refuse: does run() serve this request?")
+                    message: "S\(acceptor) did not reply to \(oneLine(request)), although it is running and reachable.",
+                    question: "Does run() serve this request? Does the acceptor always reply, even when it refuses?")
             }
             replies.append(reply)
         }
@@ -90,7 +90,7 @@ public final class ScriptedProposer: @unchecked Sendable {
 }
 
 extension PaxosCluster {
-    /// A proposer that the test plays, on a machine of its own.
+    /// Creates a scripted proposer on a new machine.
     public func makeScript() -> ScriptedProposer {
         let machine = world.addMachine("P\(scripts)", isServer: false)
         scripts += 1

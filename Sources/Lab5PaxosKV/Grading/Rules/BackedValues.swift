@@ -1,9 +1,8 @@
 import Harness
 import LabKit
 
-/// A value is proposed in a ballot only when a majority has promised that ballot, and it is the value of the largest
-/// ballot in which any of them had accepted (Paxos Made Simple, section 2.2, P2c). If none had, it is the
-/// proposer's own.
+/// A proposer sends a value only after a majority has promised the ballot. The value is that of their vote with the
+/// largest ballot, or the proposer's own if they have no vote (Paxos Made Simple, section 2.2, P2c).
 struct BackedValues {
     private struct Attempt: Hashable {
         let proposer: Int
@@ -13,8 +12,7 @@ struct BackedValues {
 
     private let quorum: Int
     private var promises: [Attempt: [Int: Promise]] = [:]
-    /// The values that the test has made, each with the servers that were asked to propose it. What clerks ask for is
-    /// not known here.
+    /// The values that the test created, with the servers that were asked to propose each. Clerks' values are absent.
     private var owners: [PaxosValue: Set<Int>] = [:]
 
     /// - Parameter servers: how many acceptors there are.
@@ -22,7 +20,7 @@ struct BackedValues {
         quorum = servers / 2 + 1
     }
 
-    /// The test has made a value, and asks a server to propose it, or none yet.
+    /// Records a value that the test created, and the server that is to propose it, if any.
     mutating func value(_ value: PaxosValue, isGivenTo server: Int?) {
         owners[value, default: []].formUnion(server.map { [$0] } ?? [])
     }
@@ -51,13 +49,14 @@ struct BackedValues {
         throw LabFailure(
             .unbackedValue, nodes: [server], section: "2.2",
             message: """
-                S\(server) proposes '\(request.value.content)' for \(request.instance.oneLine) in ballot \
-                \(request.ballot.oneLine). Promises of that ballot reached it \
-                \(votes.isEmpty ? "from nobody" : "from \(votes.joined(separator: ", "))"), and a majority is \(quorum).
+                S\(server) proposed '\(request.value.content)' for \(request.instance.oneLine) in ballot \
+                \(request.ballot.oneLine), which its promises do not justify. It received promises for that ballot \
+                \(votes.isEmpty ? "from no acceptor" : "from \(votes.joined(separator: ", "))"), and a majority is \
+                \(quorum).
                 """,
             question: """
-                Which acceptors, each counted once, have promised this very ballot? And which of the votes that they \
-                told decides what may be proposed?
+                Does the proposer count each acceptor once, and only promises for this ballot? Does it propose the \
+                value of the reported vote with the largest ballot?
                 """
         ).citing(all.count < quorum ? "5A.4" : nil)
     }
@@ -66,21 +65,20 @@ struct BackedValues {
         LabFailure(
             .borrowedValue, nodes: [server], section: "2.2",
             message: """
-                S\(server) proposes '\(request.value.content)' for \(request.instance.oneLine) in ballot \
-                \(request.ballot.oneLine). Nobody has asked it to propose that, and no acceptor that promised this \
-                ballot told a vote for it.
+                S\(server) proposed '\(request.value.content)' for \(request.instance.oneLine) in ballot \
+                \(request.ballot.oneLine). It was not asked to propose that value, and no promise for this ballot \
+                reported a vote for it.
                 """,
             question: """
-                Where has it heard of that value: in an earlier attempt, or from an acceptor that refused? Only what \
-                is told with the promises of this very ballot counts; else it proposes its own value, and a read \
-                proposes none.
+                Did the proposer keep this value from an earlier attempt, or take it from a refusal? If no promise \
+                reports a vote, does it propose its own value, or nothing for a read?
                 """)
     }
 
-    /// Whether a majority has promised that had accepted nothing: then a proposer's own value will do.
+    /// Whether a majority of promises report no vote, so that the proposer may use its own value.
     private func isFree(_ votes: [Vote?]) -> Bool { votes.count { $0 == nil } >= quorum }
 
-    /// Whether these votes hold those of a majority of which the value follows.
+    /// Whether some majority of these promises justifies the value.
     private func isBacked(_ value: PaxosValue, by votes: [Vote?]) -> Bool {
         votes.contains { vote in
             guard let vote, vote.value == value else { return false }

@@ -18,22 +18,20 @@ struct BallotRules {
                 '\(first.content)' and '\(request.value.content)'.
                 """,
             question: """
-                Nobody can tell votes of one ballot apart. When may a proposer use a ballot again, and what must be on \
-                its disk before it uses one, so that it knows after a crash?
+                Does the proposer use a new ballot for every attempt? Does it save the ballot number before it uses \
+                the ballot, and load it after a crash?
                 """)
     }
 
-    /// A server uses a ballot. If a wrong one does harm, two values are proposed in it.
+    /// Checks a ballot's form. A malformed ballot that does harm also fails as two values in one ballot.
     func slip(in ballot: Ballot, of instance: Instance, from server: Int) -> LabFailure? {
         if ballot.number >= 1, ballot.proposer == server + 1 { return nil }
         return LabFailure(
             .wrongBallot, nodes: [server], section: "2.2",
             message: """
-                S\(server) uses ballot \(ballot.oneLine) for \(instance.oneLine). Its ballots have numbers from 1, and \
-                \(server + 1) as their proposer.
+                S\(server) used ballot \(ballot.oneLine) for \(instance.oneLine). Its ballots must have a number of at \
+                least 1, and \(server + 1) as their proposer.
                 """,
-            question: """
-                Two proposers must never have the same ballot, and no ballot may pass for none: who guarantees both?
-                """)
+            question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?")
     }
 }

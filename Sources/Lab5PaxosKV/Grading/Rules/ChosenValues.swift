@@ -1,10 +1,11 @@
 import Harness
 import LabKit
 
-/// Only a single value is chosen in an instance, and a write has only one (Paxos Made Simple, section 2.1).
+/// At most one value is chosen in an instance, and a write is chosen in at most one instance (Paxos Made Simple,
+/// section 2.1).
 ///
-/// A value is chosen when a majority of acceptors has accepted it in the same ballot. What counts is what they have
-/// told: in an answer to Accept, or as their vote in a promise.
+/// A value is chosen when a majority of acceptors has accepted it in the same ballot. Only reported votes count: those
+/// in a reply to `Accept` or in a promise.
 struct ChosenValues {
     private struct Proposal: Hashable {
         let instance: Instance
@@ -36,7 +37,7 @@ struct ChosenValues {
         chosen.contains { instance, vote in instance.key == key && passes(vote.value.content) }
     }
 
-    /// An acceptor has told that it accepted something.
+    /// Records a vote that an acceptor has reported.
     mutating func acceptor(_ acceptor: Int, didAccept vote: Vote, at instance: Instance) throws(LabFailure) {
         let proposal = Proposal(instance: instance, vote: vote)
         voters[proposal, default: []].insert(acceptor)
@@ -58,8 +59,8 @@ struct ChosenValues {
                 ballot \(first.ballot.oneLine), and '\(second.value.content)' in ballot \(second.ballot.oneLine).
                 """,
             question: """
-                Any two majorities have an acceptor in common. What must it have promised, and have told the second \
-                proposer, before that proposed anything?
+                Does an acceptor refuse every ballot below its promise, and report its vote in every promise? Does the \
+                proposer adopt the vote with the largest ballot?
                 """)
     }
 
@@ -70,17 +71,17 @@ struct ChosenValues {
         return LabFailure(
             .writtenTwice, nodes: nodes,
             message: """
-                one write, of '\(value.content)' by request \(value.id.sequence) of its client, is chosen in \
-                \(other.oneLine) and in \(instance.oneLine).
+                the write of '\(value.content)' (request \(value.id.sequence) of its client) is chosen in both \
+                \(other.oneLine) and \(instance.oneLine).
                 """,
             question: isOneKey
                 ? """
-                A clerk that hears nothing asks again. For which version, and what must it know of that version before \
-                it goes on to the next one?
+                After a timeout, does the clerk retry the same version? Does it move to the next version only when it \
+                knows that another write won this one?
                 """
                 : """
-                No two writes have the same RequestID, of whatever keys they are: what does the clerk count? (If \
-                nobody has written there: does an acceptor take one instance for another?)
+                Does every write get a new RequestID, even for a different key? Does the acceptor keep the state of \
+                different instances apart?
                 """)
     }
 }

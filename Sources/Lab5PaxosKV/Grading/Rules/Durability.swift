@@ -1,18 +1,18 @@
 import Harness
 import LabKit
 
-/// What an acceptor has told is on its disk: it holds after a crash (Paxos Made Simple, section 2.5).
+/// Every promise and vote that an acceptor has reported survives a crash (Paxos Made Simple, section 2.5).
 struct Durability {
-    private var told: [Int: [Instance: AcceptorState]] = [:]
+    private var reported: [Int: [Instance: AcceptorState]] = [:]
 
-    /// An acceptor's promise leaves it. Granted or not, it tells a vote, and a reader relies on that.
+    /// Records a reply to `Prepare`. Even a refusal reports a vote, and a reader relies on it.
     mutating func acceptor(_ acceptor: Int, didPromise promise: Promise) {
         if let vote = promise.vote { self.acceptor(acceptor, didAccept: vote, at: promise.instance) }
         guard promise.isGranted, promise.ballot > .zero else { return }
         raise(acceptor, promise.instance) { $0.promised = max($0.promised, promise.ballot) }
     }
 
-    /// An acceptor tells that it has accepted.
+    /// Records a vote that an acceptor has reported.
     mutating func acceptor(_ acceptor: Int, didAccept vote: Vote, at instance: Instance) {
         raise(acceptor, instance) {
             $0.promised = max($0.promised, vote.ballot)
@@ -21,46 +21,46 @@ struct Durability {
     }
 
     private mutating func raise(_ acceptor: Int, _ instance: Instance, _ body: (inout AcceptorState) -> Void) {
-        body(&told[acceptor, default: [:]][instance, default: AcceptorState()])
+        body(&reported[acceptor, default: [:]][instance, default: AcceptorState()])
     }
 
-    /// Whether a promise tells of a vote that its acceptor has told nobody of yet.
+    /// Whether a promise reports a vote for the first time.
     func isNews(_ promise: Promise, of acceptor: Int) -> Bool {
-        promise.vote.map { $0.ballot > told[acceptor]?[promise.instance]?.vote?.ballot ?? .zero } ?? false
+        promise.vote.map { $0.ballot > reported[acceptor]?[promise.instance]?.vote?.ballot ?? .zero } ?? false
     }
 
-    /// The instances of which an acceptor has told anything.
-    func instances(of acceptor: Int) -> [Instance] { (told[acceptor] ?? [:]).keys.sorted() }
+    /// The instances for which an acceptor has reported anything.
+    func instances(of acceptor: Int) -> [Instance] { (reported[acceptor] ?? [:]).keys.sorted() }
 
-    /// Of how many instances an acceptor has told anything.
-    func instanceCount(of acceptor: Int) -> Int { told[acceptor]?.count ?? 0 }
+    /// The number of instances for which an acceptor has reported anything.
+    func instanceCount(of acceptor: Int) -> Int { reported[acceptor]?.count ?? 0 }
 
-    /// Compares what a server knows that was created from a disk with what it has told.
-    /// - Parameter isTrial: whether the crash is only imagined.
+    /// Compares the state that a server loaded from disk with what it has reported.
+    /// - Parameter isTrial: whether the server was created only for this check, without a crash.
     func check(
         _ acceptor: Int, _ instance: Instance, restored: AcceptorState, isTrial: Bool
     ) throws(LabFailure) {
-        guard let told = told[acceptor]?[instance] else { return }
-        let (vote, found) = (told.vote?.ballot ?? .zero, restored.vote?.ballot ?? .zero)
+        guard let reported = reported[acceptor]?[instance] else { return }
+        let (vote, found) = (reported.vote?.ballot ?? .zero, restored.vote?.ballot ?? .zero)
         let (deed, rest): (String, String)
-        if restored.promised < told.promised {
-            deed = "promised \(told.promised.oneLine)"
-            rest = restored.promised == .zero ? "of no promise" : "only of a promise of \(restored.promised.oneLine)"
+        if restored.promised < reported.promised {
+            deed = "promised \(reported.promised.oneLine)"
+            rest = restored.promised == .zero ? "no promise" : "only a promise of \(restored.promised.oneLine)"
         } else if found < vote {
             deed = "accepted in ballot \(vote.oneLine)"
-            rest = restored.vote == nil ? "of no vote" : "only of a vote of ballot \(found.oneLine)"
+            rest = restored.vote == nil ? "no vote" : "only a vote in ballot \(found.oneLine)"
         } else {
             return
         }
         throw LabFailure(
             .notDurable, nodes: [acceptor], section: "2.5",
             message: """
-                S\(acceptor) told that it had \(deed), for \(instance.oneLine). Created from its disk \
-                \(isTrial ? "right now" : "after a crash"), it knows \(rest) when init is done.
+                S\(acceptor) reported that it had \(deed) for \(instance.oneLine). A server created from its disk \
+                \(isTrial ? "right now" : "after a crash") has \(rest) when init returns.
                 """,
             question: """
-                What must be on disk (node.disk.save) before a promise or an answer to Accept leaves? And does init \
-                load it, not only run()? (If it does: what has taken that away again?)
+                Does the server call node.disk.save before it replies to Prepare or Accept? Is the state loaded in \
+                init, and not in run()? Can a later save overwrite it with older state?
                 """)
     }
 }

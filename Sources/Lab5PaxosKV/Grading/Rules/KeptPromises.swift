@@ -1,72 +1,74 @@
 import Harness
 import LabKit
 
-/// An acceptor keeps its promises (Paxos Made Simple, section 2.2, P1a), and tells what it has accepted.
+/// An acceptor keeps its promises and reports its votes (Paxos Made Simple, section 2.2, P1a).
 ///
-/// Answers may leave in another order than that in which the acceptor did what they tell. So it is not their order that
-/// counts: who promises ballot b and tells a vote of ballot w accepts nothing between w and b, neither before nor
-/// after.
+/// Replies may leave out of order, so the check ignores their order: an acceptor that promises ballot b and reports a
+/// vote in ballot w never accepts a ballot between w and b, either before or afterwards.
 struct KeptPromises {
     private struct Place: Hashable {
         let acceptor: Int
         let instance: Instance
     }
 
-    private struct Told {
-        /// Ballots that were promised, and the ballot of the vote that was told with each.
+    private struct Reported {
+        /// The promised ballots, each with the ballot of the vote that it reported.
         var promises: [(ballot: Ballot, vote: Ballot)] = []
         var accepted: [Ballot] = []
         var state = AcceptorState()
     }
 
-    private var told: [Place: Told] = [:]
+    private var reported: [Place: Reported] = [:]
 
-    /// An acceptor's promise leaves it.
+    /// Checks a promise that is leaving an acceptor.
     mutating func acceptor(_ acceptor: Int, didPromise promise: Promise) throws(LabFailure) {
         guard promise.isGranted, promise.ballot > .zero else { return }
         let place = Place(acceptor: acceptor, instance: promise.instance)
         let vote = promise.vote?.ballot ?? .zero
-        if let between = told[place]?.accepted.first(where: { $0 > vote && $0 < promise.ballot }) {
+        if let between = reported[place]?.accepted.first(where: { $0 > vote && $0 < promise.ballot }) {
             throw broken(place, promise.ballot, promise.vote?.ballot, accepted: between)
         }
-        told[place, default: Told()].promises.append((promise.ballot, vote))
+        reported[place, default: Reported()].promises.append((promise.ballot, vote))
     }
 
-    /// An acceptor tells that it has accepted.
+    /// Checks a reply to `Accept`.
     mutating func acceptor(_ acceptor: Int, didAnswer reply: Accepted) throws(LabFailure) {
         guard reply.isGranted else { return }
         let place = Place(acceptor: acceptor, instance: reply.instance)
-        let promise = told[place]?.promises.first { reply.ballot > $0.vote && reply.ballot < $0.ballot }
+        let promise = reported[place]?.promises.first { reply.ballot > $0.vote && reply.ballot < $0.ballot }
         if let promise {
             throw broken(place, promise.ballot, promise.vote == .zero ? nil : promise.vote, accepted: reply.ballot)
                 .citing("5A.2")
         }
-        told[place, default: Told()].accepted.append(reply.ballot)
+        reported[place, default: Reported()].accepted.append(reply.ballot)
     }
 
-    /// Looks at an acceptor, between two steps.
+    /// Checks an acceptor's state between two steps.
     mutating func look(at acceptor: Int, _ instance: Instance, _ state: AcceptorState) throws(LabFailure) {
         let place = Place(acceptor: acceptor, instance: instance)
-        let before = told[place]?.state ?? AcceptorState()
-        told[place, default: Told()].state = state
+        let before = reported[place]?.state ?? AcceptorState()
+        reported[place, default: Reported()].state = state
         let (old, new) = (before.vote?.ballot ?? .zero, state.vote?.ballot ?? .zero)
         let fact: String
         if state.promised < before.promised {
-            fact = "had promised \(before.promised.oneLine), and now only \(state.promised.oneLine)"
+            fact = "had promised \(before.promised.oneLine), but its promise is now only \(state.promised.oneLine)"
         } else if new < old {
             fact =
-                "had accepted in ballot \(old.oneLine), and now \(state.vote == nil ? "nothing" : "in \(new.oneLine)")"
+                """
+                had accepted ballot \(old.oneLine), but its vote is now \
+                \(state.vote == nil ? "gone" : "in \(new.oneLine)")
+                """
         } else if new > state.promised {
-            fact = "has accepted in ballot \(new.oneLine), and promised only \(state.promised.oneLine)"
+            fact = "has accepted ballot \(new.oneLine), but its promise is only \(state.promised.oneLine)"
         } else {
             return
         }
         throw LabFailure(
             .brokenPromise, nodes: [acceptor], section: "2.2",
-            message: "S\(acceptor) \(fact), in \(instance.oneLine).",
+            message: "for \(instance.oneLine), S\(acceptor) \(fact).",
             question: """
-                An acceptor only moves on: which of its two rules lowers what it has promised or accepted, or doesn't \
-                raise what it must raise? To accept a ballot is to promise it, too.
+                Can Prepare or Accept lower the acceptor's promise or replace its vote with an older one? Does \
+                accepting a ballot also raise the promise?
                 """
         ).citing(new > state.promised ? "5A.2" : nil)
     }
@@ -76,18 +78,18 @@ struct KeptPromises {
     func checkAnswer(
         _ acceptor: Int, _ ballot: Ballot, _ isGranted: Bool, _ promised: Ballot, _ instance: Instance
     ) throws(LabFailure) -> LabFailure? {
-        // It doesn't matter what an acceptor says to who only asks.
+        // A query may be granted or refused.
         if isGranted ? promised <= ballot : promised > ballot || ballot == .zero { return nil }
-        let deed = isGranted ? "takes part in" : "refuses"
+        let deed = isGranted ? "granted" : "refused"
         let failure = LabFailure(
             isGranted ? .brokenPromise : .impreciseReply, nodes: [acceptor], section: "2.2",
             message: """
-                S\(acceptor) \(deed) ballot \(ballot.oneLine) in \(instance.oneLine), and says that it had promised \
-                \(promised.oneLine).
+                S\(acceptor) \(deed) ballot \(ballot.oneLine) for \(instance.oneLine), but reported that its promise \
+                was \(promised.oneLine).
                 """,
             question: """
-                An acceptor takes part in a ballot unless it has promised a larger one, and a proposer that is refused \
-                must hear which.
+                Does the acceptor refuse a ballot exactly when it has promised a larger one? Does a refusal report \
+                that larger ballot?
                 """)
         if isGranted { throw failure }
         return failure
@@ -97,13 +99,12 @@ struct KeptPromises {
         LabFailure(
             .brokenPromise, nodes: [place.acceptor], section: "2.2",
             message: """
-                S\(place.acceptor) promised ballot \(promised.oneLine) in \(place.instance.oneLine) and told \
-                \(vote.map { "its vote of ballot \($0.oneLine)" } ?? "no vote"), but it accepted in ballot \
-                \(accepted.oneLine), which is between.
+                S\(place.acceptor) promised ballot \(promised.oneLine) for \(place.instance.oneLine) and reported \
+                \(vote.map { "a vote in ballot \($0.oneLine)" } ?? "no vote"), but it also accepted ballot \
+                \(accepted.oneLine), which that promise rules out.
                 """,
             question: """
-                Who has promised a ballot accepts in no smaller one any more, and what it has accepted it tells with \
-                the promise: which of the two went wrong?
+                Does the acceptor refuse an Accept below its promise? Does every promise report the latest vote?
                 """)
     }
 }

@@ -12,6 +12,6 @@ extension Instance: OneLineConvertible {
 }
 
 extension PaxosValue: OneLineConvertible {
-    /// What is written.
+    /// The text of the value.
     public var oneLine: String { Harness.oneLine(content) }
 }

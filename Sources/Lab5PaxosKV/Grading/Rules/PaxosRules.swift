@@ -1,7 +1,7 @@
 import Harness
 import LabKit
 
-/// All rules of Paxos: what is told of messages and acceptors is held to each.
+/// All the invariants of Paxos. Passes each message and each acceptor state to the invariants that need it.
 struct PaxosRules {
     /// What is chosen.
     private(set) var chosen: ChosenValues
@@ -28,12 +28,12 @@ struct PaxosRules {
         if let slip { slips.append(slip) }
     }
 
-    /// A server asks for promises, or only asks.
+    /// Checks a server's `Prepare`.
     mutating func server(_ server: Int, didAsk request: Prepare) {
         if request.ballot != .zero { note(ballots.slip(in: request.ballot, of: request.instance, from: server)) }
     }
 
-    /// A server asks for a value to be accepted, or the test does, which plays proposers that have other ballots.
+    /// Checks an `Accept` from a server or from a scripted proposer, which may use any ballot.
     mutating func machine(_ machine: Int, isServer: Bool, didAsk request: Accept) throws(LabFailure) {
         try ballots.check(request)
         guard isServer else { return }
@@ -62,30 +62,30 @@ struct PaxosRules {
         try chosen.acceptor(acceptor, didAccept: vote, at: request.instance)
     }
 
-    /// The test has made a value, and asks a server to propose it, or none yet.
+    /// Records a value that the test created, and the server that is to propose it, if any.
     mutating func value(_ value: PaxosValue, isGivenTo server: Int?) { values.value(value, isGivenTo: server) }
 
-    /// A promise reaches who asked for it.
+    /// Records that a promise has reached its proposer.
     mutating func promise(_ promise: Promise, of acceptor: Int, didReach proposer: Int) {
         values.promise(promise, of: acceptor, didReach: proposer)
     }
 
-    /// Looks at an acceptor.
+    /// Checks an acceptor's state.
     mutating func look(at acceptor: Int, _ instance: Instance, _ state: AcceptorState) throws(LabFailure) {
         try promises.look(at: acceptor, instance, state)
     }
 
-    /// Looks at what a server would know if it were created from its disk.
+    /// Checks the state that a server would load from its disk.
     func lookAtDisk(
         of acceptor: Int, _ instance: Instance, _ restored: AcceptorState, isTrial: Bool
     ) throws(LabFailure) {
         try durability.check(acceptor, instance, restored: restored, isTrial: isTrial)
     }
 
-    /// The instances of which an acceptor has told anything.
+    /// The instances for which an acceptor has reported anything.
     func instances(of acceptor: Int) -> [Instance] { durability.instances(of: acceptor) }
 
-    /// Of how many instances an acceptor has told anything.
+    /// The number of instances for which an acceptor has reported anything.
     func instanceCount(of acceptor: Int) -> Int { durability.instanceCount(of: acceptor) }
 
     private func checkEcho(_ acceptor: Int, _ from: Int, _ isSameAttempt: Bool) throws(LabFailure) {
@@ -93,12 +93,9 @@ struct PaxosRules {
         throw LabFailure(
             .wrongReply, nodes: [acceptor], section: "2.2",
             message: """
-                S\(acceptor) answers \
-                \(isSameAttempt ? "as S\(from)" : "for another instance or ballot than it was asked for").
+                S\(acceptor) replied \
+                \(isSameAttempt ? "as S\(from)" : "with a different instance or ballot from the request's").
                 """,
-            question: """
-                A proposer recognises answers that come late or twice by instance, ballot and acceptor: are all three \
-                those of the request and of this server?
-                """)
+            question: "Does the reply repeat the request's instance and ballot? Is `from` this server's index?")
     }
 }

@@ -1,22 +1,17 @@
 import Lab2Raft
 import LabKit
 
-/// A server of a key/value store that answers gets in every mode. Writes work already, if your Raft does; the hand-out
-/// of Lab 6 is the guide to the rest.
+/// A key/value server that answers gets in every mode. Writes already work if your Raft does.
 ///
-/// All modes are alike: find out up to which index the log must be executed, wait until it is, and read. They differ in
-/// how they find that index: `index(for:)`.
+/// Every mode has the same three stages: find the read index, wait until the log is executed up to it, and read. The
+/// modes differ only in how `index(for:)` finds the index.
 ///
-/// What Raft must know for that goes into your own Raft, best into new files beside it, so that Lab 2 stays as it is:
-///
-///     Labs/Lab2Raft/Raft+ReadIndex.swift     6A: extension Raft { public func readIndex() async -> Int? { … } }
-///     Labs/Lab2Raft/Raft+Lease.swift         6B: extension Raft { public func leasedIndex() -> Int? { … } }
-///     Labs/Lab2Raft/Raft+Transfer.swift      6B: extension Raft { public func transferLeadership(to peer: Int) async {
-///     … } }
+/// You also extend your own Raft, preferably in new files in Labs/Lab2Raft. Sources/Lab6Reads/HANDOUT.md#the-interface
+/// suggests the files and their methods.
 public actor ReadServer: ReadPeer {
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
-    /// The Raft server inside.
+    /// This server's Raft instance.
     public nonisolated let raft: Raft
     private let peers: [Peer]
     private let me: Int
@@ -26,7 +21,7 @@ public actor ReadServer: ReadPeer {
     private var store = Store()
     private var execution = Execution()
 
-    /// Creates a server, new or restarted: what it had saved comes back from Raft.
+    /// Creates a new or restarted server. Raft restores the state by delivering its log again.
     public init(node: Node, peers: [Peer], me: Int, clockError: Double) {
         self.node = node
         self.peers = peers
@@ -37,7 +32,7 @@ public actor ReadServer: ReadPeer {
         raft = Raft(node: node, peers: peers, me: me, apply: { inbox.yield($0) })
     }
 
-    /// The server's life: runs Raft, executes what it commits, and answers clerks and followers.
+    /// Runs Raft, executes the committed entries, and serves clerks and followers.
     public func run() async throws {
         node.serve(WriteRequest.self) { await self.answer($0) }
         node.serve(ReadRequest.self) { await self.answer($0) }
@@ -50,18 +45,18 @@ public actor ReadServer: ReadPeer {
         }
     }
 
-    /// How far this server has executed the log.
+    /// The index of the last entry that this server has executed.
     public var lastApplied: Int { execution.index }
 
-    // 6B: transferLeadership(to:), which the tests call. Let Raft do it, in a task of its own, and take no commands
-    // meanwhile.
+    // 6B: add `transferLeadership(to:)`, which the tests call. Run Raft's transfer in a separate task, and refuse new
+    // commands until it ends. See Sources/Lab6Reads/HANDOUT.md#step-8-transfer-leadership.
 
     // MARK: - The log
 
     private func execute() async {
         for await message in committed {
             guard case .command(let index, _, let bytes) = message else { continue }
-            // An empty entry changes nothing. You may want some.
+            // An empty entry changes nothing, so reads can use one.
             if !bytes.isEmpty, let write = try? WireDecoder().decode(Store.Write.self, from: bytes) {
                 store.execute(write)
             }
@@ -73,13 +68,13 @@ public actor ReadServer: ReadPeer {
         for await _ in execution.turn(at: index) {}
     }
 
-    /// Puts an entry into the log.
-    /// - Returns: its index when it is executed; nil if this server doesn't lead, or another entry has taken its place.
+    /// Appends an entry to the log and waits until it is executed.
+    /// - Returns: its index, or nil if this server is not the leader or another entry has replaced it.
     private func commit(_ command: [UInt8]) async -> Int? {
         let submission = await raft.start(command)
         guard submission.isLeader else { return nil }
         await waitUntilExecuted(upTo: submission.index)
-        // An entry's index and term name it (section 5.3): a newer leader may have put another one there.
+        // The index and term identify an entry (section 5.3). A newer leader may have overwritten this index.
         return await raft.logTerm(at: submission.index) == submission.term ? submission.index : nil
     }
 
@@ -97,22 +92,23 @@ public actor ReadServer: ReadPeer {
         return ReadRequest.Reply(value: store[request.key], term: term)
     }
 
-    /// Up to which index the log must be executed before a get that has just come in is answered.
-    /// - Returns: nil if this server can't find out.
+    /// Finds the read index: how far the log must be executed before a get that has just arrived is answered.
+    /// - Returns: nil if this server cannot determine it.
     private func index(for mode: ReadMode) async -> Int? {
         node.log("begin here (Lab 6A): index(for:) finds no index yet")
         switch mode {
         case .log:
-            // 6A: an entry of its own, even an empty one, stands after all that was committed before.
+            // 6A, step 1: a new entry, even an empty one, follows every entry that was committed before.
             return nil
         case .readIndex, .clientDriven:
-            // 6A: what is committed, if this server leads. Who finds out whether it does: Raft, or the client?
+            // 6A, steps 2 and 4: use the leader's commit index. Raft confirms the leadership in the first mode, and the
+            // client in the second.
             return nil
         case .followerReadIndex:
-            // 6A: ask the leader, with an IndexRequest.
+            // 6A, step 3: ask the leader with an `IndexRequest`.
             return nil
         case .lease, .followerLease:
-            // 6B
+            // 6B, step 7: use the lease if it is valid, and fall back to ReadIndex if not.
             return nil
         }
     }

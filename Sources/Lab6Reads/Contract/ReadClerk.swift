@@ -1,4 +1,4 @@
-/// Lab 6's other half: a client's way to the store, which reads in the mode that it is told.
+/// The client library of Lab 6. The caller chooses the mode of each get.
 ///
 /// ```swift
 /// public actor Clerk: ReadClerk {
@@ -13,15 +13,15 @@ public protocol ReadClerk: KeyValueOperations {
     /// Creates a clerk.
     /// - Parameters:
     ///   - node: the client's machine.
-    ///   - servers: all servers, the nearest first: that one is asked when any server may answer.
+    ///   - servers: all servers, nearest first. Modes in which any server may answer use the nearest.
     init(node: Node, servers: [Peer])
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if the key was never written.
     /// - Throws: `CancellationError` when the client's machine crashes.
     func get(_ key: String, by mode: ReadMode) async throws -> String
 }
 
 extension ReadClerk {
-    /// The value of a key, read through the log.
+    /// Returns the value of a key, read through the log.
     public func get(_ key: String) async throws -> String { try await get(key, by: .log) }
 }

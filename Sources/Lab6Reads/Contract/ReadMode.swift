@@ -1,16 +1,15 @@
-/// How a get is answered: what makes it certain that the answer is not from the past.
+/// How a get is answered, and how the server makes sure that the answer is not stale.
 public enum ReadMode: String, Codable, Sendable, CaseIterable {
-    /// 6A: the leader puts an entry into the log for it, and answers when that is executed.
+    /// 6A: the leader appends an entry for the get, and answers when that entry is executed.
     case log
-    /// 6A: the leader asks a majority whether it still leads.
+    /// 6A: the leader confirms its leadership with a majority.
     case readIndex
-    /// 6A: any server is asked. It learns from the leader how far it must have executed the log, and the leader asks a
-    /// majority.
+    /// 6A: any server answers. It gets the read index from the leader, which confirms its leadership with a majority.
     case followerReadIndex
-    /// 6A: the client asks the leader for the value and, at the same time, enough others which term they are in.
+    /// 6A: the client asks the leader for the value, and at the same time asks enough other servers for their terms.
     case clientDriven
-    /// 6B: the leader has a lease, and asks nobody.
+    /// 6B: the leader answers by its lease, without contacting other servers.
     case lease
-    /// 6B: any server is asked, and the leader has a lease.
+    /// 6B: any server answers. It gets the read index from the leader, which relies on its lease.
     case followerLease
 }

@@ -1,6 +1,5 @@
-/// Lab 6's contract: one server of a key/value store, with a Raft server inside, that answers gets in every `ReadMode`.
-/// The harness creates and crashes these, and clerks call them; the messages between them are the solution's own
-/// affair.
+/// The server of Lab 6: a key/value server on Raft that answers gets in every `ReadMode`. The tests create and crash
+/// servers. Clerks reach them through messages that the solution defines.
 ///
 /// ```swift
 /// public actor ReadServer: ReadPeer {
@@ -13,25 +12,24 @@
 /// }
 /// ```
 public protocol ReadPeer: RaftService {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a new or restarted server. Its saved state is on `node.disk`.
     /// - Parameters:
-    ///   - node: the machine it runs on.
-    ///   - peers: all servers of the cluster, in the same order everywhere; `peers[me]` is this one.
-    ///   - me: this server's place among the peers.
-    ///   - clockError: by how much the clock of any server may be too fast or too slow: 0.05 is 5 %. Leases must hold
-    ///     as long as no clock is worse (Lab 6B).
+    ///   - node: the machine that the server runs on.
+    ///   - peers: all servers, in the same order on each. `peers[me]` is this server.
+    ///   - me: this server's index in `peers`.
+    ///   - clockError: how much too fast or too slow any server's clock may run; 0.05 means 5%. Leases must be safe as
+    ///     long as no clock is worse (Lab 6B).
     init(node: Node, peers: [Peer], me: Int, clockError: Double)
 
-    /// The index of the last entry of the log that this server has executed, for reports; 0 if there is none.
+    /// The index of the last log entry that this server has executed, or 0. Failure reports show it.
     var lastApplied: Int { get }
 
-    /// Lab 6B: if this server leads, it begins to hand its leadership over to another. Returns at once. Until Lab 6B
-    /// there is no need to write it.
-    /// - Parameter server: the successor's place among the peers.
+    /// Starts to transfer leadership, if this server is the leader, and returns at once. Only Lab 6B needs it.
+    /// - Parameter server: the successor's index in `peers`.
     func transferLeadership(to server: Int)
 }
 
 extension ReadPeer {
-    /// Goes on leading.
+    /// Does nothing, so that Lab 6A compiles without a transfer.
     public func transferLeadership(to server: Int) {}
 }

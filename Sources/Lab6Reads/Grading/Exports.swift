@@ -1,3 +1,3 @@
-// Graders of this lab use what it is built on, too.
+// This lab's tests also use these modules.
 @_exported import KeyValueClients
 @_exported import Lab2RaftGrading

@@ -1,21 +1,21 @@
 import LabKit
 
-/// What gets cost.
+/// The cost of one get, or of several simultaneous gets.
 public struct ReadCost: Sendable, Equatable {
-    /// Requests and replies for each get.
+    /// The number of requests and replies per get.
     public var messages: Double
-    /// How many round trips pass until all have their answers.
+    /// The number of round trips until all gets have returned.
     public var roundTrips: Double
-    /// How many entries the log has grown by.
+    /// The number of entries added to the log.
     public var entries: Int
-    /// How often servers have saved something.
+    /// The number of saves by all servers.
     public var saves: Int
 
     /// - Parameters:
-    ///   - messages: requests and replies for each get.
-    ///   - roundTrips: how many round trips pass until all have their answers.
-    ///   - entries: how many entries the log has grown by.
-    ///   - saves: how often servers have saved something.
+    ///   - messages: the number of requests and replies per get.
+    ///   - roundTrips: the number of round trips until all gets have returned.
+    ///   - entries: the number of entries added to the log.
+    ///   - saves: the number of saves by all servers.
     public init(messages: Double, roundTrips: Double, entries: Int, saves: Int) {
         self.messages = messages
         self.roundTrips = roundTrips
@@ -25,10 +25,10 @@ public struct ReadCost: Sendable, Equatable {
 }
 
 extension ReadMode {
-    /// What it takes when nothing goes wrong, and messages all take the same time.
+    /// The cost of this mode when there are no faults and all messages take the same time.
     /// - Parameters:
-    ///   - servers: how many servers there are.
-    ///   - reads: how many gets come at the same moment. Those that ask a majority share the question.
+    ///   - servers: the number of servers.
+    ///   - reads: the number of simultaneous gets. They share one round of messages to the followers.
     public func cost(servers: Int, reads: Int = 1) -> ReadCost {
         let shared = 2 * Double(servers - 1) / Double(reads)
         return switch self {

@@ -1,10 +1,10 @@
 import LabKit
 
 extension ReadMode {
-    /// Whether any server is asked, and not only the leader.
+    /// Whether any server may answer, and not only the leader.
     var isAtFollower: Bool { self == .followerReadIndex || self == .followerLease }
 
-    /// How people say it, after "a get".
+    /// The mode as a phrase that follows "a get".
     var words: String {
         switch self {
         case .log: "through the log"
@@ -16,31 +16,29 @@ extension ReadMode {
         }
     }
 
-    /// What a tutor asks when such a get is stale.
+    /// What the student should check when a get in this mode is stale.
     var question: String {
         switch self {
-        case .log: "Is the get answered when its own entry is executed, and by its index and term?"
+        case .log: "Is the get answered only after its own entry, with the same index and term, is executed?"
         case .readIndex:
             """
-            What was committed when the get came, and since when is it certain that this server led then? Answers to \
-            heartbeats count that were sent after the get came in, of a majority, and of this term. And does a new \
-            leader know what its predecessors have committed?
+            Does the leader count only replies to heartbeats that it sent after the get arrived? Do they come from a \
+            majority, in its own term? Has it committed an entry of that term?
             """
         case .followerReadIndex:
             """
-            Whom did the follower ask for the index, how does that one know that it still leads, and has the follower \
-            executed the log that far before it reads?
+            Does the follower ask the leader for a new index for each get? Does the leader confirm its leadership \
+            first? Does the follower execute the log up to that index before it reads?
             """
         case .clientDriven:
             """
-            Are the leader and those that told their term a majority, asked after the get began, and all in one term? \
-            Does the leader tell the term that it led when the get came, or the one that it is in when it answers? Has \
-            it committed an entry of that term?
+            Do the leader and the servers asked after the get began form a majority in one term? Does the leader \
+            report the term that it led when the get arrived? Has it committed an entry of that term?
             """
         case .lease, .followerLease:
             """
-            From which moment on does the lease run, and how long? Who has promised not to help elect another \
-            meanwhile, also after a restart, and what ends the lease before its time?
+            Does the lease start when the heartbeats were sent, and allow for clock error on both sides? Do voters \
+            keep their promise, even after a restart? Does a transfer end the lease?
             """
         }
     }

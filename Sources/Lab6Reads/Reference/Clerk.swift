@@ -1,19 +1,19 @@
 import LabKit
 
-/// A client's way to the store: it asks servers, and again, until one has answered.
+/// The client library of the store. It retries at one server after another until it gets an answer.
 public actor Clerk: ReadClerk {
-    /// How long to wait for one server. A leader that is cut off from the others would let us wait for ever.
+    /// How long to wait for one server. A leader that is cut off from the others might never reply.
     private static let patience = Duration.milliseconds(400)
-    /// How long to wait when nobody could answer: an election takes longer than asking all again.
+    /// How long to pause after no server could answer, to give an election time to finish.
     private static let pause = Duration.milliseconds(30)
 
     /// The client's machine.
     public nonisolated let node: Node
     private let servers: [Peer]
-    /// Drawn from so many numbers that no two clerks have the same.
+    /// A random 64-bit number, so two clerks are very unlikely to share it.
     private let id: UInt64
     private var sequence = 0
-    /// The server that answered as the leader last.
+    /// The server that last replied as the leader.
     private var leader = 0
 
     /// Creates a clerk.
@@ -23,7 +23,7 @@ public actor Clerk: ReadClerk {
         id = node.random.next()
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if the key was never written.
     public func get(_ key: String, by mode: ReadMode) async throws -> String {
         let request = ReadRequest(key: key, mode: mode)
         return try await repeatUntilAnswered {
@@ -40,7 +40,7 @@ public actor Clerk: ReadClerk {
         try await write(key, value, isAppended: false)
     }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         try await write(key, value, isAppended: true)
     }
@@ -59,10 +59,10 @@ public actor Clerk: ReadClerk {
         }
     }
 
-    // MARK: - Whom to ask
+    // MARK: - Choosing a server
 
-    /// Asks one server after the other, first the one that led last.
-    /// - Parameter answer: what a reply says; nil if its server doesn't lead.
+    /// Tries the servers in turn, starting with the last known leader.
+    /// - Parameter answer: extracts the result from a reply, or returns nil if the server is not the leader.
     private func askLeader<Request: RPC, Answer>(
         _ request: Request, _ answer: (Request.Reply) -> Answer?
     ) async -> Answer? {
@@ -75,7 +75,7 @@ public actor Clerk: ReadClerk {
         return nil
     }
 
-    /// Asks one server after the other, first the nearest.
+    /// Tries the servers in turn, starting with the nearest.
     private func askNearest(_ request: ReadRequest) async -> String? {
         for server in servers {
             if let value = await server.call(request, timeout: Self.patience)?.value { return value }
@@ -83,25 +83,25 @@ public actor Clerk: ReadClerk {
         return nil
     }
 
-    // MARK: - Finding out who leads
+    // MARK: - Client-driven reads
 
-    /// Asks the leader for the value, and others for their term, all at once. If these and the leader are a majority in
-    /// one term, nobody else had been elected when this began.
+    /// Asks the leader for the value and other servers for their terms, all at once. If they and the leader form a
+    /// majority in one term, no newer leader had been elected when the get began.
     private func askLeaderAndOthers(_ request: ReadRequest) async -> String? {
         for attempt in servers.indices {
-            // If one of the first is silent, or in another term, others may do.
+            // On a retry, ask all servers: one of the first ones may be down or in another term.
             async let agreed = termOfOthers(asksAll: attempt > 0)
             let reply = await servers[leader].call(request, timeout: Self.patience)
             let term = await agreed
             if let reply, let value = reply.value, term == reply.term || servers.count == 1 { return value }
-            // A leader that was deposed and doesn't know it has a value each time, and nobody is in its term.
+            // A leader that does not know it was deposed always returns a value, but no majority is in its term.
             if reply?.value == nil || attempt > 0 { leader = (leader + 1) % servers.count }
         }
         return nil
     }
 
-    /// The term that so many servers are in that they and the leader are a majority; nil if there is none.
-    /// - Parameter asksAll: whether to ask all others, and not only as many as are needed.
+    /// Returns a term shared by enough servers to form a majority with the leader, or nil if there is none.
+    /// - Parameter asksAll: whether to ask all other servers, instead of only as many as are needed.
     private func termOfOthers(asksAll: Bool) async -> Int? {
         let needed = servers.count / 2
         let others = servers.indices.filter { $0 != leader }.prefix(asksAll ? servers.count : needed)

@@ -1,29 +1,29 @@
 import Lab2Raft
 import LabKit
 
-/// A server of a key/value store that answers gets in every mode.
+/// A key/value server that answers gets in every mode.
 ///
-/// All modes are alike: find out up to which index the log must be executed, wait until it is, and read. They differ in
-/// how they find that index, and so in what a get costs: see `index(for:)`.
+/// Every mode has the same three stages: find the read index, wait until the log is executed up to it, and read. The
+/// modes differ only in how `index(for:)` finds the index, which determines the cost of a get.
 public actor ReadServer: ReadPeer {
-    /// How long a follower waits for the leader. There may be a new one by then.
+    /// How long a follower waits for the leader. After that, there may be a new leader.
     private static let patience = Duration.milliseconds(300)
 
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
-    /// The Raft server inside.
+    /// This server's Raft instance.
     public nonisolated let raft: Raft
     private let peers: [Peer]
     private let me: Int
     private let clockError: Double
     private let committed: AsyncStream<ApplyMessage>
-    /// How many attempts to hand leadership over are under way.
+    /// The number of leadership transfers in progress.
     private var transfers = 0
 
     private var store = Store()
     private var execution = Execution()
 
-    /// Creates a server, new or restarted: what it had saved comes back from Raft.
+    /// Creates a new or restarted server. Raft restores the state by delivering its log again.
     public init(node: Node, peers: [Peer], me: Int, clockError: Double) {
         self.node = node
         self.peers = peers
@@ -34,7 +34,7 @@ public actor ReadServer: ReadPeer {
         raft = Raft(node: node, peers: peers, me: me, apply: { inbox.yield($0) })
     }
 
-    /// The server's life: runs Raft, executes what it commits, and answers clerks and followers.
+    /// Runs Raft, executes the committed entries, and serves clerks and followers.
     public func run() async throws {
         await raft.keepLeases(clockError: clockError)
         node.serve(WriteRequest.self) { await self.answer($0) }
@@ -48,11 +48,11 @@ public actor ReadServer: ReadPeer {
         }
     }
 
-    /// How far this server has executed the log.
+    /// The index of the last entry that this server has executed.
     public var lastApplied: Int { execution.index }
 
-    /// Hands leadership over, if this server has it. Meanwhile it takes no commands: the successor must have all that
-    /// are in the log, and would never catch up with clients that write all the time.
+    /// Transfers leadership, if this server is the leader. It refuses commands meanwhile, because the successor needs
+    /// the whole log and could never catch up with clients that keep writing.
     public func transferLeadership(to server: Int) {
         transfers += 1
         Task {
@@ -66,7 +66,7 @@ public actor ReadServer: ReadPeer {
     private func execute() async {
         for await message in committed {
             guard case .command(let index, _, let bytes) = message else { continue }
-            // An empty entry changes nothing: it stands for a read, or for the beginning of a term.
+            // An empty entry changes nothing. It marks a read or the start of a term.
             if !bytes.isEmpty, let write = try? WireDecoder().decode(Store.Write.self, from: bytes) {
                 store.execute(write)
             }
@@ -78,14 +78,14 @@ public actor ReadServer: ReadPeer {
         for await _ in execution.turn(at: index) {}
     }
 
-    /// Puts an entry into the log.
-    /// - Returns: its index when it is executed; nil if this server doesn't lead, or another entry has taken its place.
+    /// Appends an entry to the log and waits until it is executed.
+    /// - Returns: its index, or nil if this server is not the leader or another entry has replaced it.
     private func commit(_ command: [UInt8]) async -> Int? {
         guard transfers == 0 else { return nil }
         let submission = await raft.start(command)
         guard submission.isLeader else { return nil }
         await waitUntilExecuted(upTo: submission.index)
-        // An entry's index and term name it (section 5.3): a newer leader may have put another one there.
+        // The index and term identify an entry (section 5.3). A newer leader may have overwritten this index.
         return await raft.logTerm(at: submission.index) == submission.term ? submission.index : nil
     }
 
@@ -103,14 +103,14 @@ public actor ReadServer: ReadPeer {
         return ReadRequest.Reply(value: store[request.key], term: term)
     }
 
-    /// Up to which index the log must be executed before a get that has just come in is answered.
-    /// - Returns: nil if this server can't find out.
+    /// Finds the read index: how far the log must be executed before a get that has just arrived is answered.
+    /// - Returns: nil if this server cannot determine it.
     private func index(for mode: ReadMode) async -> Int? {
         switch mode {
         case .log: return await commit([])
         case .readIndex: return await raft.readIndex()
         case .lease:
-            // Once the lease is over, the others must be asked.
+            // Fall back to ReadIndex when the lease has expired.
             if let index = await raft.leasedIndex() { return index }
             return await raft.readIndex()
         case .clientDriven: return await raft.unconfirmedIndex()

@@ -1,10 +1,10 @@
-// All that graders know of a solution. They import this module, not the solution's own, so that whatever else is public
-// there, an operator or a member of Int, changes nothing of what graders say.
+// The only declarations of a solution that the tests can see. Tests import this module instead of the solution's, so
+// other public declarations, such as an operator or an extension of Int, cannot change a verdict.
 
 import Lab6Reads
 
-/// The servers under test.
+/// The server under test.
 public typealias ReadServer = Lab6Reads.ReadServer
 
-/// Their clients.
+/// The clerk under test.
 public typealias Clerk = Lab6Reads.Clerk

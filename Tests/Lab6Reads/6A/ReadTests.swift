@@ -2,36 +2,37 @@ import Lab6ReadsGrading
 import Lab6ReadsSolution
 import LabKit
 
-/// Lab 6A: gets that see all that was written before, though they leave nothing in the log.
+/// Lab 6A: gets that see all earlier writes without adding entries to the log. Tests use five servers by default.
 final class ReadTests: LabTestCase {
-    /// One client at a time, one for each mode.
+    /// One client per mode writes in turn, and every client must read the latest value.
     func testEveryMode() {
         reads(ReadServer.self, Clerk.self, points: 5) { try await $0.readInTurn(by: modes) }
     }
 
-    /// There is one server, which is a majority by itself.
+    /// Gets in every mode must work with a single server, which is a majority by itself.
     func testOneServer() {
         reads(ReadServer.self, Clerk.self, servers: 1, points: 2) { try await $0.readInTurn(by: modes) }
     }
 
-    /// Three of four servers are a majority, and clerks find whichever leads.
+    /// The leader of four servers crashes repeatedly. Clerks must find the next leader and read correctly in every
+    /// mode.
     func testFourServers() {
         reads(ReadServer.self, Clerk.self, servers: 4, points: 3) { cluster in
             for _ in 0..<4 { try await cluster.readWithoutTheLeader(by: modes) }
         }
     }
 
-    /// What a get costs with three servers: messages, round trips and entries of the log.
+    /// With three servers, a get in each mode must stay within its limits on messages, round trips and log entries.
     func testCostsWithThreeServers() {
         reads(ReadServer.self, Clerk.self, servers: 3, points: 5) { try await $0.expectCosts(of: modes) }
     }
 
-    /// The same with five.
+    /// With five servers, a get in each mode must stay within its limits on messages, round trips and log entries.
     func testCostsWithFiveServers() {
         reads(ReadServer.self, Clerk.self, points: 5) { try await $0.expectCosts(of: modes) }
     }
 
-    /// A leader that is cut off, with one follower, doesn't know that another has gone on without it.
+    /// A leader is cut off with one follower while a new leader writes. The old leader must not return a stale value.
     func testADeposedLeader() {
         reads(ReadServer.self, Clerk.self, points: 7) {
             try await $0.readAtADeposedLeader(by: [.log, .readIndex, .clientDriven])
@@ -39,13 +40,13 @@ final class ReadTests: LabTestCase {
         }
     }
 
-    /// A follower that is cut off with such a leader asks it how far to read.
+    /// A follower is cut off with a deposed leader and asks it for the read index. It must not return a stale value.
     func testAFollowerOfADeposedLeader() {
         reads(ReadServer.self, Clerk.self, points: 6) { try await $0.readAtADeposedLeader(by: [.followerReadIndex]) }
     }
 
-    /// A leader that was elected while two of five servers were down, and has never heard of them: a majority is one of
-    /// all servers.
+    /// A leader that was elected while two of five servers were down is cut off. It must count its majority among all
+    /// five.
     func testALeaderThatKnowsFew() {
         reads(ReadServer.self, Clerk.self, points: 5) { cluster in
             let strangers = [cluster.size - 2, cluster.size - 1]
@@ -53,13 +54,16 @@ final class ReadTests: LabTestCase {
         }
     }
 
-    /// Such a leader has an answer for every client, and stays cut off: clerks must go on to another server.
+    /// A deposed leader and one follower stay cut off from the other servers. Clerks must move on to a server that can
+    /// answer.
     func testClientsLeaveADeposedLeader() {
         reads(ReadServer.self, Clerk.self, points: 5) { try await $0.readPastADeposedLeader(by: modes) }
     }
 
-    /// A new leader doesn't know yet that its predecessor's last write is committed, also if it has led before, or if
-    /// those who have elected it lack that write.
+    /// A new leader does not yet know that its predecessor's last write is committed. Its gets must still return that
+    /// write.
+    ///
+    /// The test repeats this with a server that was the leader before, and with voters that lack the write.
     func testANewLeader() {
         reads(ReadServer.self, Clerk.self, points: 7) { cluster in
             try await cluster.readAtANewLeader(by: modes)
@@ -68,8 +72,7 @@ final class ReadTests: LabTestCase {
         }
     }
 
-    /// Answers to what was sent before a get came say nothing about the time since. They are late; meanwhile the leader
-    /// is cut off, another is elected and writes, and a get comes to the old one.
+    /// Replies to old heartbeats reach a deposed leader after a get has arrived. They must not confirm that get.
     func testOldAnswersDoNotCount() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
             try await cluster.readAmongOldAnswers(by: [.log, .readIndex])
@@ -77,7 +80,7 @@ final class ReadTests: LabTestCase {
         }
     }
 
-    /// A rival of the leader is elected, if anybody votes for it, when the leader has just been confirmed.
+    /// A rival asks for votes just after the leader was confirmed. Later gets must not rely on that confirmation.
     func testARivalIsElected() {
         reads(ReadServer.self, Clerk.self, points: 5) { cluster in
             for mode in [ReadMode.readIndex, .clientDriven] {
@@ -86,7 +89,7 @@ final class ReadTests: LabTestCase {
         }
     }
 
-    /// A follower that lags behind must have executed the log as far as the leader says.
+    /// A lagging follower must execute the log up to each get's own read index, and then answer every waiting get.
     func testAFollowerThatLags() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
             try await cluster.readAtAFollowerThatHasNothing()
@@ -95,37 +98,41 @@ final class ReadTests: LabTestCase {
         }
     }
 
-    /// Fifty gets within one round trip share the question whether the leader still leads. When they come within five,
-    /// none waits for those that come after it.
+    /// Fifty gets that arrive close together must share rounds of confirmation, and none may wait for later gets.
+    ///
+    /// They arrive within one round trip, and then within five.
     func testManyGetsShareAQuestion() {
         reads(ReadServer.self, Clerk.self, points: 5) { cluster in
             for roundTrips in [1, 5] { try await cluster.shareAQuestion(among: 50, within: roundTrips) }
         }
     }
 
-    /// A write is committed while a get waits, and the get doesn't wait for another one.
+    /// A write is committed while a get waits for confirmation. The get must not wait for a further entry.
     func testGetsAmongWrites() {
         reads(ReadServer.self, Clerk.self, points: 3) { try await $0.readAmongWrites(by: .readIndex) }
     }
 
-    /// What servers ask each other for a get is lost, or the answers are.
+    /// The requests or replies that confirm a get are lost once. That get must return, and later gets must be as fast
+    /// as usual.
     func testALostQuestion() {
         reads(ReadServer.self, Clerk.self, points: 4) { try await $0.loseQuestions(by: modes) }
     }
 
-    /// Two of five servers are down. Gets are as fast as ever, whichever two these are.
+    /// Two of five servers are down. Gets must be as fast as usual, whichever two they are.
     func testTwoServersAreDown() {
         reads(ReadServer.self, Clerk.self, points: 4) {
             try await $0.readWithoutTwoServers(by: [.log, .readIndex, .followerReadIndex])
         }
     }
 
-    /// Messages are lost.
+    /// Clients take turns to write and read in every mode while the network loses messages. Every get must return the
+    /// latest value.
     func testUnreliable() {
         reads(ReadServer.self, Clerk.self, isUnreliable: true, points: 4) { try await $0.readInTurn(by: modes) }
     }
 
-    /// Servers crash, are parted and slow, in all weathers.
+    /// Clients use every mode under crashes, partitions and a fault profile that the seed selects. Their history must
+    /// be linearizable.
     func testChaos() {
         reads(ReadServer.self, Clerk.self, hasWeather: true, points: 7) {
             try await $0.useAtRandom(modes: modes, for: .seconds(6))
@@ -133,5 +140,5 @@ final class ReadTests: LabTestCase {
     }
 }
 
-/// Those of this part.
+/// The modes of this part.
 private let modes: [ReadMode] = [.log, .readIndex, .followerReadIndex, .clientDriven]

@@ -2,20 +2,22 @@ import Lab6ReadsGrading
 import Lab6ReadsSolution
 import LabKit
 
-/// Lab 6B: leaders that ask nobody, and what clocks can do to them.
+/// Lab 6B: reads by lease, under clock drift and leadership transfer. Tests use five servers by default.
 final class LeaseTests: LabTestCase {
-    /// What a get by lease costs with three servers.
+    /// With three servers, a get by lease must stay within its limits on messages, round trips and log entries.
     func testCostsOfALeaseWithThreeServers() {
         reads(ReadServer.self, Clerk.self, servers: 3, points: 4) { try await $0.expectCosts(of: modes) }
     }
 
-    /// The same with five, whose clocks are right.
+    /// With five servers and exact clocks, a get by lease must stay within its limits on messages, round trips and log
+    /// entries.
     func testCostsOfALeaseWithFiveServers() {
         reads(ReadServer.self, Clerk.self, clockError: 0, points: 4) { try await $0.expectCosts(of: modes) }
     }
 
-    /// The leader is cut off: its lease is over before another leader writes. Clocks are 5 % too slow or too fast.
-    /// Then two followers answer it, one long after the other: that renews no lease.
+    /// The leader is cut off while clocks are wrong by 5%. Its lease must end before another leader writes.
+    ///
+    /// Then two followers answer the leader, one long after the other. That must not renew the lease.
     func testALeaseRunsOut() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
             try await cluster.outliveALease()
@@ -23,17 +25,20 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// The same with clocks that may be wrong by half, as the servers were told.
+    /// The leader is cut off while clocks are wrong by 50%, as `clockError` allows. Its lease must end before another
+    /// leader writes.
     func testWorseClocks() {
         reads(ReadServer.self, Clerk.self, clockError: 0.5, points: 6) { try await $0.outliveALease() }
     }
 
-    /// Servers that start, each alone, stand for election no sooner than leases allow.
+    /// Servers restart in isolation. None may start an election while a lease that it may have confirmed could still
+    /// last.
     func testWhoStartsWaits() {
         reads(ReadServer.self, Clerk.self, clockError: 0.5, points: 4) { try await $0.expectPatienceAfterStarts() }
     }
 
-    /// A follower that hears nothing of the leader stands for election, while the others do hear it.
+    /// One follower receives nothing from the leader and starts elections. It must not win while the leader reaches the
+    /// others.
     func testADeafFollower() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
@@ -43,15 +48,15 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// Such a follower asks for votes when the leader has been cut off for almost as long as its lease lasts, and
-    /// clocks are wrong by half.
+    /// A rival asks for votes just before a cut-off leader's lease ends, with clocks wrong by 50%. No get may be stale.
     func testALateRival() {
         reads(ReadServer.self, Clerk.self, clockError: 0.5, points: 4) { try await $0.defyALateRival() }
     }
 
-    /// A voter that has confirmed the leader restarts, and is asked for its vote: of three servers, the other one
-    /// stands for election. Then the same with one that was down when the leader was elected. At last one doesn't
-    /// restart, but hears of a newer term.
+    /// One of three servers confirms the leader, restarts, and is asked for its vote. It must keep its promise.
+    ///
+    /// The test repeats this with a voter that was down during the leader's election, and with one that learns of a
+    /// newer term instead of restarting.
     func testAVoterRestarts() {
         reads(ReadServer.self, Clerk.self, servers: 3, points: 6) { cluster in
             for wasAbsent in [false, true] { try await cluster.restartAVoter(thatWasAbsent: wasAbsent) }
@@ -59,19 +64,20 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// The first that a voter hears of a term binds it, too; three servers.
+    /// One of three servers misses an election and receives a single request from the new leader. That request must
+    /// bind it.
     func testAVoterHearsOnce() {
         reads(ReadServer.self, Clerk.self, servers: 3, points: 4) { try await $0.askAVoterThatHasHeardOnce() }
     }
 
-    /// A voter that lacks an entry refuses what a new leader sends it, and has heard that leader all the same; three
-    /// servers.
+    /// One of three servers lacks an entry and rejects the new leader's request. That request must still bind it.
     func testAVoterRefusesEntries() {
         reads(ReadServer.self, Clerk.self, servers: 3, points: 4) { try await $0.askAVoterThatRefuses() }
     }
 
-    /// A get at a leader that was cut off long ago, and at its follower. Then one at a leader that only now hears
-    /// answers of long ago. At last such a leader goes on telling the others that it leads.
+    /// A deposed leader and its follower must not answer by lease, and its old heartbeats must not block an election.
+    ///
+    /// Late replies to old heartbeats must not renew its lease either.
     func testADeposedLeaseholder() {
         reads(ReadServer.self, Clerk.self, points: 5) { cluster in
             try await cluster.readAtADeposedLeader(by: modes)
@@ -80,8 +86,8 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// A new leader with a lease doesn't know yet what its predecessor has committed. And one that no majority has
-    /// answered has no lease, though it led a moment ago.
+    /// A new leader must commit an entry of its term before it reads by lease. Replies from an earlier term give it no
+    /// lease.
     func testANewLeaseholder() {
         reads(ReadServer.self, Clerk.self, points: 5) { cluster in
             try await cluster.readAtANewLeader(by: modes)
@@ -89,19 +95,23 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// A follower that lags behind asks a leader with a lease.
+    /// A lagging follower gets the read index from a leader with a lease. It must execute the log up to that index
+    /// first.
     func testAFollowerThatLagsBehindALease() {
         reads(ReadServer.self, Clerk.self, points: 4) { try await $0.readAtAFollowerThatLags(by: [.followerLease]) }
     }
 
-    /// Leadership is handed over, from server to server, and clients hardly notice. Then one is to lead that is down,
-    /// and one that lacks a write that is under way; one while another can't be reached, and one while many write.
+    /// Leadership is transferred from server to server. Every transfer to a reachable server must complete in time, and
+    /// clients must be served throughout.
+    ///
+    /// The cases include a successor that is down, one that lacks a write in progress, an unreachable third server, a
+    /// leader that is deposed during a transfer and elected again, and clients that keep writing.
     func testLeadershipIsHandedOver() {
         reads(ReadServer.self, Clerk.self, points: 5) { cluster in
             let writer = cluster.makeClient()
             var leader = try await cluster.settle(writer, "before")
             for successor in 0..<cluster.size where successor != leader {
-                // It lacks an entry that the others have.
+                // The successor lacks an entry that the others have.
                 let lost = cluster.messages.drop(.requests(from: [leader], to: [successor]))
                 try await writer.put("x", "for \(successor)")
                 lost.end()
@@ -111,7 +121,7 @@ final class LeaseTests: LabTestCase {
                 try await cluster.makeClient(.lease, nearest: successor).expect("\(successor)", at: "x")
                 try await cluster.sleep(for: .milliseconds(300))
             }
-            // One that can't: the leader goes on without a lease, and must ask for each get.
+            // This transfer cannot succeed. The leader continues without a lease, and must confirm each get.
             let dead = (leader + 1) % cluster.size
             cluster.servers.crash(dead)
             cluster.transferLeadership(from: leader, to: dead)
@@ -119,9 +129,11 @@ final class LeaseTests: LabTestCase {
             for (mode, nearest) in [(ReadMode.lease, leader), (.followerLease, (leader + 2) % cluster.size)] {
                 try await cluster.expect(
                     cluster.makeClient(mode, nearest: nearest).begin("x"), "after",
-                    because: "S\(leader) leads on, and all but S\(dead) run and can talk")
+                    because: """
+                        S\(leader) is still the leader, and all servers except S\(dead) are running and connected
+                        """)
             }
-            // By then it has given that one up, and can hand over to another.
+            // By then the leader has abandoned that transfer, and can start another.
             try await cluster.sleep(for: .seconds(2))
             try await cluster.handOver(from: leader, to: (leader + 2) % cluster.size)
             cluster.servers.start(dead)
@@ -132,7 +144,7 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// Who hands over has no lease any more, whatever it hears of its successor: here, nothing.
+    /// A leader starts a transfer and is cut off before it learns the outcome. It must no longer answer by lease.
     func testALeaseEndsWithATransfer() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
             let writer = cluster.makeClient()
@@ -148,8 +160,8 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// Leadership was handed over, and all are bound to the new leader as they were to the old one, also by messages
-    /// that are late.
+    /// After a transfer, voters must keep their promise to the new leader, even when messages of the transfer arrive
+    /// late.
     func testPromisesAfterATransfer() {
         reads(ReadServer.self, Clerk.self, points: 4) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
@@ -163,11 +175,11 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// Servers that don't lead are asked to hand over. Nothing comes of it, and the leader can rely on them as before.
+    /// Followers are asked to transfer leadership. They must ignore that and keep their promise to the leader.
     func testOnlyLeadersHandOver() {
         reads(ReadServer.self, Clerk.self, points: 4) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
-            // If the leader heard of it, it might give up its lease, and so make up for their mistake.
+            // If the leader learned of this, it might give up its lease and so hide the followers' mistake.
             let unheard = cluster.messages.drop(.requests(from: Set(cluster.others(than: leader)), to: [leader]))
             for other in cluster.others(than: leader) {
                 cluster.transferLeadership(from: other, to: (other + 1) % cluster.size)
@@ -178,8 +190,8 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// The successor is down, so the leader leads on. Whom it has released stays free for the rest of the term,
-    /// whatever the leader hears late of an earlier one.
+    /// A transfer fails because the successor is down. The lease must not return in that term, even if messages of an
+    /// earlier transfer arrive late.
     func testALeaseDoesNotComeBack() {
         reads(ReadServer.self, Clerk.self, points: 4) { cluster in
             try await cluster.hearLateOfATransfer()
@@ -192,8 +204,8 @@ final class LeaseTests: LabTestCase {
         }
     }
 
-    /// A leader stands still for two seconds, and then finds answers that were in time when they came. Gets wait in it,
-    /// too.
+    /// A leader is paused for two seconds and then finds old replies and new gets waiting. It must notice that its
+    /// lease has expired.
     func testALeaderStandsStill() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
             let writer = cluster.makeClient()
@@ -213,17 +225,18 @@ final class LeaseTests: LabTestCase {
             try await cluster.sleep(for: max(.zero, end - cluster.world.now - .milliseconds(20)))
             let readings = readers.map { $0.begin("x") }
             try await cluster.sleep(for: .milliseconds(200))
-            cluster.mend(readers + [writer])
+            cluster.heal(readers + [writer])
             for reading in readings { try await cluster.expect(reading, "2") }
         }
     }
 
-    /// Clocks are worse than the servers were told. Leases may fail then, and nothing else may.
+    /// Clocks are much worse than `clockError`. Gets by lease may be stale, but gets by ReadIndex must stay correct.
     func testClocksBeyondTheBound() {
         reads(ReadServer.self, Clerk.self, points: 4) { try await $0.driftTooFar() }
     }
 
-    /// Servers crash, are parted, stand still and hand over, and clocks are wrong, as far as they may be.
+    /// Clients read by lease under crashes, partitions, pauses, transfers and clock drift up to `clockError`. Their
+    /// history must be linearizable.
     func testChaosInTime() {
         reads(ReadServer.self, Clerk.self, hasWeather: true, points: 7) {
             try await $0.useAtRandom(modes: [.log, .readIndex] + modes, for: .seconds(6), isTimeWrong: true)
@@ -231,5 +244,5 @@ final class LeaseTests: LabTestCase {
     }
 }
 
-/// Those of this part.
+/// The modes of this part.
 private let modes: [ReadMode] = [.lease, .followerLease]

@@ -27,21 +27,22 @@ final class ReadCheckTests: XCTestCase {
 
     func testAStaleRead() {
         expect(
-            .staleRead, says: "when '2' had been written and its client told so. It returned '1'", of: ReadServer.self,
+            .staleRead, says: "after the write of '2' had returned. It returned the stale value '1'",
+            of: ReadServer.self,
             LyingClerk<Remembers>.self, servers: 5
         ) { try await $0.readAtADeposedLeader(by: [.readIndex]) }
     }
 
     func testAGetThatWaitsForEver() {
         expect(
-            .unanswered, says: "still has no answer, though all servers run and can talk again since 5 s",
+            .unanswered, says: "has not returned, although all servers have been running and connected for 5 s",
             of: ReadServer.self, LyingClerk<Sleeps>.self
         ) { cluster in try await cluster.expect(cluster.makeClient(.readIndex).begin("x"), "") }
     }
 
     func testAGetThatWaitsUntilTheTestIsOver() {
         expect(
-            .unanswered, says: "the time of the test is up, and C0 has waited since", of: ReadServer.self,
+            .unanswered, says: "the test reached its time limit, and C0 has been waiting since", of: ReadServer.self,
             LyingClerk<Sleeps>.self, timeLimit: .seconds(30)
         ) { try await $0.makeClient(.readIndex).get("x") }
     }
@@ -56,40 +57,40 @@ final class ReadCheckTests: XCTestCase {
     func testAGetThatIsAskedTwice() {
         expect(
             .tooManyRPCs,
-            says: "a get by ReadIndex, with 3 servers and nothing in the way, took 8 messages; 6 are enough.",
+            says: "with 3 servers and no faults, a get by ReadIndex took 8 messages, but the limit is 6.",
             of: ReadServer.self, LyingClerk<AsksTwice>.self
         ) { try await $0.expectCosts(of: [.readIndex]) }
     }
 
     func testAGetThatTakesItsTime() {
         expect(
-            .tooSlow, says: "took 4.0 round trips; 2 are enough.", of: ReadServer.self, LyingClerk<Hesitates>.self
+            .tooSlow, says: "took 4.0 round trips, but 2 are enough.", of: ReadServer.self, LyingClerk<Hesitates>.self
         ) { try await $0.expectCosts(of: [.readIndex]) }
     }
 
     func testAGetInTheLog() {
         expect(
-            .readInLog, says: "took 1 entries of the log; it needs none.", of: ReadServer.self,
+            .readInLog, says: "took 1 log entry, but it needs none.", of: ReadServer.self,
             LyingClerk<UsesTheLog>.self
         ) { try await $0.expectCosts(of: [.readIndex]) }
     }
 
     func testGetsThatWaitTooLongForAQuestion() {
         expect(
-            .tooSlow, says: "10 gets by ReadIndex came within 1 round trip, and one of them took",
+            .tooSlow, says: "10 gets by ReadIndex arrived within 1 round trip, and one of them took",
             of: ReadServer.self, LyingClerk<Hesitates>.self
         ) { try await $0.shareAQuestion(among: 10, within: 1) }
     }
 
     func testEntriesAtANewLeader() {
         expect(
-            .readInLog, says: "they left 3 entries in the log, and one in a term is enough", of: ReadServer.self,
+            .readInLog, says: "added 3 entries to the log, but one entry per term is enough", of: ReadServer.self,
             LyingClerk<UsesTheLog>.self
         ) { try await $0.readAtANewLeader(by: [.readIndex]) }
     }
 
     func testLeadershipIsNotHandedOver() {
-        expect(.notHandedOver, says: "doesn't lead", of: StaysLeader.self, Clerk.self) { cluster in
+        expect(.notHandedOver, says: "was not the leader", of: StaysLeader.self, Clerk.self) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
             try await cluster.handOver(from: leader, to: (leader + 1) % cluster.size)
         }

@@ -1,6 +1,6 @@
 import LabKit
 
-/// A clerk that reads in one mode, and so is like the clerks of other stores.
+/// A clerk with a fixed read mode, which gives it the same interface as the clerks of other labs.
 public actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
     /// The client's machine.
     public nonisolated let node: Node
@@ -13,12 +13,12 @@ public actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
         self.mode = mode
     }
 
-    /// The value of a key; empty if it was never written.
+    /// Returns the value of a key, or the empty string if the key was never written.
     public func get(_ key: String) async throws -> String { try await clerk.get(key, by: mode) }
 
     /// Replaces a key's value.
     public func put(_ key: String, _ value: String) async throws { try await clerk.put(key, value) }
 
-    /// Adds to the end of a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
 }

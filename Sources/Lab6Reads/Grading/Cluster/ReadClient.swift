@@ -3,12 +3,11 @@ import KeyValueClients
 import LabKit
 import Simulation
 
-/// One client of the store: it does one thing after the other, reads in one mode, and what it asks and hears is
-/// recorded.
+/// A client of the store. It runs one operation at a time and reads in one mode. Its requests and results are recorded.
 public final class ReadClient<Clerk: ReadClerk>: StoreClient, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How it reads.
+    /// The mode of its gets.
     public let mode: ReadMode
     private let client: KVClient<ModalClerk<Clerk>>
     private let world: World
@@ -19,25 +18,24 @@ public final class ReadClient<Clerk: ReadClerk>: StoreClient, @unchecked Sendabl
         self.world = world
     }
 
-    /// The number of its machine.
+    /// The number of the client's machine.
     public var machine: Int { client.machineNumber }
 
-    /// Asks for a key's value.
+    /// Returns a key's value.
     @discardableResult
     public func get(_ key: String) async throws -> String { try await client.get(key) }
 
     /// Replaces a key's value.
     public func put(_ key: String, _ value: String) async throws { try await client.put(key, value) }
 
-    /// Adds to a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws { try await client.append(key, value) }
 
-    /// A key must have this value.
+    /// Checks that a key has the expected value.
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String, at key: String) async throws { try await client.expect(expected, at: key) }
 
-    /// Begins to ask for a key's value, while the test goes on. Until the answer is there the client can do nothing
-    /// else.
+    /// Starts a get in the background. The client must do nothing else until it returns.
     public func begin(_ key: String) -> Reading {
         let reading = Reading(of: key, by: mode, machine: machine, start: world.now)
         Task { if let value = try? await client.get(key) { reading.end(value, at: world.now) } }
@@ -45,18 +43,18 @@ public final class ReadClient<Clerk: ReadClerk>: StoreClient, @unchecked Sendabl
     }
 }
 
-/// A get that has begun, and what came of it.
+/// A get that has begun, and its result.
 public final class Reading: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     let key: String
     let mode: ReadMode
     let machine: Int
-    /// When it began.
+    /// The time at which the get began.
     public let start: VirtualTime
-    /// When it had its answer.
+    /// The time at which the get returned.
     public private(set) var end: VirtualTime?
-    /// The answer; nil as long as there is none.
+    /// The value, or nil until the get returns.
     public private(set) var value: String?
 
     init(of key: String, by mode: ReadMode, machine: Int, start: VirtualTime) {

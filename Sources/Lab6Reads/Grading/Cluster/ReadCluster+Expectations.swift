@@ -3,12 +3,13 @@ import LabKit
 import LabRPC
 import Simulation
 
-// What scenarios expect.
+// Assertions for scenarios.
 
 extension ReadCluster {
-    /// A get that has begun must end soon, with this value.
-    /// - Parameter reason: why it can, to follow "though"; by default that everybody can talk again.
-    /// - Throws: `unanswered`, or `staleRead` if it has another.
+    /// Checks that a get returns the expected value within a time limit.
+    /// - Parameter reason: why it can return, as a clause that follows "although". The default is that all faults have
+    ///   ended.
+    /// - Throws: `unanswered`, or `staleRead` if it returns another value.
     public func expect(
         _ reading: Reading, _ expected: String, within limit: Duration = .seconds(5), because reason: String? = nil
     ) async throws {
@@ -18,23 +19,23 @@ extension ReadCluster {
                 .unanswered, nodes: [reading.machine], section: "8",
                 message: """
                     \(world.names[reading.machine])'s get of '\(reading.key)' \(reading.mode.words) began at \
-                    \(reading.start) and still has no answer, though \
-                    \(reason ?? "all servers run and can talk again since \(limit.inSeconds) s"). \(situation)
+                    \(reading.start) and has not returned, although \
+                    \(reason ?? "all servers have been running and connected for \(limit.inSeconds) s"). \(situation)
                     """,
                 question: """
-                    Who waits in a server that has lost its leadership, or for a question that got lost, must not wait \
-                    for ever: what ends its waiting, and whom does the clerk ask then?
+                    When a leader steps down, does it fail its pending reads? Does it retry a lost confirmation? Does \
+                    the clerk then try another server?
                     """)
         }
         if reading.value != expected { throw staleRead(reading, expected) }
     }
 
-    /// Whatever clients have asked some servers must have an answer in the end.
+    /// Checks that some servers eventually reply to every request from clients.
     /// - Parameters:
-    ///   - answered: counts the answers.
+    ///   - answered: counts the replies.
     ///   - asked: counts the requests.
-    ///   - event: what has happened, to go before "for 10 s".
-    ///   - question: what a tutor asks if it doesn't.
+    ///   - event: the state that allows the replies, as a clause that precedes "for 10 s".
+    ///   - question: what the student should check.
     /// - Throws: `unanswered`.
     func expectAnswers(
         _ answered: MessageRule, to asked: MessageRule, from servers: [Int], since event: String, question: String
@@ -44,15 +45,14 @@ extension ReadCluster {
         throw LabFailure(
             .unanswered, nodes: servers, section: "8",
             message: """
-                \(event) for 10 s. Clients had asked \(self.servers.names(servers)) for gets before: \
-                \(asked.count - answered.count) of these requests still have no answer, not even that there is none. \
-                \(situation)
+                \(event) for 10 s, but \(asked.count - answered.count) gets that clients sent earlier to \
+                \(self.servers.names(servers)) still have no reply, not even a refusal. \(situation)
                 """,
             question: question
         ).citing("6A.8")
     }
 
-    /// A get has missed what was written before it began.
+    /// Creates the failure for a get that missed a write which had returned before it began.
     func staleRead(_ reading: Reading, _ expected: String) -> LabFailure {
         let end = reading.end ?? world.now
         let server = answerer(of: reading.machine, from: reading.start, to: end)
@@ -60,8 +60,8 @@ extension ReadCluster {
             .staleRead, nodes: [reading.machine] + (server.map { [$0] } ?? []), section: "8",
             message: """
                 \(world.names[reading.machine])'s get of '\(reading.key)' \(reading.mode.words) began at \
-                \(reading.start), when '\(expected)' had been written and its client told so. It returned \
-                '\(reading.value ?? "")' at \(end)\(server.map { ", when \(world.names[$0]) had answered" } ?? ""). \
+                \(reading.start), after the write of '\(expected)' had returned. It returned the stale value \
+                '\(reading.value ?? "")' at \(end)\(server.map { ", after a reply from \(world.names[$0])" } ?? ""). \
                 \(situation)
                 """,
             question: reading.mode.question)
@@ -69,34 +69,34 @@ extension ReadCluster {
         return failure
     }
 
-    /// Who was the last to answer a client in a time; nil if nobody did, or it is long ago.
+    /// The last server that replied to a client in an interval, or nil if the trace has no such reply.
     private func answerer(of client: Int, from start: VirtualTime, to end: VirtualTime) -> Int? {
         world.simulator.trace.events.last {
             (start...end).contains($0.time) && $0.kind.code == TraceKind.replyArrived.code && $0.subject == client
         }?.object
     }
 
-    /// Waits until something has happened that a message's travel is long against.
-    /// - Returns: whether it has, in time.
+    /// Waits until a condition holds, polling at intervals much shorter than a message's delay.
+    /// - Returns: whether it held in time.
     @discardableResult
     public func wait(within limit: Duration, until hasHappened: () -> Bool) async throws -> Bool {
         try await world.wait(within: limit, lookingEvery: .microseconds(500), until: hasHappened)
     }
 
-    /// What every server is doing, and whose service is behind.
+    /// Describes every server's state, and names those that have not executed all committed entries.
     var situation: String {
         let late = (0..<size).filter { lastApplied(on: $0) ?? .max < servers.inspect($0)?.commitIndex ?? 0 }
         let sentences = late.map { "S\($0) has executed the log only up to \(lastApplied(on: $0) ?? 0)." }
         return ([servers.situation] + sentences).joined(separator: " ")
     }
 
-    /// A settled cluster: 'x' is written, and everybody has heard that it is committed.
+    /// Writes 'x' and waits until there is one stable leader.
     /// - Returns: the leader.
     public func settle(_ writer: ReadClient<Clerk>, _ value: String) async throws -> Int {
         try await writer.put("x", value)
         return try await servers.checkOneLeader()
     }
 
-    /// All servers but one.
+    /// Returns all servers except one.
     public func others(than server: Int) -> [Int] { (0..<size).filter { $0 != server } }
 }

@@ -1,10 +1,10 @@
 import Harness
 import LabKit
 
-// What servers say to each other for a get comes late, or never.
+// Scenarios in which the messages between servers for a get are late or lost.
 
 extension ReadCluster {
-    /// The very first entry is committed, and a follower that is asked for it has executed nothing yet.
+    /// Reads at a follower that has executed nothing yet, just after the first entry is committed.
     public func readAtAFollowerThatHasNothing() async throws {
         let leader = try await servers.checkOneLeader()
         let follower = (leader + 1) % size
@@ -16,9 +16,10 @@ extension ReadCluster {
         try await expect(reading, "first")
     }
 
-    /// A follower lags behind by some entries, which come late and in any order. Two gets that it is asked for wait for
-    /// them. One that came earlier waits there already, and another learns its index late: these say nothing about gets
-    /// that came since.
+    /// Reads at a follower that lacks several entries, which arrive late and in any order.
+    ///
+    /// Two gets wait for those entries. An earlier get is already waiting, and another receives its index late. Neither
+    /// of those indexes is valid for the later gets.
     public func readAtAFollowerThatLags(by modes: [ReadMode]) async throws {
         let writer = makeClient()
         for mode in modes {
@@ -47,12 +48,12 @@ extension ReadCluster {
             try await wait(within: .seconds(5)) { first.value != nil && second.value != nil }
             try await expectAnswers(
                 answered, to: asked, from: [follower], since: "S\(follower) has had all entries",
-                question: "Several gets wait for the log, two of them for the same entry. Who wakes each of them?")
+                question: "When several gets wait for the same log index, does the server wake all of them?")
         }
     }
 
-    /// The leader still asks for one get, when a write is done and another get comes to a follower that lags behind.
-    /// Each needs the index of its own time.
+    /// Completes a write while the leader is confirming one get, and then sends another get to a lagging follower. Each
+    /// get needs the index from the time when it arrived.
     public func readWhileTheLeaderAsks() async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "before")
@@ -69,7 +70,7 @@ extension ReadCluster {
         try await sleep(for: latency * 0.4)
         let early = readers[0].begin("x")
         try await sleep(for: latency * 1.8)
-        // The answers to the write have left by now, those to the question haven't.
+        // By now the replies for the write have left, but those for the confirmation have not.
         let answers = messages.hold(.replies(from: Set(others(than: leader)), to: [leader]))
         if try await !wait(within: latency * 10, until: { isWritten.isSet }) { answers.end() }
         try await write
@@ -82,10 +83,11 @@ extension ReadCluster {
         try await wait(within: .seconds(5)) { early.value != nil }
     }
 
-    /// Answers are late that followers gave before a get came; meanwhile the leader is cut off, another is elected and
-    /// writes, and the get comes to the old one. Another waits there since before: what is asked for that one says
-    /// nothing about the time since, either. A third comes when the answers are there, which say no more by that.
-    /// - Parameter isAlone: whether it is cut off alone. Else one follower stays with it, whose answers are new.
+    /// Delays the replies to earlier heartbeats until the leader is deposed and a new get has reached it.
+    ///
+    /// One get has been waiting since before the cut, and its confirmation must not count for later gets. A third get
+    /// arrives after the late replies, which must not count for it either.
+    /// - Parameter isAlone: whether the leader is cut off alone. Otherwise one follower stays and sends fresh replies.
     public func readAmongOldAnswers(by modes: [ReadMode], isAlone: Bool = true) async throws {
         let writer = makeClient()
         for mode in modes {
@@ -103,7 +105,7 @@ extension ReadCluster {
             setReach(of: writer, to: others.sorted())
             try await writer.put("x", "2")
             let reading = readers[1].begin("x")
-            // Who stays is to answer a heartbeat that was sent since.
+            // Give the remaining follower time to answer a newer heartbeat.
             try await sleep(for: latency * (isAlone ? 4 : 30))
             late.release()
             try await sleep(for: latency * 2)
@@ -116,14 +118,13 @@ extension ReadCluster {
         }
     }
 
-    /// What servers ask each other for a get is lost, or the answers are: once, at the wrong moment. Then the network
-    /// is as good as ever, and the get must have its answer.
+    /// Drops the requests or the replies that confirm one get. After that, the network works and the get must return.
     public func loseQuestions(by modes: [ReadMode]) async throws {
         let leader = try await settle(makeClient(), "1")
         for mode in modes {
             let reader = makeClient(mode, nearest: mode.isAtFollower ? (leader + 1) % size : leader)
             try await reader.expect("1", at: "x")
-            // The client itself asks the others.
+            // In this mode the client asks the other servers.
             let askers = mode == .clientDriven ? [reader.machine] : Set(0..<size)
             let asked = mode == .clientDriven ? Set(others(than: leader)) : Set(0..<size)
             for lost in [MessageMatch.requests(from: askers, to: asked), .replies(from: asked, to: askers)] {
@@ -132,24 +133,24 @@ extension ReadCluster {
                 let reading = reader.begin("x")
                 try await sleep(for: latency * 8)
                 loss.end()
-                // A call whose message got lost may take seven seconds to notice.
+                // A call may take seven seconds to detect that its message was lost.
                 try await expect(reading, "1", within: .seconds(10))
                 try await expectUsualSpeed(
                     of: reader,
                     though: """
-                        what servers asked each other for a get \(mode.words) was lost once. That get has its answer \
-                        by now, but those that came after it, when nothing was lost any more,
+                        the confirmation for a get \(mode.words) was lost once. That get has returned and no more \
+                        messages are lost, but later gets
                         """,
                     question: """
-                        When is a question over that got lost? As long as the leader believes that it is under way, \
-                        the next one doesn't leave.
+                        Does a lost round of confirmation ever end? If the leader believes that it is still in flight, \
+                        the next round never starts.
                         """)
             }
         }
     }
 
-    /// Two of five servers are down, and then the two others that don't lead. The rest is a majority, so gets are as
-    /// fast as ever.
+    /// Crashes two of five servers, and then the other two followers instead. A majority remains, so gets must be as
+    /// fast as usual.
     public func readWithoutTwoServers(by modes: [ReadMode]) async throws {
         for round in 0..<2 {
             let leader = try await settle(makeClient(), "1")
@@ -162,21 +163,21 @@ extension ReadCluster {
                 try await expectUsualSpeed(
                     of: reader,
                     though: """
-                        \(servers.names(Array(dead))) are down, S\(leader) leads, and all others hear it. Gets \
-                        \(mode.words)
+                        \(servers.names(Array(dead))) are down, and the leader S\(leader) reaches all other servers, \
+                        but gets \(mode.words)
                         """,
                     question: """
-                        Whom does the leader ask whether it still leads? Not everybody may be there to answer, and any \
-                        majority will do.
+                        Does the leader send its heartbeats to all followers, and continue as soon as any majority has \
+                        replied?
                         """)
             }
             for server in dead { servers.start(server) }
         }
     }
 
-    /// While the leader asks for a get, a write is committed, and no other comes after it: the leader has executed more
-    /// than the get needs when its turn comes. (A follower hears of the write with the next heartbeat.)
-    /// - Throws: `tooSlow`, if more than two of ten take over eight round trips.
+    /// Commits one write while the leader is confirming a get, so the leader has executed past the read index when the
+    /// confirmation arrives. Followers learn of the commit from the next heartbeat.
+    /// - Throws: `tooSlow` if more than two of ten gets take over eight round trips.
     public func readAmongWrites(by mode: ReadMode) async throws {
         let writer = makeClient()
         let reader = makeClient(mode, nearest: try await settle(writer, "1"))
@@ -197,21 +198,19 @@ extension ReadCluster {
             LabFailure(
                 .tooSlow, section: "8",
                 message: """
-                    \(slow.count) of ten gets \(mode.words) took up to \(longest.inMilliseconds) ms, since another \
-                    client's write was committed at the same time; a message takes \(latency.inMilliseconds) ms.
+                    \(slow.count) of ten gets \(mode.words) were slow, taking up to \(longest.inMilliseconds) ms, when \
+                    another client's write was committed at the same time. A message takes \(latency.inMilliseconds) \
+                    ms.
                     """,
-                question: """
-                    A get needs the log executed up to an index, or further: what wakes it, and what if the server is \
-                    past that index when the get begins to wait?
-                    """))
+                question: "Does a get continue at once if the log is already executed up to its index or beyond it?"))
     }
 
-    /// What is past or beside the point holds up no get.
+    /// Checks that a past or irrelevant fault does not slow down gets.
     /// - Parameters:
-    ///   - reader: a client that knows whom to ask.
-    ///   - circumstances: what might hold it up, and whose gets these are, to go before "took".
-    ///   - question: what a tutor asks then.
-    /// - Throws: `tooSlow`, if each of three takes longer than a get may when nothing goes wrong.
+    ///   - reader: a client that already knows which server to ask.
+    ///   - circumstances: the fault and the gets, as a phrase that precedes "took".
+    ///   - question: what the student should check.
+    /// - Throws: `tooSlow` if three gets in a row take longer than a get may without faults.
     private func expectUsualSpeed(
         of reader: ReadClient<Clerk>, though circumstances: String, question: String
     ) async throws {
@@ -230,8 +229,8 @@ extension ReadCluster {
             LabFailure(
                 .tooSlow, nodes: [reader.machine], section: "8",
                 message: """
-                    \(circumstances) took \(taken.formatted(.number.precision(.fractionLength(1)))) round trips or \
-                    more; \(least.formatted()) are enough.
+                    \(circumstances) took at least \(taken.formatted(.number.precision(.fractionLength(1)))) round \
+                    trips, when \(least.formatted()) are enough.
                     """,
                 question: question))
     }

@@ -1,10 +1,10 @@
 import Harness
 import LabKit
 
-// Leaders that were deposed and don't know it, and leaders that are new.
+// Scenarios with new leaders, and with leaders that do not know that they were deposed.
 
 extension ReadCluster {
-    /// A client for each mode writes a little and reads what others wrote.
+    /// Runs one client per mode. Each writes in turn, and all read the result.
     public func readInTurn(by modes: [ReadMode]) async throws {
         let clients = modes.map { makeClient($0) }
         for client in clients { try await client.expect("", at: "nobody wrote this") }
@@ -17,7 +17,7 @@ extension ReadCluster {
         }
     }
 
-    /// The leader crashes, and clerks that know nothing yet must find the next one.
+    /// Crashes the leader. New clerks must find the next one.
     public func readWithoutTheLeader(by modes: [ReadMode]) async throws {
         let leader = try await settle(makeClient(), "1")
         servers.crash(leader)
@@ -25,20 +25,21 @@ extension ReadCluster {
         servers.start(leader)
     }
 
-    /// The leader is cut off with one follower; the others elect another, which writes. Whoever asks the two from then
-    /// on hears nothing, or the new value. A write that only the old leader has is done all the same, once its clerk
-    /// has asked another.
+    /// Cuts off the leader and one follower while the others elect a new leader and write.
+    ///
+    /// A get at those two must return the new value or not return. A write that only the old leader has must still take
+    /// effect once its clerk tries another server.
     /// - Parameters:
-    ///   - modes: how clients read.
-    ///   - strangers: servers that are down until then, so that the leader has never heard of them in its term.
+    ///   - modes: the modes of the gets.
+    ///   - strangers: servers that are down until the cut, so the leader has had no reply from them in its term.
     public func readAtADeposedLeader(by modes: [ReadMode], strangers: [Int] = []) async throws {
         let writer = makeClient()
         for server in strangers { servers.crash(server) }
         let leader = try await settle(writer, "1")
         let follower = (1..<size).map { (leader + $0) % size }.first { !strangers.contains($0) }!
         let (minority, majority) = ([leader, follower], others(than: leader).filter { $0 != follower })
-        // One of each mode asks for long, another begins just before the network is whole again. The clerk of that one
-        // has had to look for the leader: it isn't the first server that it knows.
+        // In each mode, one get waits for a long time, and another begins just before the network heals. The second
+        // clerk had to search for the leader, which is not its first server.
         let readers =
             modes.map { makeClient($0, nearest: $0.isAtFollower ? follower : leader) }
             + modes.map { makeClient($0, nearest: $0.isAtFollower ? [follower] : [majority[0], leader, follower]) }
@@ -47,7 +48,7 @@ extension ReadCluster {
         servers.partition([minority, majority])
         for server in strangers { servers.start(server) }
         for client in readers + [stranded] { setReach(of: client, to: minority) }
-        // Gets through the log end with their entries, and those only when the log is long enough again.
+        // A get through the log ends only when the log reaches its index again.
         let askers = Set(readers.filter { $0.mode != .log }.map(\.machine))
         let asked = messages.count(.requests(from: askers, to: Set(minority)))
         let answered = messages.count(.replies(from: Set(minority), to: askers))
@@ -60,7 +61,7 @@ extension ReadCluster {
         async let write: Void = stranded.put("y", "done")
         try await sleep(for: .milliseconds(20))
 
-        // At first the two hear of the new leader only what the others answer, and that a little late.
+        // At first, the two learn of the new term only from replies, which are slightly delayed.
         let unheard = messages.drop(.requests(from: Set(majority), to: Set(minority)))
         let late = messages.delay(.replies(from: Set(majority), to: Set(minority)), by: .milliseconds(1))
         servers.heal()
@@ -72,15 +73,11 @@ extension ReadCluster {
         try await writer.expect("done", at: "y")
         try await expectAnswers(
             answered, to: asked, from: minority,
-            since: "S\(leader) was deposed, and has known it",
-            question: """
-                A get waits in a leader until a majority has confirmed it. What ends its waiting when the server \
-                learns that it doesn't lead any more?
-                """)
+            since: "S\(leader) has known that it was deposed",
+            question: "When a leader steps down, does it fail the gets that are waiting for confirmation?")
     }
 
-    /// A leader is cut off, with one follower, and stays so. Clients reach every server, and must find those that can
-    /// answer.
+    /// Cuts off the leader and one follower for good. Clients reach every server, and must find one that can answer.
     public func readPastADeposedLeader(by modes: [ReadMode]) async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "1")
@@ -93,14 +90,14 @@ extension ReadCluster {
             try await expect(
                 reading, "2",
                 because: """
-                    it reaches all servers, and all but S\(leader), which led before, and S\(follower) can talk to a \
-                    majority
+                    the client reaches all servers, and only the old leader S\(leader) and S\(follower) are cut off \
+                    from the majority
                     """)
         }
     }
 
-    /// A leader commits a write, tells the client, and crashes before it tells anybody else. Its successor has the
-    /// entry, and must find out that it is committed before it answers a get.
+    /// Crashes a leader just after it has committed a write and replied to the client. Its successor has the entry, and
+    /// must learn that it is committed before it answers a get.
     public func readAtANewLeader(by modes: [ReadMode]) async throws {
         let writer = makeClient()
         for mode in modes {
@@ -113,12 +110,12 @@ extension ReadCluster {
                 throw LabFailure(
                     .noLeader, nodes: others, section: "5.2",
                     message: """
-                        S\(leader) crashed, and in 5 s none of the others was elected. \(servers.silence ?? "") \
+                        S\(leader) crashed, and no other server was elected within 5 s. \(servers.silence ?? "") \
                         \(situation)
                         """)
             }
             let nearest = mode.isAtFollower ? others.first { $0 != successor }! : successor
-            // The first has to wait. Those that follow it closely come before that is over.
+            // The first get has to wait, and the others arrive while it does.
             var readings: [Reading] = []
             for reader in (0..<3).map({ _ in makeClient(mode, nearest: nearest) }) {
                 readings.append(reader.begin("x"))
@@ -130,9 +127,10 @@ extension ReadCluster {
         }
     }
 
-    /// A leader commits a write with two followers, tells the client, and crashes; so does one of the two. The other is
-    /// elected by those who lack the write. At first they refuse its entries: by that it learns that it leads, and not
-    /// what is committed.
+    /// Commits a write on the leader and two followers, and crashes the leader and one of those followers.
+    ///
+    /// The servers that lack the write elect the other follower, and at first reject its entries. Those rejections
+    /// confirm its leadership, but not what is committed.
     public func readAtALeaderThatIsRefused(by mode: ReadMode) async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "before")
@@ -140,9 +138,9 @@ extension ReadCluster {
         let (successor, witness, strangers) = (others[0], others[1], others.dropFirst(2))
         try await crash(leader, afterCommitting: "after", for: writer, with: [successor, witness])
         servers.crash(witness)
-        // Nobody else has all entries.
+        // No other server has all entries.
         try await wait(within: .seconds(10)) { servers.status(of: successor)?.isLeader == true }
-        // So it doesn't hear of the first refusal before the get has come.
+        // Hold the first rejection until the get has arrived.
         let late = messages.hold(.replies(from: Set(strangers), to: [successor]))
         let reading = makeClient(mode, nearest: successor).begin("x")
         try await sleep(for: latency * 4)
@@ -151,16 +149,16 @@ extension ReadCluster {
         for server in [leader, witness] { servers.start(server) }
     }
 
-    /// A leader commits a write, tells the client, and crashes before it tells anybody else.
-    /// - Parameter heirs: who has the entry by then; by default all others.
+    /// Crashes a leader after it has committed a write and replied to the client, but before any follower knows.
+    /// - Parameter holders: the followers that have the entry by then; all of them by default.
     func crash(
-        _ leader: Int, afterCommitting value: String, for writer: ReadClient<Clerk>, with heirs: [Int]? = nil
+        _ leader: Int, afterCommitting value: String, for writer: ReadClient<Clerk>, with holders: [Int]? = nil
     ) async throws {
         let (others, last) = (others(than: leader), servers.inspect(leader)?.lastIndex ?? 0)
-        let heirs = heirs ?? others
-        let unheard = messages.drop(.requests(from: [leader], to: Set(others).subtracting(heirs)))
+        let holders = holders ?? others
+        let unheard = messages.drop(.requests(from: [leader], to: Set(others).subtracting(holders)))
         async let write: Void = writer.put("x", value)
-        try await wait(within: .seconds(2)) { heirs.allSatisfy { servers.inspect($0)?.lastIndex ?? 0 > last } }
+        try await wait(within: .seconds(2)) { holders.allSatisfy { servers.inspect($0)?.lastIndex ?? 0 > last } }
         for other in others { servers.setLink(from: leader, to: other, isUp: false) }
         try await write
         servers.crash(leader)
@@ -168,10 +166,10 @@ extension ReadCluster {
         unheard.end()
     }
 
-    /// Gets have put one entry into the log at most for each leader there was since.
+    /// Checks that gets have appended at most one entry per term.
     /// - Parameters:
-    ///   - index: where the log ended before.
-    ///   - term: the term until then.
+    ///   - index: the last log index before the gets.
+    ///   - term: the term before the gets.
     /// - Throws: `readInLog`.
     private func expectOneEntryATerm(after index: Int, inTerm term: Int) throws {
         let states = (0..<size).compactMap { servers.inspect($0) }
@@ -181,12 +179,12 @@ extension ReadCluster {
             LabFailure(
                 .readInLog, nodes: servers.connectedServers, term: newest, section: "8",
                 message: """
-                    a leader was new, and three gets came to it within \((latency / 5 * 2).inMilliseconds) ms: they \
-                    left \(end - index) entries in the log, and one in a term is enough. \(situation)
+                    three gets reached a new leader within \((latency / 5 * 2).inMilliseconds) ms and added \
+                    \(end - index) entries to the log, but one entry per term is enough. \(situation)
                     """,
                 question: """
-                    The first get at a new leader needs an entry of its term. What does the next one need, that comes \
-                    before this entry is committed?
+                    If the leader's log already has an entry of its term, even an uncommitted one, does a get wait for \
+                    that entry instead of appending another?
                     """))
     }
 }

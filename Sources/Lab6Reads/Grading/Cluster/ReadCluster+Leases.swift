@@ -1,11 +1,10 @@
 import Harness
 import LabKit
 
-// Leases, and what may end them too late: Lab 6B.
+// Lab 6B: scenarios in which a lease could last too long.
 
 extension ReadCluster {
-    /// The leader is cut off when it has just been confirmed, and from then on clocks are as wrong as they may be, in
-    /// both directions.
+    /// Cuts off a leader that has just been confirmed, with the largest allowed clock errors in both directions.
     public func outliveALease() async throws {
         let (writer, slow, fast) = (makeClient(), 1 - clockError, 1 + clockError)
         for (round, (own, theirs)) in [(slow, fast), (fast, slow), (slow, fast), (slow, fast)].enumerated() {
@@ -18,8 +17,8 @@ extension ReadCluster {
         }
     }
 
-    /// Of five servers, one follower alone answers the leader, and then helps to elect another. After that a second
-    /// follower answers. With the leader they are three, but the first has long been free of its promise.
+    /// Lets one of four followers answer the leader and then help to elect another, before a second follower answers.
+    /// With the leader they are a majority, but the first follower's promise has long expired.
     public func answerInTurn() async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "before")
@@ -37,11 +36,11 @@ extension ReadCluster {
         try await waitForAnswers(1, of: late, to: leader)
         let reading = reader.begin("x")
         try await sleep(for: .milliseconds(200))
-        mend([reader, writer])
+        heal([reader, writer])
         try await expect(reading, "after")
     }
 
-    /// Waits until so many more answers have come, or for a second: a leader that hears no majority may resign.
+    /// Waits for a number of replies, but at most a second, because a leader without a majority may step down.
     private func waitForAnswers(_ count: Int, of follower: Int, to leader: Int) async throws {
         let answers = messages.count(.replies(from: [follower], to: [leader]))
         try await wait(within: .seconds(1)) { answers.count >= count }
@@ -49,13 +48,13 @@ extension ReadCluster {
         try await sleep(for: latency)
     }
 
-    /// Makes clocks run at other rates from now on.
+    /// Sets the rates of the leader's clock and of all other clocks.
     func setClockRates(of leader: Int, _ own: Double, andOthers theirs: Double) {
         for server in 0..<size { servers.setClockRate(server == leader ? own : theirs, of: server) }
     }
 
-    /// Clocks are much worse than the servers were told. A lease then promises too much; what asks a majority holds.
-    /// - Returns: how many gets by lease were stale.
+    /// Makes clocks much worse than `clockError`. Gets by lease may then be stale, but gets by ReadIndex must not be.
+    /// - Returns: the number of stale gets by lease.
     @discardableResult
     public func driftTooFar() async throws -> Int {
         let writer = makeClient()
@@ -73,17 +72,17 @@ extension ReadCluster {
         try await writer.put("x", "2")
         let reading = careful.begin("x")
         let stale = Counter()
-        // As long as there is a lease, each has its answer in one round trip.
+        // While the lease lasts, each get returns in one round trip.
         let read = { @Sendable in if try await careless.get("x", by: .lease) == "1" { stale.count += 1 } }
         while try await world.ends(within: .milliseconds(40), read) {}
-        mend([careful, writer])
+        heal([careful, writer])
         try await expect(reading, "2")
         return stale.count
     }
 
-    /// Nobody may stand for election while a lease could last that it has confirmed, by the worst clocks, and who
-    /// starts doesn't know whether it has. How long leases last, a leader shows that is cut off and goes on answering;
-    /// then all servers start again and again, each alone.
+    /// Checks that a restarted server starts no election while a lease that it may have confirmed could last.
+    ///
+    /// The scenario measures the lease by cutting off a leader. Then it repeatedly restarts all servers in isolation.
     /// - Throws: `leasePromiseBroken`.
     public func expectPatienceAfterStarts() async throws {
         let leader = try await settle(makeClient(), "1")
@@ -104,37 +103,37 @@ extension ReadCluster {
             throw LabFailure(
                 .leasePromiseBroken, nodes: [hasty, leader], section: "5.2",
                 message: """
-                    S\(leader) was cut off, and answered gets by its lease for \(lease.inMilliseconds) ms more. Where \
-                    clocks may be wrong by \((clockError * 100).formatted()) %, that is right only if nobody who has \
-                    confirmed it stands for election within \(shortest.inMilliseconds) ms. S\(hasty) stood \
-                    \((world.now - start).inMilliseconds) ms after it had started, and a server that starts may have \
-                    confirmed a leader just before it crashed.
+                    S\(leader) answered gets by lease for \(lease.inMilliseconds) ms after it was cut off. With a \
+                    clock error of \((clockError * 100).formatted()) %, that is safe only if no server that confirmed \
+                    it starts an election within \(shortest.inMilliseconds) ms. S\(hasty) started one \
+                    \((world.now - start).inMilliseconds) ms after a restart, and it may have confirmed a leader just \
+                    before it crashed.
                     """,
                 question: """
-                    Does a server wait for as long after a start as after it has heard the leader? And is the lease \
-                    shorter than the shortest time-out by enough, if one clock is slow and another fast?
+                    Does a server wait as long after a restart as after a heartbeat? Is the lease short enough if the \
+                    leader's clock is slow and a voter's clock is fast?
                     """)
         }
-        mend([reader])
+        heal([reader])
     }
 
-    /// For how long a leader still answers gets that has just been cut off.
+    /// Measures how long a leader keeps answering gets after it is cut off.
     func lengthOfLease(_ reader: ReadClient<Clerk>) async throws -> Duration {
         let start = world.now
         var length = Duration.zero
         while length < .seconds(2) {
             let reading = reader.begin("x")
             guard try await wait(within: .milliseconds(50), until: { reading.value != nil }) else { break }
-            // It looked at its clock when the get came.
+            // The leader checked its clock when the get arrived.
             length = reading.start + latency - start
         }
         return length
     }
 
-    /// A new client that reads by lease at a leader, and has done so.
+    /// Creates a client that reads by lease at the leader, and performs its first get.
     /// - Parameters:
     ///   - leader: the server that it asks first.
-    ///   - value: what 'x' holds.
+    ///   - value: the expected value of 'x'.
     public func makeLeaseReader(_ leader: Int, _ value: String) async throws -> ReadClient<Clerk> {
         let reader = makeClient(.lease, nearest: leader)
         try await reader.expect(value, at: "x")

@@ -2,12 +2,12 @@ import Experiments
 import Harness
 import LabKit
 
-// What gets cost in each mode, for `labs compare`.
+// The cost of gets in each mode, for `labs compare`.
 
 extension ReadCluster: MeasuredCluster {
     package static var measuredSetups: [Setup] { [3, 5].map { Setup(servers: $0) } }
 
-    /// Single gets in each mode, and many at once that can share a question.
+    /// Single gets in each mode, and simultaneous gets that can share a round of confirmation.
     private static var gets: [(mode: ReadMode, count: Int)] {
         ReadMode.allCases.map { ($0, 1) } + [(.readIndex, 10), (.readIndex, 100)]
     }
@@ -28,10 +28,10 @@ extension ReadCluster: MeasuredCluster {
     private static func reasons(of row: String) -> [Yardstick.Reason] {
         let all = columns.map { "\(row): \($0)" }
         let sentences = [
-            "somebody is asked who need not be, or asked twice.",
-            "the get waits for something that it need not wait for, such as the next heartbeat.",
-            "an entry is put into the log, which only gets through the log need.",
-            "something is saved for it, though nothing has changed that must survive a crash.",
+            "a server is asked twice, or asked when it is not needed.",
+            "the get waits unnecessarily, for example for the next heartbeat.",
+            "the get appends a log entry, which only gets through the log need.",
+            "the get causes a save, although no persistent state has changed.",
         ]
         return zip(all, sentences).map { figure, sentence in
             Yardstick.Reason(
@@ -43,7 +43,7 @@ extension ReadCluster: MeasuredCluster {
     package func measure(with meter: Meter) async throws {
         try await makeClient().put("x", "1")
         for (mode, count) in Self.gets {
-            // A mode that isn't written yet never answers, and the others can still be measured.
+            // An unimplemented mode never answers, but the others can still be measured.
             _ = try? await world.ends(within: .seconds(10)) {
                 let cost = try await self.measure(mode, reads: count)
                 let values = [cost.messages, cost.roundTrips, Double(cost.entries), Double(cost.saves)]

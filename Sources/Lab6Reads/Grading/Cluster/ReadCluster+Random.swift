@@ -2,15 +2,14 @@ import Harness
 import LabKit
 import Simulation
 
-// Scenarios in which chance decides.
+// Randomized scenarios.
 
 extension ReadCluster {
-    /// Clients write and read three keys in all these modes, while servers crash, are parted and are slow. What they
-    /// saw must be linearizable.
+    /// Runs clients on three keys while servers crash, are partitioned and are slow. The history must be linearizable.
     /// - Parameters:
-    ///   - modes: how they read; two clients for each.
-    ///   - duration: for how long.
-    ///   - isTimeWrong: whether clocks are wrong, too, as far as servers were told; servers stand still, and hand over.
+    ///   - modes: the read modes, with two clients for each.
+    ///   - duration: how long the clients run.
+    ///   - isTimeWrong: whether to add clock drift up to `clockError`, pauses and leadership transfers.
     public func useAtRandom(modes: [ReadMode], for duration: Duration, isTimeWrong: Bool = false) async throws {
         try await makeClient().put("0", "begin")
         let end = world.now + duration

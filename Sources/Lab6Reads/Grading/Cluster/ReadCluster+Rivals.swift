@@ -1,17 +1,19 @@
 import Harness
 import LabKit
 
-// A leader has just been confirmed, and another is elected all the same: no sooner than it may be.
+// Scenarios in which a rival seeks election just after the leader was confirmed.
 
 extension ReadCluster {
-    /// A follower hears nothing of the leader and stands for election, while the others do hear it. Its requests arrive
-    /// when they have just done so, and then the leader is cut off. Leases are worth something only if those who
-    /// promised not to vote haven't; without leases no answer may count that was given before.
+    /// Makes one follower start an election, delivers its vote requests just after a heartbeat, and cuts off the
+    /// leader.
+    ///
+    /// With leases, the voters must keep their promise. Without leases, replies from before a get must not count for
+    /// it.
     /// - Parameters:
-    ///   - leader: who leads.
-    ///   - mode: how clients read there.
-    ///   - rival: who stands for election; by default the first of the others that runs.
-    ///   - prelude: what happens before the rival's requests arrive; it is told the rival.
+    ///   - leader: the current leader.
+    ///   - mode: the mode of the gets at that leader.
+    ///   - rival: the server that starts the election; by default the first running follower.
+    ///   - prelude: runs before the rival's requests arrive, and receives the rival.
     public func defyARival(
         of leader: Int, by mode: ReadMode = .lease, standing rival: Int? = nil,
         after prelude: (Int) async throws -> Void = { _ in }
@@ -31,13 +33,12 @@ extension ReadCluster {
         messages.endAll()
     }
 
-    /// A rival's request for votes comes at the last moment at which a leader that is cut off still answers by its
-    /// lease, while clocks are as wrong as they may be.
+    /// Delivers a rival's vote requests at the last moment of a cut-off leader's lease, with the worst allowed clocks.
     public func defyALateRival() async throws {
-        // So an election, a write and a get fit into a few milliseconds.
+        // An election, a write and a get must fit into a few milliseconds.
         setLatency(.milliseconds(1))
         var lease: Duration?
-        // The first time, the leader shows how long its lease lasts.
+        // The first round measures the lease.
         for _ in 0..<2 {
             let leader = try await settle(makeClient(), "before")
             let reader = try await makeLeaseReader(leader, "before")
@@ -60,8 +61,8 @@ extension ReadCluster {
         }
     }
 
-    /// Of three servers, one has confirmed the leader and restarts, twice in a row, and the other asks it for its vote.
-    /// - Parameter wasAbsent: whether it was down when the leader was elected, and so has not voted for it.
+    /// Restarts a voter twice after it has confirmed the leader, while the third server asks for its vote.
+    /// - Parameter wasAbsent: whether the voter was down during the leader's election, and so did not vote for it.
     public func restartAVoter(thatWasAbsent wasAbsent: Bool) async throws {
         let writer = makeClient()
         if wasAbsent {
@@ -80,21 +81,21 @@ extension ReadCluster {
         let deaf = messages.drop(.requests(from: [leader], to: [rival]))
         try await waitForCandidacy(of: rival, after: leader)
         servers.restart(voter)
-        // What ends its promise is time, and not that it has remembered it once.
+        // The promise must survive a second restart too.
         try await sleep(for: latency / 5)
         servers.restart(voter)
         try await cutOff(leader, reader, "2")
         deaf.end()
     }
 
-    /// Of three servers, one has missed some elections, and is bound to nobody. It hears the leader once, learns of its
-    /// term by that, and answers. Then the third one asks it for its vote.
+    /// Lets a voter that has missed several elections receive and answer a single request from the leader, from which
+    /// it learns the term. Then the third server asks for its vote.
     public func askAVoterThatHasHeardOnce() async throws {
         let writer = makeClient()
         var leader = try await settle(writer, "1")
         let voter = (leader + 1) % size
         servers.crash(voter)
-        // So many that it is still behind when it has stood for election itself.
+        // Run enough elections that the voter is still behind after it starts one itself.
         for _ in 0..<4 {
             servers.restart(leader)
             leader = try await settle(writer, "1")
@@ -109,7 +110,7 @@ extension ReadCluster {
         }
     }
 
-    /// A voter hears the leader once more, and is heard. What the leader sends it after that gets lost.
+    /// Delivers one more request from the leader to a voter, and its reply. Drops all later requests.
     private func letOneRequestPass(from leader: Int, to voter: Int) async throws {
         let heartbeats = messages.count(.requests(from: [leader], to: [voter]))
         try await wait(within: .milliseconds(200)) { heartbeats.count > 0 }
@@ -117,17 +118,17 @@ extension ReadCluster {
         try await sleep(for: latency * 2.2)
     }
 
-    /// Of three servers, one lacks an entry, and refuses what a new leader sends it. That may be a confirmation to the
-    /// leader, so it binds the voter like any other. Then the third one stands for election, and asks it for its vote.
+    /// Lets a voter that lacks an entry reject a new leader's request. The leader may count that as a confirmation, so
+    /// it binds the voter too. Then the third server asks for its vote.
     public func askAVoterThatRefuses() async throws {
         let leader = try await settle(makeClient(), "1")
         let (successor, voter) = (others(than: leader)[0], others(than: leader)[1])
         let unheard = messages.drop(.requests(from: [leader], to: [voter]))
-        // As long as the new leader hears of no refusal, it sends the same again.
+        // The new leader repeats its request until it receives a rejection.
         let refusals = messages.drop(.replies(from: [voter], to: [successor]))
         try await makeClient(nearest: leader).put("x", "2")
         transferLeadership(from: leader, to: successor)
-        // The old leader's vote is enough. Who waits for more has not handed over, and there is nothing to see.
+        // The old leader's vote is enough. A solution that waits for more does not reach this case.
         let isElected = try await wait(within: .milliseconds(500)) {
             self.servers.status(of: successor)?.isLeader == true
         }
@@ -139,14 +140,14 @@ extension ReadCluster {
         }
     }
 
-    /// Of three servers, one led before. An answer that comes late tells it of a newer term, when it has just confirmed
-    /// its successor. It can't follow that one any more, but it has promised not to vote for the third.
+    /// Lets a former leader learn of a newer term from a late reply, just after it has confirmed its successor. It can
+    /// no longer follow the successor, but it has still promised not to vote for the third server.
     public func askAVoterWhoseTermGrows() async throws {
         let voter = try await settle(makeClient(), "1")
         let (leader, rival) = (others(than: voter)[0], others(than: voter)[1])
         let late = messages.hold(.requests(from: [voter], to: [rival]))
         transferLeadership(from: voter, to: leader)
-        // Who waits for the third has not handed over, and there is nothing to see.
+        // A solution that waits for the third server does not reach this case.
         let isElected = try await wait(within: .milliseconds(500)) {
             self.servers.status(of: leader)?.isLeader == true
         }
@@ -157,8 +158,8 @@ extension ReadCluster {
         }
     }
 
-    /// A leader was deposed, hears nobody, and goes on telling the others that it leads. They are bound to their new
-    /// leader, and not to this one: when the new one crashes, they must elect another.
+    /// Lets a deposed leader that receives nothing keep sending heartbeats. They must not bind the others, which must
+    /// elect another leader when the current one crashes.
     /// - Throws: `noLeader`.
     public func electBesideADeposedLeader() async throws {
         let writer = makeClient()
@@ -179,28 +180,32 @@ extension ReadCluster {
             throw LabFailure(
                 .noLeader, nodes: voters, section: "5.2",
                 message: """
-                    S\(leader) led and crashed, and in 10 s none of \(servers.names(voters)) was elected, though they \
-                    can talk to each other. S\(deposed) led before, hears nobody, and still sends them heartbeats of \
-                    its old term. \(situation)
+                    the leader S\(leader) crashed, and none of \(servers.names(voters)) was elected within 10 s, \
+                    although they are connected. The earlier leader S\(deposed) receives nothing, and still sends them \
+                    heartbeats of its old term. \(situation)
                     """,
-                question: "Whose heartbeats bind a voter: of which term must they be?")
+                question: "Does a voter renew its promise only for a leader of its current term or a newer one?")
         }
         servers.start(leader)
-        mend([writer])
+        heal([writer])
     }
 
-    /// As long as a follower hears nothing of the leader, and the others do, the leader leads on. It isn't asked for
-    /// its vote itself: a leader may give way to a newer term.
+    /// Checks that a leader stays in office while one follower misses its heartbeats. The rival's requests to the
+    /// leader are dropped, because a leader may step down for a newer term.
     /// - Throws: `unstableTerm`.
     public func expectNoEffect(ofRival rival: Int, on leader: Int) async throws {
         let deaf = messages.drop(.requests(from: [leader], to: [rival]))
         let mute = messages.drop(.requests(from: [rival], to: [leader]))
         try await expectToLeadOn(
-            leader, for: .seconds(2), despite: rival, "heard nothing of it: all others did, and it heard them")
+            leader, for: .seconds(2), despite: rival,
+            """
+            received nothing from it, while all other servers did and replied
+            """)
         for rule in [deaf, mute] { rule.end() }
     }
 
-    /// - Parameter event: what the rival did, to follower its name.
+    /// Checks that a leader stays in office.
+    /// - Parameter event: what happened to the rival, as a phrase that follows its name.
     func expectToLeadOn(
         _ leader: Int, for duration: Duration, despite rival: Int, _ event: String
     ) async throws {
@@ -211,27 +216,27 @@ extension ReadCluster {
             LabFailure(
                 .unstableTerm, nodes: [leader, rival], term: term, since: servers.end(ofTerm: term), section: "5.2",
                 message: """
-                    S\(leader) doesn't lead term \(term) any more, though nothing failed but that S\(rival) \(event). \
-                    \(situation)
+                    S\(leader) is no longer the leader of term \(term), although the only fault was that S\(rival) \
+                    \(event). \(situation)
                     """,
                 question: """
-                    Why does S\(rival) stand for election, and may it? And what do servers do with its newer term that \
-                    have just heard the leader, and what does the leader itself?
+                    Was S\(rival) allowed to start an election? Does a server that has just received a heartbeat \
+                    refuse the vote without adopting the candidate's term?
                     """))
     }
 
-    /// The leader is cut off now, with clients that read there. As soon as another is elected, it is given a write. Who
-    /// reads from then on must hear nothing, or the new value.
+    /// Cuts off the leader with its readers, and writes at the next leader as soon as there is one. A get that begins
+    /// after that write must return the new value or not return.
     /// - Parameters:
-    ///   - leader: who is cut off.
-    ///   - reader: a client that has read there.
-    ///   - value: what is written.
+    ///   - leader: the server to cut off.
+    ///   - reader: a client that has already read at that server.
+    ///   - value: the value to write.
     /// - Throws: `staleRead`.
     public func cutOff(_ leader: Int, _ reader: ReadClient<Clerk>, _ value: String) async throws {
         let (others, term) = (others(than: leader), servers.inspect(leader)?.term ?? 0)
         servers.partition([[leader], others])
         let late = makeClient(reader.mode, nearest: leader)
-        // One that confirms the leader itself must reach those that it asks.
+        // A client that confirms the leader itself must reach the other servers.
         let reachable = reader.mode == .clientDriven ? Array(0..<size) : [leader]
         for client in [reader, late] { setReach(of: client, to: reachable) }
         let isWritten = Flag()
@@ -243,18 +248,18 @@ extension ReadCluster {
         while true {
             let wasWritten = isWritten.isSet
             let reading = reader.begin("x")
-            // Whom the leader doesn't answer at once, by lease, it won't answer at all.
+            // If the leader does not answer at once by lease, it cannot answer at all.
             guard try await wait(within: .milliseconds(50), until: { reading.value != nil }) else { break }
             if reading.value == value { break }
             if wasWritten { throw staleRead(reading, value) }
         }
         let reading = try await lateReading
         try await sleep(for: .milliseconds(100))
-        mend([reader, late])
+        heal([reader, late])
         try await expect(reading, value)
     }
 
-    /// Writes 'x' as early as it can be done: with a client that asks the new leader first.
+    /// Writes 'x' as early as possible, with a client that asks the new leader first.
     private func write(_ value: String, toSuccessorAmong others: [Int], after term: Int) async throws {
         var successor: Int?
         try await wait(within: .seconds(5)) {
@@ -268,20 +273,23 @@ extension ReadCluster {
         try await writer.put("x", value)
     }
 
-    /// The servers reach each other again, and these clients all of them.
-    public func mend(_ clients: [ReadClient<Clerk>]) {
+    /// Reconnects all servers to each other, and these clients to all servers.
+    public func heal(_ clients: [ReadClient<Clerk>]) {
         servers.heal()
         for client in clients { setReach(of: client, to: Array(0..<size)) }
     }
 
-    /// Waits until a server has begun a newer term than the leader's. Who asks the others first whether it could win
-    /// may never begin one.
+    /// A deprecated name for `heal(_:)`.
+    @available(*, deprecated, renamed: "heal(_:)")
+    public func mend(_ clients: [ReadClient<Clerk>]) { heal(clients) }
+
+    /// Waits until a server has started a newer term than the leader's. A server with PreVote may never start one.
     public func waitForCandidacy(of rival: Int, after leader: Int) async throws {
         let term = servers.inspect(leader)?.term ?? 0
         try await wait(within: .milliseconds(1500)) { servers.inspect(rival)?.term ?? 0 > term }
     }
 
-    /// Waits until a leader has sent heartbeats to all, and has their answers.
+    /// Waits until a leader has sent heartbeats to all followers and received their replies.
     private func waitForHeartbeats(of leader: Int) async throws {
         let others = others(than: leader)
         let heartbeats = messages.count(.requests(from: [leader], to: Set(others)))

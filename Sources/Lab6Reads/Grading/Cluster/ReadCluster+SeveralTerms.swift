@@ -1,12 +1,13 @@
 import Harness
 import LabKit
 
-// What a server knew or did in one term is worth nothing in another.
+// Scenarios in which state from one term must not be used in another.
 
 extension ReadCluster {
-    /// A leader that has answered gets is deposed, follows its successor, and leads again when that one has crashed.
-    /// What is committed it must find out anew. Others have waited there for entries that were never committed, with
-    /// higher indexes than its log has now: they hold up nobody.
+    /// Deposes a leader that has answered gets, and elects it again after its successor crashes.
+    ///
+    /// It must learn again what is committed. Earlier gets still wait there for uncommitted indexes beyond the end of
+    /// its current log, and must not block new requests.
     public func readAtALeaderThatReturns(by mode: ReadMode) async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "1")
@@ -18,31 +19,31 @@ extension ReadCluster {
         for client in stranded { setReach(of: client, to: [leader]) }
         let readings = stranded.map { $0.begin("x") }
         try await writer.put("x", "2")
-        // They would make the log longer if they could ask again.
+        // Retries by these clients would make the log longer.
         for client in stranded { setReach(of: client, to: []) }
-        mend([writer])
+        heal([writer])
         let successor = try await settle(writer, "3")
         try await crash(successor, afterCommitting: "4", for: writer)
-        // Nobody else can be elected.
+        // No other server can be elected.
         let unheard = messages.drop(.requests(from: Set(others), to: Set(0..<size)))
         try await wait(within: .seconds(10)) { servers.status(of: leader)?.isLeader == true }
         unheard.end()
         try await expect(makeClient(mode, nearest: leader).begin("x"), "4")
         try await expectToTakeWrites(
-            leader, though: "was cut off with clients that read through the log, and deposed",
+            leader, though: "was cut off and deposed while clients read through its log",
             question: """
-                Who waits for the entry of this put, and who for entries that S\(leader) had when it was cut off? Does \
-                one wait for the other?
+                Can a request that waits for a high index from S\(leader)'s earlier term block a request that waits \
+                for a lower index?
                 """)
         servers.start(successor)
-        mend(stranded)
+        heal(stranded)
         try await wait(within: .seconds(5)) { readings.allSatisfy { $0.value != nil } }
     }
 
-    /// A leader that leads again takes writes like any other.
+    /// Checks that a re-elected leader completes a write.
     /// - Parameters:
-    ///   - past: what happened to it, to follow its name.
-    ///   - question: what a tutor asks if it doesn't.
+    ///   - past: what happened to the leader, as a phrase that follows its name.
+    ///   - question: what the student should check.
     /// - Throws: `notRecovered`.
     func expectToTakeWrites(_ leader: Int, though past: String, question: String) async throws {
         let writer = makeClient(nearest: leader)
@@ -51,16 +52,17 @@ extension ReadCluster {
         throw LabFailure(
             .notRecovered, nodes: [leader], term: servers.inspect(leader)?.term, section: "8",
             message: """
-                S\(leader) \(past). Now it leads again, and a put has had no answer for 5 s, though a majority can \
-                talk to it. \(situation)
+                S\(leader) \(past). It is now the leader again, but a put has not returned after 5 s, although the \
+                leader reaches a majority. \(situation)
                 """,
             question: question)
     }
 
-    /// Gets come to a new leader that was deposed and doesn't know it. While they wait there, the server begins to
-    /// follow its successor, and hears of that one's first write, but not yet of the second. By then it is in the term
-    /// of all others, and never led that one. And where its own first entry was, by which it was to learn what is
-    /// committed, there is another.
+    /// Sends gets to a new leader that does not know that it was deposed.
+    ///
+    /// While they wait, the server starts to follow its successor and receives the first new write, but not the second.
+    /// It is then in the same term as all others, but was never the leader of that term. The entry that it appended to
+    /// learn the commit index has been overwritten.
     public func readWhileALeaderBeginsToFollow() async throws {
         let writer = makeClient()
         let first = try await settle(writer, "1")
@@ -74,10 +76,9 @@ extension ReadCluster {
         }
     }
 
-    /// A leader hands over, and has its leadership back at once the same way. No majority answers it in the new term,
-    /// so it has no lease, however slow its clock is: what was answered in the earlier term doesn't count. Then it is
-    /// deposed, and gets come as in `readWhileALeaderBeginsToFollow`.
-    /// - Parameter isAnswered: whether one server answers it, and then another one's answer of the earlier term comes.
+    /// Transfers leadership away and straight back. No majority answers the leader in its new term, so it has no lease,
+    /// however slow its clock is. Then it is deposed, and gets arrive as in `readWhileALeaderBeginsToFollow`.
+    /// - Parameter isAnswered: whether one follower answers, and another's reply from the earlier term arrives late.
     /// - Throws: `staleRead`.
     public func readAtALeaderThatIsBackAtOnce(isAnswered: Bool) async throws {
         defer { messages.endAll() }
@@ -87,16 +88,16 @@ extension ReadCluster {
         let (between, slow) = (others[0], others[1])
         let old = messages.hold(.replies(from: [slow], to: [leader]))
         try await wait(within: .milliseconds(200)) { old.heldCount > 0 }
-        // Its later answers go their way.
+        // Its later replies are delivered normally.
         messages.delay(.replies(from: [slow], to: [leader]), by: .zero)
         for (from, to) in [(leader, between), (between, leader)] {
             transferLeadership(from: from, to: to)
-            // Who waits for the answer that is held has not handed over, and there is nothing to see.
+            // A solution that waits for the held reply does not reach this case.
             guard try await wait(within: .milliseconds(500), until: { servers.status(of: to)?.isLeader == true })
             else { return }
         }
         messages.drop(.replies(from: Set(others.dropFirst(isAnswered ? 1 : 0)), to: [leader]))
-        // So a lease that it should not have lasts until another is elected.
+        // Make a wrongly held lease last until another leader is elected.
         servers.setClockRate(0.02, of: leader)
         try await sleep(for: latency * 2.2)
         if isAnswered { old.end() }
@@ -106,19 +107,19 @@ extension ReadCluster {
             try await expect(reading, "3")
         } catch var failure as LabFailure where failure.kind == .staleRead {
             failure.message = """
-                S\(leader) had handed over and was elected again at once. No majority answered it in its new term, so \
-                it had no lease, and it doesn't matter that its clock was slow. \(failure.message)
+                S\(leader) transferred its leadership and was elected again at once. No majority answered it in its \
+                new term, so it had no lease, however slow its clock was. \(failure.message)
                 """
             failure.question = """
-                Which answers does a leader count for its lease: also those to what it sent in an earlier term, be it \
-                that it still remembers them, or that they come late?
+                Does a new leader discard the confirmation times from its earlier term? Does it ignore late replies to \
+                requests from that term?
                 """
             throw failure
         }
     }
 
-    /// Nobody hears a new leader any more, and the others write '2' and '3' to 'x'. Then gets come to it, and it hears
-    /// of the first write. At the end all rules about messages are over.
+    /// Drops a new leader's requests while the others write '2' and '3' to 'x'. Then starts gets at that leader, and
+    /// delivers the first write to it. Ends all message rules before it returns.
     private func beginGets(
         by modes: [ReadMode], atDeposed leader: Int, _ writer: ReadClient<Clerk>
     ) async throws -> [Reading] {
@@ -127,7 +128,7 @@ extension ReadCluster {
         let late = messages.hold(.requests(from: others, to: [leader]))
         setReach(of: writer, to: others.sorted())
         try await writer.put("x", "2")
-        // The next heartbeats say that it is committed.
+        // The next heartbeats announce that the write is committed.
         for _ in 0..<2 { try await waitForQuiet() }
         messages.drop(.requests(from: others, to: [leader]))
         try await writer.put("x", "3")

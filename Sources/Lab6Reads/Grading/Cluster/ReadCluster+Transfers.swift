@@ -1,16 +1,16 @@
 import Harness
 import LabKit
 
-// Leadership is handed over: Lab 6B.
+// Lab 6B: scenarios with leadership transfer.
 
 extension ReadCluster {
-    /// Has a leader hand over to a server that hears it, and has all entries or can have them at once.
+    /// Asks a leader to transfer leadership to a reachable server that is up to date or can catch up at once.
     /// - Parameters:
-    ///   - leader: who is asked to.
-    ///   - successor: who is to lead.
-    ///   - limit: how long that may take.
-    ///   - hasHappened: what to wait for; by default that the successor leads.
-    /// - Throws: `tooSlow` if that takes longer, and `notHandedOver` if it has not happened 5 s after that.
+    ///   - leader: the current leader.
+    ///   - successor: the server that should become the leader.
+    ///   - limit: the time limit.
+    ///   - hasHappened: the condition to wait for; by default, that the successor is the leader.
+    /// - Throws: `tooSlow` if it takes longer, and `notHandedOver` if it has not happened 5 s after the limit.
     public func handOver(
         from leader: Int, to successor: Int, within limit: Duration = .milliseconds(500),
         until hasHappened: (() -> Bool)? = nil
@@ -27,30 +27,31 @@ extension ReadCluster {
                 with: LabFailure(
                     .unstableTerm, nodes: [leader], section: "5.2",
                     message: """
-                        S\(leader) was to hand its leadership over to S\(successor), but had already lost it, though a \
-                        majority could reach it. \(situation)
+                        S\(leader) was about to transfer leadership to S\(successor), but had already lost it, \
+                        although it could reach a majority. \(situation)
                         """))
         }
         let (term, situation) = (servers.inspect(leader)?.term, situation)
         let isLate = try await wait(within: grace, until: hasHappened)
-        let outcome = isLate ? "It took \((world.now - start).inMilliseconds) ms" : "Nor does it 5 s after that"
+        let outcome =
+            isLate ? "It took \((world.now - start).inMilliseconds) ms" : "It was still not the leader 5 s after that"
         var failure = LabFailure(
             isLate ? .tooSlow : .notHandedOver, nodes: [leader, successor], term: term,
             message: """
-                S\(leader) was asked to hand its leadership over to S\(successor), which it could reach. \
-                \(limit.inMilliseconds) ms later S\(successor) doesn't lead. \(situation) \(outcome).
+                S\(leader) was asked to transfer leadership to S\(successor), which it could reach, but \
+                \(limit.inMilliseconds) ms later S\(successor) was not the leader. \(situation) \(outcome).
                 """,
             question: """
-                The leader tells its successor to stand for election at once. Has that one all entries by then, also \
-                if clients write all the time? And who refuses its vote because it has just heard the leader: how can \
-                it know that the leader wishes so? And does the leader wait for an answer of somebody who may be down?
+                Does the leader refuse new commands and bring the successor up to date before it sends TimeoutNow? Do \
+                voters know that this election is a transfer, so that they may vote? Does the leader avoid waiting for \
+                a server that may be down?
                 """)
         failure.lastEvent = start + limit
         guard isLate else { throw failure }
         try world.report(failure)
     }
 
-    /// A leader hands over while eight clients write all the time.
+    /// Transfers leadership while eight clients keep writing.
     public func handOverWhileClientsWrite(from leader: Int) async throws {
         let writers = (0..<8).map { _ in makeClient() }
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -63,8 +64,8 @@ extension ReadCluster {
         }
     }
 
-    /// A leader hands over, while a third server hears nothing of it, and can't be heard. Nobody needs that one, and a
-    /// call may take seconds to tell that there is no answer.
+    /// Transfers leadership while a third server is unreachable. That server is not needed, and a call to it may take
+    /// seconds to fail.
     public func handOverPastASilentServer(from leader: Int) async throws {
         let (successor, silent) = (others(than: leader)[0], others(than: leader)[1])
         let silence = [
@@ -75,8 +76,8 @@ extension ReadCluster {
         for rule in silence { rule.end() }
     }
 
-    /// While a leader begins to hand over, another's request for votes reaches those that it has released. It doesn't
-    /// hear yet that they are, and is cut off.
+    /// Delivers a rival's vote requests to voters that a transfer has just released. The leader receives no replies,
+    /// and is then cut off.
     public func standDuringATransfer(from leader: Int) async throws {
         try await defyARival(of: leader) { rival in
             let successor = self.others(than: leader).first { $0 != rival }!
@@ -86,20 +87,20 @@ extension ReadCluster {
         }
     }
 
-    /// A leader hands over, and two voters hear so late that they are released that there is a new leader already.
+    /// Transfers leadership, and delays the old leader's messages to two voters until there is a new leader.
     public func handOverWithLateReleases(from leader: Int) async throws {
         let others = others(than: leader)
         let late = messages.hold(.requests(from: [leader], to: Set(others.suffix(2))))
         transferLeadership(from: leader, to: others[0])
-        // The other votes are enough. Who waits for more has not handed over, and there is nothing to see.
+        // The other votes are enough. A solution that waits for more does not reach this case.
         try await wait(within: .milliseconds(500)) { self.servers.status(of: others[0])?.isLeader == true }
         try await sleep(for: latency * 4)
         late.end()
         try await sleep(for: latency * 4)
     }
 
-    /// A leader tells one server to stand for election, and then another, which does. The first hears of it when there
-    /// is a new leader, and must not stand any more.
+    /// Starts a transfer to one server, and then completes a transfer to another. The first server receives its message
+    /// only after the election, and must ignore it.
     public func handOverTwice(from leader: Int) async throws {
         let (hasty, successor) = (others(than: leader)[0], others(than: leader)[1])
         try await waitForQuiet()
@@ -116,7 +117,7 @@ extension ReadCluster {
         let term = servers.status(of: successor)?.term ?? 0
         try await expectToLeadOn(
             successor, for: .milliseconds(500), despite: hasty,
-            "heard late what S\(leader) had sent it as the leader of the term before")
+            "received a late message from S\(leader), the leader of the previous term")
         // A lost leadership is only a slip, but a vote of a server that has confirmed a lease is unsafe.
         guard let state = servers.inspect(hasty), state.term > term, state.votedFor == hasty,
             servers.status(of: successor)?.term != term
@@ -125,13 +126,13 @@ extension ReadCluster {
             .leasePromiseBroken, nodes: [hasty, successor], term: state.term, section: "5.2",
             message: """
                 S\(hasty) voted for itself while S\(successor), which it had just confirmed, could hold a lease. It \
-                had received a late message of a transfer by S\(leader), the leader of an earlier term.
+                had received a late transfer message from S\(leader), the leader of an earlier term.
                 """,
-            question: "Does a server compare the term of a transfer's message with its current term?")
+            question: "Does a server ignore a transfer message whose term is not its current term?")
     }
 
-    /// A leader hands over while a write is under way. All others have its entry, and only the successor doesn't, which
-    /// can't win without it, though the leader knows of nothing committed that it lacks.
+    /// Transfers leadership during a write. Only the successor lacks the entry, and cannot win without it, although the
+    /// leader does not yet know that the entry is committed.
     public func handOverDuringAWrite() async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "begin")
@@ -144,16 +145,16 @@ extension ReadCluster {
         try await wait(within: .milliseconds(100)) {
             voters.allSatisfy { self.servers.inspect($0)?.lastIndex ?? 0 > last }
         }
-        // Now they answer.
+        // The voters reply now.
         try await sleep(for: latency / 5)
         for rule in [lost, late] { rule.end() }
         try await handOver(from: leader, to: successor)
         try await write
     }
 
-    /// A leader hands over to a server that hears nothing of it, and is elected all the same, since the others are
-    /// released. That one begins to hand over itself, to a server that is down, and hears only now what the first has
-    /// sent. It was about another term's lease.
+    /// Holds a transfer's messages to the successor, which is elected anyway because the others are released. The
+    /// successor starts its own transfer to a crashed server, and then receives the old messages. They concern the
+    /// lease of another term.
     public func hearLateOfATransfer() async throws {
         let leader = try await settle(makeClient(), "1")
         let (successor, dead) = (others(than: leader)[0], others(than: leader)[1])
@@ -170,8 +171,8 @@ extension ReadCluster {
         servers.start(dead)
     }
 
-    /// A leader hands over, and has its leadership back at once the same way. Then its first successor stands for
-    /// election again, and this time nobody wishes it.
+    /// Transfers leadership away and straight back. Then the first successor starts another election, which is not part
+    /// of a transfer.
     public func defyAFormerSuccessor() async throws {
         let leader = try await settle(makeClient(), "1")
         let former = others(than: leader)[0]
@@ -181,8 +182,8 @@ extension ReadCluster {
         try await defyARival(of: leader, standing: former)
     }
 
-    /// A leader begins to hand over to a server that lacks an entry, and is deposed by another before that one has it.
-    /// Later it leads again, and must take writes like any leader.
+    /// Deposes a leader during a transfer to a server that lacks an entry. When that leader is elected again, it must
+    /// accept writes.
     /// - Throws: `notRecovered`.
     public func leadAgainAfterABrokenTransfer() async throws {
         let writer = makeClient()
@@ -206,11 +207,10 @@ extension ReadCluster {
         if next != leader { try await handOver(from: next, to: leader) }
         try await expectToTakeWrites(
             leader,
-            though: """
-                began to hand over to S\(successor), which lacked an entry, and was deposed before that one had it
-                """,
+            though: "was deposed during a transfer to S\(successor), which still lacked an entry",
             question: """
-                What does a leader do otherwise while it hands over, and what ends that if it is deposed meanwhile?
+                Does a leader that is deposed during a transfer end the transfer, so that it accepts commands in a \
+                later term?
                 """)
     }
 }

@@ -4,7 +4,7 @@ import Lab2RaftGrading
 import LabKit
 import Simulation
 
-/// A replicated store under test whose clients read in any mode: what a scenario does to it, and what the clients saw.
+/// The replicated store under test, with clients that read in any mode.
 ///
 /// ```swift
 /// func testADeposedLeader() {
@@ -16,17 +16,16 @@ import Simulation
 ///     }
 /// }
 /// ```
-/// What all clients asked and heard is recorded; when the scenario is over, it must be linearizable.
+/// All clients' requests and results are recorded. At the end of the scenario, the history must be linearizable.
 public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How long a message takes, unless a scenario says otherwise. A round trip is 10 ms, exactly.
+    /// The one-way delay of a message. By default, a round trip is exactly 10 ms.
     public private(set) var latency = Duration.milliseconds(5)
 
-    /// The servers and the network between them: crashes, partitions, pauses, clocks, and the rules of Raft, as in Lab
-    /// 2.
+    /// The Raft servers and their network, with the faults and the invariant checks of Lab 2.
     public let servers: RaftCluster<Server.Raft>
-    /// By how much the servers are told that clocks may be wrong.
+    /// The bound on clock error that the servers are given.
     public let clockError: Double
     let clients: KVClients<ModalClerk<Clerk>>
     private var unrecorded = 0
@@ -43,8 +42,8 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
             ModalClerk(Clerk(node: node, servers: Self.peers(of: node, in: Array(0..<size), world)), mode: .log)
         }
         clients.questionOfOrder = """
-            Which server answered the get that fits nowhere, and in which mode? How far had it executed the log, and \
-            by what did it know that no newer leader had gone on without it?
+            Find the server and the mode of the get that cannot be ordered. Had that server executed the log up to the \
+            read index? Had it confirmed that there was no newer leader?
             """
         clients.sectionOfOrder = "8"
         if setup.hasWeather {
@@ -54,33 +53,33 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
         }
     }
 
-    /// The run: its network, its time, its randomness.
+    /// The simulated network, clock and randomness of the run.
     public var world: World { servers.world }
-    /// How many servers there are.
+    /// The number of servers.
     public var size: Int { servers.size }
-    /// Single messages, for scenarios that pick them. Servers have the numbers from 0.
+    /// Controls individual messages, so that a scenario can hold, drop or count them. Servers are numbered from 0.
     public var messages: MessageControl { world.messages }
 
-    /// Lets every message take so long from now on.
+    /// Sets the one-way delay of all further messages.
     public func setLatency(_ latency: Duration) {
         self.latency = latency
         world.setLatency(latency...latency)
     }
 
-    /// Lets virtual time pass.
+    /// Sleeps in virtual time.
     public func sleep(for duration: Duration) async throws { try await world.sleep(for: duration) }
 
     // MARK: - Clients
 
-    /// A new client on a machine of its own.
+    /// Creates a client on a new machine.
     /// - Parameters:
-    ///   - mode: how it reads.
-    ///   - nearest: the server that its clerk knows as the nearest; by default one by chance.
+    ///   - mode: the mode of its gets.
+    ///   - nearest: the first server in its clerk's list; random by default.
     public func makeClient(_ mode: ReadMode = .log, nearest: Int? = nil) -> ReadClient<Clerk> {
         makeClient(mode, nearest: nearest.map { [$0] } ?? [])
     }
 
-    /// The same with a clerk that knows several servers as the nearest, in this order.
+    /// Creates a client whose clerk's list of servers begins with `nearest`, in that order.
     public func makeClient(_ mode: ReadMode, nearest: [Int]) -> ReadClient<Clerk> {
         let order = order(nearest)
         let client = clients.make { [world] node in
@@ -89,7 +88,7 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
         return ReadClient(client, mode: mode, in: world)
     }
 
-    /// A clerk whose gets are not recorded, since they may be stale, and the number of its machine.
+    /// Creates a clerk whose gets are not recorded, because they may be stale. Also returns its machine's number.
     func makeUnrecordedClerk(nearest: Int) -> (clerk: Clerk, machine: Int) {
         unrecorded += 1
         let machine = world.addMachine("U\(unrecorded)", isServer: false)
@@ -107,7 +106,7 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
         order.map { Peer(from: node, to: $0, name: world.names[$0]) }
     }
 
-    /// Lets a client reach only some servers, or all again.
+    /// Connects a client to the given servers and disconnects it from all others.
     public func setReach(of client: ReadClient<Clerk>, to reachable: [Int]) {
         setReach(ofMachine: client.machine, to: reachable)
     }
@@ -120,7 +119,7 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
         }
     }
 
-    /// Each of these clients does something, all at once.
+    /// Runs `body` for all these clients concurrently.
     public func each(
         _ clients: [ReadClient<Clerk>], do body: @escaping @Sendable (ReadClient<Clerk>) async throws -> Void
     ) async throws {
@@ -132,12 +131,12 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
 
     // MARK: - Servers
 
-    /// Asks a server to hand its leadership over. Does nothing if it isn't running.
+    /// Asks a server to transfer its leadership. Does nothing if the server is down.
     public func transferLeadership(from leader: Int, to successor: Int) {
         visit(leader) { $0.transferLeadership(to: successor) }
     }
 
-    /// How far a server has executed the log; nil if it isn't running.
+    /// Returns the last index that a server has executed, or nil if the server is down.
     public func lastApplied(on server: Int) -> Int? { visit(server) { $0.lastApplied } }
 
     private func visit<Value: Sendable>(_ server: Int, _ body: (isolated Server) -> Value) -> Value? {
@@ -147,7 +146,7 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
         return world.visit(whole, on: running.platform, body)
     }
 
-    /// What a server reports of itself, in words.
+    /// Describes a server's state for reports.
     private static func inspect(in world: World) -> (RaftCluster<Server.Raft>.Server, SimulatedPlatform) -> String {
         { [unowned world] server, platform in
             guard let whole = server.whole as? Server else { return "" }

@@ -72,6 +72,8 @@ struct Lab {
         let hasClients: Bool?
         /// Whether its Grading folder is optimised. The run that a seed makes can depend on that.
         let optimisesGrading: Bool?
+        /// For each earlier lab that it extends, the folder of Sources whose Reference holds the extended version.
+        let referenceUses: [String: String]?
     }
 
     /// The name of its folders, and of the module that a student writes.
@@ -79,6 +81,7 @@ struct Lab {
     let uses: [String]
     let hasClients: Bool
     let optimisesGrading: Bool
+    let referenceUses: [String: String]
     /// The parts that have graders, such as `2A`.
     let parts: [String]
 }
@@ -93,7 +96,7 @@ let allLabs: [Lab] = subdirectories(of: "Sources").compactMap { name -> Lab? in
     let parts = subdirectories(of: "Tests/\(name)").filter { $0.first?.isNumber == true }
     return Lab(
         name: name, uses: lab.uses, hasClients: lab.hasClients ?? true, optimisesGrading: lab.optimisesGrading ?? false,
-        parts: parts)
+        referenceUses: lab.referenceUses ?? [:], parts: parts)
 }
 
 /// A lab and those that it builds on, the earliest first.
@@ -121,6 +124,33 @@ let solutionLabs: [String] =
 func directory(of lab: String) -> String {
     if !solutionLabs.contains(lab) { return "Labs/\(lab)" }
     return ownFolder.map { "Sources/\(lab)/\($0)" } ?? "\(solutionDirectory)/\(lab)"
+}
+
+/// A second version of an earlier lab's reference, with what later labs add to it. It is a module of its own, so that
+/// one build holds both. A student's solution has one version of each lab.
+struct ExtendedLab: Hashable {
+    let lab: String
+    let folder: String
+
+    /// It begins with the lab's number, because the kit recognises a solution's modules by that.
+    var module: String { lab.prefix { !$0.isNumber } + lab.drop { !$0.isNumber }.prefix { $0.isNumber } + folder }
+}
+
+/// The extended versions that a lab's code is built on.
+func extendedLabs(under lab: String) -> [ExtendedLab] {
+    guard isReference, solutionLabs.contains(lab) else { return [] }
+    let uses = allLabs.filter { closure(of: lab).contains($0.name) }.flatMap(\.referenceUses)
+    return Set(uses.map { ExtendedLab(lab: $0.key, folder: $0.value) }).sorted { $0.module < $1.module }
+}
+
+/// The modules of a lab and of those that it builds on, the earliest first.
+func modules(of lab: String) -> [String] {
+    closure(of: lab).map { name in extendedLabs(under: lab).first { $0.lab == name }?.module ?? name }
+}
+
+/// Lets a lab's code import an extended version under the earlier lab's name, as a student's code does.
+func aliases(in lab: String) -> [SwiftSetting] {
+    extendedLabs(under: lab).map { .unsafeFlags(["-module-alias", "\($0.lab)=\($0.module)"]) }
 }
 
 // MARK: - What is asked for
@@ -292,15 +322,21 @@ let gradingTargets: [Target] = gradings.flatMap { lab -> [Target] in
 /// A lab has no package access, so it sees what a student's own package would see. It is never optimised, even when a
 /// submission is graded: it would take other steps, and a failing seed would not replay for the student.
 let solutionTargets: [Target] = labs.flatMap { lab -> [Target] in
-    let imports = ["LabKit"] + (isIsolated ? ["IsolationGuest", "IsolationHost"] : []) + closure(of: lab).dropLast()
+    let imports = ["LabKit"] + (isIsolated ? ["IsolationGuest", "IsolationHost"] : []) + modules(of: lab).dropLast()
     return [
         .target(
             name: lab, dependencies: dependencies(imports), path: directory(of: lab), packageAccess: isIsolated,
-            swiftSettings: everywhere),
+            swiftSettings: everywhere + aliases(in: lab)),
         .target(
             name: "\(lab)Solution", dependencies: dependencies([lab]), path: "Sources/\(lab)/Solution",
             swiftSettings: everywhere),
     ]
+}
+
+let extendedTargets: [Target] = Set(labs.flatMap(extendedLabs)).sorted { $0.module < $1.module }.map {
+    .target(
+        name: $0.module, dependencies: dependencies(["LabKit"] + closure(of: $0.lab).dropLast()),
+        path: "Sources/\($0.folder)/Reference", packageAccess: false, swiftSettings: everywhere)
 }
 
 /// `LAB_GUEST=Lab2Raft` builds Lab2RaftGuest.
@@ -317,7 +353,7 @@ let guestTargets: [Target] = [variable("LAB_GUEST")].filter { !$0.isEmpty }.flat
 /// and SwiftPM recompiles a module only when a direct dependency changes.
 let serverTarget: Target = .executableTarget(
     name: "\(servedLab)Server",
-    dependencies: dependencies(["LabKit", "LiveServer", "\(servedLab)Solution"] + closure(of: servedLab)),
+    dependencies: dependencies(["LabKit", "LiveServer", "\(servedLab)Solution"] + modules(of: servedLab)),
     path: "Sources/\(servedLab)/Serve", exclude: ["options.json"], swiftSettings: strictly)
 
 // MARK: - Tests
@@ -350,7 +386,8 @@ let projectTests: [Target] =
         ["Grading", "Reference"].filter { isDirectory("Tests/\(lab)/\($0)") }.map { kind in
             tests(
                 "\(kind)\(lab.drop { !$0.isNumber }.drop { $0.isNumber })Tests", path: "Tests/\(lab)/\(kind)",
-                imports: (kitTargets + gradingTargets).map(\.name) + closure(of: lab))
+                imports: (kitTargets + gradingTargets).map(\.name) + modules(of: lab),
+                settings: everywhere + aliases(in: lab))
         }
     }
 
@@ -440,7 +477,8 @@ let wanted: [Target] =
     let imported = targets.flatMap(\.dependencies).compactMap { dependency -> String? in
         if case .byNameItem(let name, _) = dependency { name } else { nil }
     }
-    let available = kitTargets + gradingTargets + solutionTargets + settingsTargets + commandTargets + [benchTarget]
+    let labTargets = gradingTargets + solutionTargets + extendedTargets
+    let available = kitTargets + labTargets + settingsTargets + commandTargets + [benchTarget]
     let missing = available.filter { target in
         imported.contains(target.name) && !targets.contains { $0.name == target.name }
     }

@@ -71,6 +71,9 @@ do {
         guard let copy else { continue }
         let target = "\(copy)/\(module)"
         try FileManager.default.createDirectory(atPath: target, withIntermediateDirectories: true)
+        for name in try FileManager.default.contentsOfDirectory(atPath: target) where files[name] == nil {
+            try FileManager.default.removeItem(atPath: "\(target)/\(name)")
+        }
         // A file that is the same as before keeps its date, so that it isn't compiled again.
         for (name, text) in files where (try? String(contentsOfFile: "\(target)/\(name)", encoding: .utf8)) != text {
             try text.write(toFile: "\(target)/\(name)", atomically: true, encoding: .utf8)

@@ -36,11 +36,16 @@ snapshot() {
     echo "${commit:-HEAD}"
 }
 
-# copy_reference DIR: puts the references of all labs into one folder, as a solution.
+# copy_reference DIR: puts the references of all labs into one folder, as a solution. Its Raft is the extended one,
+# where the tree has one, because Labs 6 to 8 need that.
 copy_reference() {
-    local reference
+    local lab reference
     mkdir -p "$1"
-    for reference in Sources/*/Reference; do cp -R "$reference" "$1/$(basename "$(dirname "$reference")")"; done
+    for lab in Sources/Lab*; do
+        reference=$lab/Reference
+        if [ "$lab" = Sources/Lab2Raft ] && [ -d Sources/ExtendedRaft ]; then reference=Sources/ExtendedRaft/Reference; fi
+        if [ -d "$reference" ]; then cp -R "$reference" "$1/$(basename "$lab")"; fi
+    done
 }
 
 # worth LAB: prints the points and the number of tests that a lab or part has in the standard profile.

@@ -37,7 +37,7 @@ with_hidden="$((points + 10)) of $((points + 10)) points, $((tests + 1)) of $((t
 
 right=$(mktemp -d)
 trap 'rm -rf "$right"' EXIT
-for reference in Sources/*/Reference; do cp -R "$reference" "$right/$(basename "$(dirname "$reference")")"; done
+(. Tests/Project/expect.sh && copy_reference "$right")
 broken=$work/broken
 mkdir -p "$broken"
 cp -R Sources/Lab2Raft/Reference "$broken/Lab2Raft"

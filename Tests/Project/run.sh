@@ -325,17 +325,15 @@ check "labs compare says what is poor" poor.log Tests/Project/poor.sh heartbeats
 
 # assemble DIR: the reference of all labs in one folder, as a solution.
 assemble() {
-    local reference
     rm -rf "$1"
-    mkdir -p "$1"
-    for reference in Sources/*/Reference; do
-        cp -R "$reference" "$1/$(basename "$(dirname "$reference")")"
-    done
+    (. Tests/Project/expect.sh && copy_reference "$1")
 }
 # applies: each submission that is made of the reference still is a patch to it.
 applies() {
     local patch stale=0
-    assemble .build/assembled
+    rm -rf .build/assembled
+    mkdir -p .build/assembled
+    cp -R Sources/Lab2Raft/Reference .build/assembled/Lab2Raft
     for patch in $(grep -l '^Base: reference' "$PWD"/Tests/Project/Cheats/*.patch); do
         (cd .build/assembled && GIT_CEILING_DIRECTORIES=$(dirname "$PWD") git apply --check "$patch") || stale=1
     done

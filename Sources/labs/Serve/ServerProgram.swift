@@ -47,8 +47,9 @@ enum ServerProgram {
     }
 
     private static func fingerprint(of lab: ServedLab) throws -> Fingerprint {
+        let references = try? CourseLab.references(for: [lab.lab.number])
         func folder(of lab: CourseLab) -> String {
-            if solution == "reference" { return "\(lab.folder)/Reference" }
+            if solution == "reference" { return references?[lab.name] ?? lab.reference }
             return Kit.path("\(solution.isEmpty ? "Labs" : solution)/\(lab.name)")
         }
         guard FileManager.default.fileExists(atPath: folder(of: lab.lab)) else {

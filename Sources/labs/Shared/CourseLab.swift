@@ -6,14 +6,17 @@ package struct CourseLab {
         let uses: [String]
         let mutantsAreHuntedBy: [String]?
         let addsTo: [String: [String]]?
+        let referenceUses: [String: String]?
     }
 
     /// The name of its folders and of its module, such as `Lab2Raft`.
     package let name: String
     /// The labs that it builds on, without those that these build on.
     package let uses: [String]
-    /// Earlier labs to whose reference it adds rules, each with words by which these are known: a file's name, a
-    /// function's or a line has one of them.
+    /// For each earlier lab that it extends, the folder of Sources whose Reference holds the extended version.
+    let replacements: [String: String]
+    /// For each earlier lab that it extends, the words that mark a mutant there as this lab's. They are looked for in
+    /// the mutant's file name, function name and line.
     package let additions: [String: [String]]
     /// How the tests' names begin that hunt mutants of its reference, if they aren't those of all its parts.
     private let hunters: [String]?
@@ -44,7 +47,8 @@ package struct CourseLab {
                 throw CommandError("\(path) is not of the form { \"uses\": [\"Lab2Raft\"] }.", status: 2)
             }
             return CourseLab(
-                name: name, uses: file.uses, additions: file.addsTo ?? [:], hunters: file.mutantsAreHuntedBy)
+                name: name, uses: file.uses, replacements: file.referenceUses ?? [:], additions: file.addsTo ?? [:],
+                hunters: file.mutantsAreHuntedBy)
         }
         guard !labs.isEmpty else {
             throw CommandError("the kit in \(Kit.root) has no lab: name another with --kit DIR.", status: 2)
@@ -68,22 +72,50 @@ package struct CourseLab {
         try all().contains { FileManager.default.fileExists(atPath: $0.reference) }
     }
 
-    /// Puts the references of all labs beside each other, as a solution is, and touches only the files that differ.
-    /// - Parameter leftOut: labs that are put there in another way.
+    /// The folders that make up the reference as one solution, by lab.
+    ///
+    /// A solution has one version of each lab. It has an extended version only if one of the wanted labs needs it, and
+    /// otherwise it leaves out the labs that do.
+    /// - Parameter numbers: the labs that it must solve, such as `Lab3`; nil for all.
     /// - Throws: `CommandError` if there is no reference, as in a release for students.
-    package static func copyReference(to solution: String, without leftOut: [CourseLab] = []) throws {
-        let labs = try all().filter { FileManager.default.fileExists(atPath: $0.reference) }
-        guard !labs.isEmpty else { throw CommandError("there is no reference here: no Sources/<Lab>/Reference.") }
-        for lab in labs where !leftOut.contains(where: { $0.name == lab.name }) {
-            try Folder.copyChanged(from: lab.reference, to: "\(solution)/\(lab.name)")
+    package static func references(for numbers: [String]? = nil) throws -> [String: String] {
+        let all = try all()
+        func replacements(for labs: [CourseLab]) -> [String: String] {
+            closure(of: labs, in: all).reduce(into: [:]) { $0.merge($1.replacements) { first, _ in first } }
+        }
+        let chosen = replacements(for: all.filter { numbers?.contains($0.number) ?? true })
+        var folders: [String: String] = [:]
+        for lab in all where FileManager.default.fileExists(atPath: lab.reference) {
+            guard replacements(for: [lab]).allSatisfy({ chosen[$0.key] == $0.value }) else { continue }
+            folders[lab.name] = chosen[lab.name].map(reference(in:)) ?? lab.reference
+        }
+        guard !folders.isEmpty else { throw CommandError("there is no reference here: no Sources/<Lab>/Reference.") }
+        return folders
+    }
+
+    private static func reference(in folder: String) -> String { Kit.path("Sources/\(folder)/Reference") }
+
+    /// Makes a directory hold `references(for:)`, and touches only the files that differ.
+    /// - Parameter leftOut: labs that are put there in another way.
+    package static func copyReference(to solution: String, for numbers: [String]? = nil, without leftOut: [CourseLab] = [])
+        throws
+    {
+        let folders = try references(for: numbers)
+        for lab in try all() where !leftOut.contains(where: { $0.name == lab.name }) {
+            if let folder = folders[lab.name] {
+                try Folder.copyChanged(from: folder, to: "\(solution)/\(lab.name)")
+            } else {
+                try? FileManager.default.removeItem(atPath: "\(solution)/\(lab.name)")
+            }
         }
     }
 
     /// Adds all that graders of this lab depend on, apart from their own tests.
     package func addSources(to fingerprint: inout Fingerprint) throws {
-        for part in ["Contract", "Rules", "Grading", "Solution", "Reference"]
-        where FileManager.default.fileExists(atPath: "\(folder)/\(part)") {
-            try fingerprint.add(folder: "\(folder)/\(part)")
+        let parts = ["Contract", "Rules", "Grading", "Solution", "Reference"].map { "\(folder)/\($0)" }
+        for part in parts + replacements.values.sorted().map(Self.reference(in:))
+        where FileManager.default.fileExists(atPath: part) {
+            try fingerprint.add(folder: part)
         }
     }
 

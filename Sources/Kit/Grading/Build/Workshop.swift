@@ -172,7 +172,7 @@ package final class Workshop {
         var differs = try folder("Labs")
         // Nothing that shows a solution lies where submissions are built.
         let secrets = ["Reference", "BugZoo", "RightSolutions", "MUTANTS.md"]
-        if try folder("Sources", { path in !labs.contains { lab in secrets.contains { path == "\(lab)/\($0)" } } }) {
+        if try folder("Sources", { path in !secrets.contains(String(path.drop { $0 != "/" }.dropFirst())) }) {
             differs = true
         }
         for lab in labs {

@@ -26,7 +26,7 @@ private enum Members6 {
             .init(
                 [commit], and: [join, exchange, pause],
                 "A new command waits for the next heartbeat: send AppendEntries as soon as start() has appended it.",
-                section: "5.3", file: "Sources/Lab2Raft/Reference/Raft.swift"),
+                section: "5.3", file: "Sources/ExtendedRaft/Reference/Raft.swift"),
             .init(
                 [join], and: [exchange],
                 """
@@ -47,12 +47,12 @@ private enum Members6 {
                 The cluster has no leader for a while. A removed leader should keep leading until its removal is \
                 committed, and new voters should have the log before they get a vote.
                 """,
-                section: "6", file: "Sources/Lab2Raft/Reference/Raft+Membership.swift"),
+                section: "6", file: "Sources/ExtendedRaft/Reference/Raft+Membership.swift"),
             .init(
                 [requests],
                 "The leader sends requests to servers that are not members, or sends each entry "
                     + "separately.", section: "6",
-                file: "Sources/Lab2Raft/Reference/Raft+Membership.swift"),
+                file: "Sources/ExtendedRaft/Reference/Raft+Membership.swift"),
             .init(
                 [Measured.memory], "The server keeps more than the log and its memberships.", section: "6",
                 file: home + "MemberServer.swift"),

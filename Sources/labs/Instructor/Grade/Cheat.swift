@@ -3,6 +3,9 @@ import Foundation
 /// A hostile submission, as a patch to the skeleton or to the reference, with the points that it deserves; or an honest
 /// one, which must get them.
 struct Cheat {
+    /// The lab that cheats are handed in for.
+    private static let lab: String = "Lab2"
+
     /// The file's name without `.patch`.
     let name: String
     let patch: URL
@@ -51,19 +54,13 @@ struct Cheat {
     /// Makes the submission.
     /// - Throws: `CommandError` if the patch no longer applies.
     func make(_ folder: String) throws {
-        let files = FileManager.default
-        try? files.removeItem(atPath: folder)
-        if isOfSkeleton {
-            try files.copyItem(atPath: Kit.path("Labs"), toPath: folder)
-        } else {
-            try CourseLab.copyReference(to: folder)
-        }
-        // Inside a repository git would look for the files at its root, and skip a patch that finds none there.
-        let ceiling = URL(fileURLWithPath: folder).deletingLastPathComponent().path
-        let applied = try Shell.run(
-            ["git", "apply", "-p1", patch.path], in: folder, environment: ["GIT_CEILING_DIRECTORIES": ceiling])
-        guard applied.status == 0 else {
-            throw CommandError("\(name): the patch no longer applies: \(applied.output.prefix { $0 != "\n" })")
+        do {
+            guard isOfSkeleton else { return try Patch(file: patch).applyToReference(of: Self.lab, in: folder) }
+            try? FileManager.default.removeItem(atPath: folder)
+            try FileManager.default.copyItem(atPath: Kit.path("Labs"), toPath: folder)
+            try Patch(file: patch).apply(in: folder)
+        } catch let error as CommandError {
+            throw CommandError("\(name): \(error.message)")
         }
     }
 }

@@ -17,8 +17,13 @@ struct MutantLab {
     /// The folders that hold the rules.
     var folders: [String] { labs.isEmpty ? [name] : mutated.map { "\(Self.reference)/\($0.name)" } }
 
-    /// How the names of all its tests begin, and its own: no others must be built.
-    var commonGraders: String { graders.reduce(name) { $0.commonPrefix(with: $1) } }
+    /// The labs that are built, such as `Lab2`: this one, and those whose tests run against its mutants.
+    var builtLabs: [String] {
+        let numbers = course.map(\.number).filter { number in
+            number == name || graders.contains { $0.hasPrefix(number) || number.hasPrefix($0) }
+        }
+        return Set(numbers).sorted()
+    }
 
     /// - Parameter name: a lab, or a folder of Swift files of one's own, whose mutants can only be listed.
     init(_ name: String) throws {
@@ -33,12 +38,14 @@ struct MutantLab {
         }
     }
 
-    /// Whether a mutant is this lab's to hunt. Each has one lab: the last that claims it as an addition, or else the
-    /// one in whose folder it is.
+    /// Whether a mutant belongs to this lab. A lab owns all mutants of its own reference. A mutant in the extended
+    /// version of an earlier lab belongs to the last lab that claims it. The others there are in code that the earlier
+    /// lab's own reference has too.
     func owns(_ mutant: Mutant) -> Bool {
         let folder = String(mutant.file.prefix { $0 != "/" })
+        if labs.isEmpty || labs.contains(where: { $0.name == folder }) { return true }
         let words = "\(mutant.file) \(mutant.function) \(mutant.original)".lowercased()
         let claimant = course.last { $0.additions[folder, default: []].contains { words.contains($0.lowercased()) } }
-        return labs.isEmpty || CourseLab.number(in: claimant?.name ?? folder) == name
+        return claimant?.number == name
     }
 }

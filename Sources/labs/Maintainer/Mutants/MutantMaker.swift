@@ -34,7 +34,7 @@ struct MutantMaker {
         try buildMutator()
         let files = FileManager.default
         try files.createDirectory(atPath: Self.solution, withIntermediateDirectories: true)
-        try CourseLab.copyReference(to: Self.solution, without: lab.mutated)
+        try CourseLab.copyReference(to: Self.solution, for: lab.builtLabs, without: lab.mutated)
         let found = try Self.numbered(mutate([]))
         let all = found.filter(lab.owns)
         let reasons = try refusals(all, without: Set(found.map(\.id)).subtracting(all.map(\.id)))
@@ -83,7 +83,7 @@ struct MutantMaker {
 
     private func mutate(_ options: [String]) throws -> [Mutant] {
         // The mutator names files by the folder that they are in.
-        if !lab.labs.isEmpty { try CourseLab.copyReference(to: MutantLab.reference) }
+        if !lab.labs.isEmpty { try CourseLab.copyReference(to: MutantLab.reference, for: lab.builtLabs) }
         let run = try Shell.run([Self.mutator] + options + lab.folders)
         guard run.status == 0, let mutants = try? JSONDecoder().decode([Mutant].self, from: Data(run.output.utf8))
         else {
@@ -144,7 +144,7 @@ struct MutantMaker {
         let built = try SwiftBuild(
             subject: "the mutants of \(lab.name)", package: Kit.root, scratch: absolute(Self.scratch),
             options: ["-debug-info-format", "none"] + target,
-            environment: ["LAB_SOLUTION": ".build/mutants/solution", "LAB_ONLY": lab.commonGraders]
+            environment: ["LAB_SOLUTION": ".build/mutants/solution", "LAB_ONLY": lab.builtLabs.joined(separator: ",")]
         ).run()
         if built.isBuilt { return [:] }
         var refused: [Int: String] = [:]

@@ -5,14 +5,12 @@ struct SourceTree {
     /// By path, such as `Lab2Raft/Raft.swift`.
     private var files: [String: SourceFile] = [:]
 
-    /// The references of all labs.
-    /// - Throws: `CommandError` if there are none, as in a release for students.
-    static func reference() throws -> SourceTree {
+    /// The reference, as `CourseLab.references(for:)` assembles it.
+    /// - Parameter lab: the lab that it must solve, such as `Lab3`; nil for all.
+    /// - Throws: `CommandError` if there is none, as in a release for students.
+    static func reference(for lab: String? = nil) throws -> SourceTree {
         var tree = SourceTree()
-        for lab in try CourseLab.all() where FileManager.default.fileExists(atPath: lab.reference) {
-            try tree.replace(lab.name, with: lab.reference)
-        }
-        guard !tree.files.isEmpty else { throw CommandError("there is no reference here: no Sources/<Lab>/Reference.") }
+        for (name, folder) in try CourseLab.references(for: lab.map { [$0] }) { try tree.replace(name, with: folder) }
         return tree
     }
 
@@ -40,6 +38,8 @@ struct SourceTree {
         for name in manager.subpaths(atPath: directory) ?? [] where name.hasSuffix(".swift") && files[name] == nil {
             try manager.removeItem(atPath: "\(directory)/\(name)")
         }
+        // An empty folder would count as a solution of its lab.
+        for lab in (try? manager.contentsOfDirectory(atPath: directory)) ?? [] { _ = rmdir("\(directory)/\(lab)") }
         for (name, file) in files {
             let (url, data) = (
                 URL(fileURLWithPath: "\(directory)/\(name)"), Data(file.lines.joined(separator: "\n").utf8)

@@ -16,6 +16,8 @@ struct Variant {
     let text: String
     /// The alternative that it changes, such as `Lab2Raft/pre-vote`; nil for the reference.
     private let baseName: String?
+    /// The lab that `On:` names, if it names no alternative.
+    private let baseLab: String?
     /// What is wrong, or what is different, in plain words.
     let description: String
     let promise: Promise
@@ -27,6 +29,9 @@ struct Variant {
         case .passes(let lab): lab
         }
     }
+
+    /// The lab whose reference it changes. That is its own lab, unless `On: Lab6` asks for what that lab adds to Raft.
+    var referenceLab: String { CourseLab.number(in: baseLab ?? lab) }
 
     var isPatch: Bool { file.pathExtension == "patch" }
 
@@ -58,7 +63,8 @@ struct Variant {
         }
         self.text = text
         let fields = PatchHeader.fields(["Bug", "Rule", "Expect", "Shape", "Pass", "Lab", "On"], in: text)
-        baseName = fields["On"]
+        baseLab = fields["On"].flatMap { $0.wholeMatch(of: /Lab\d+/) == nil ? nil : $0 }
+        baseName = baseLab == nil ? fields["On"] : nil
         if let bug = fields["Bug"], fields["Rule"] != nil, let test = fields["Expect"], fields["Pass"] == nil {
             (description, promise) = (bug, .caught(by: test))
         } else if let shape = fields["Shape"], fields["Pass"] != nil, let lab = fields["Lab"], fields["Expect"] == nil {

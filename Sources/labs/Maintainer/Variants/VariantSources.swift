@@ -2,23 +2,47 @@ import Foundation
 
 /// Makes the source of variants.
 struct VariantSources {
-    private let reference: SourceTree
+    /// The reference that each lab is graded with, by the lab's number.
+    private var references: [String: SourceTree] = [:]
+    private let wholeCourse: SourceTree
 
     /// Alternatives may build on each other, but a longer chain than this is a circle.
     private static let longestChain: Int = 8
 
-    init() throws { reference = try .reference() }
+    init() throws {
+        wholeCourse = try .reference()
+        var trees = [try CourseLab.references(): wholeCourse]
+        for lab in try CourseLab.all().map(\.number) {
+            let folders = try CourseLab.references(for: [lab])
+            trees[folders] = try trees[folders] ?? .reference(for: lab)
+            references[lab] = trees[folders]
+        }
+    }
+
+    /// The reference that a variant changes.
+    /// - Throws: `CommandError` if its `On:` line names a lab that does not exist.
+    func reference(of variant: Variant) throws -> SourceTree {
+        if let base = try? variant.base(), base.referenceLab != CourseLab.number(in: base.lab) {
+            return try reference(of: base)
+        }
+        if let tree = references[variant.referenceLab] { return tree }
+        guard variant.referenceLab == CourseLab.number(in: variant.lab) else {
+            throw CommandError("there is no \(variant.referenceLab): write 'On:' with a lab such as Lab6.")
+        }
+        return wholeCourse
+    }
 
     /// - Throws: `CommandError` if the variant does not apply, or changes nothing.
     func tree(of variant: Variant) throws -> SourceTree {
-        let tree = try variant.isPatch ? patched(by: variant.file) : edited(by: variant, chain: 0)
+        let reference = try reference(of: variant)
+        let tree = try variant.isPatch ? patched(by: variant) : edited(reference, by: variant, chain: 0)
         guard !tree.hasSameText(as: reference) else { throw CommandError("it changes nothing.") }
         return tree
     }
 
-    private func edited(by variant: Variant, chain: Int) throws -> SourceTree {
+    private func edited(_ reference: SourceTree, by variant: Variant, chain: Int) throws -> SourceTree {
         guard chain < Self.longestChain else { throw CommandError("its 'On:' lines go round in a circle.") }
-        var tree = try variant.base().map { try edited(by: $0, chain: chain + 1) } ?? reference
+        var tree = try variant.base().map { try edited(reference, by: $0, chain: chain + 1) } ?? reference
         if let directory = variant.directory { try tree.replaceLabs(with: directory) }
         do {
             try tree.apply(Edit.all(in: variant.text))
@@ -28,16 +52,9 @@ struct VariantSources {
         return tree
     }
 
-    private func patched(by patch: URL) throws -> SourceTree {
-        let copy = VariantBuilder.home + "/patched"
-        try reference.write(to: copy)
-        // Inside a repository git would look for the files at its root, and skip a patch that finds none there.
-        let applied = try Shell.run(
-            ["git", "apply", "-p1", patch.path], in: copy,
-            environment: ["GIT_CEILING_DIRECTORIES": absolute(VariantBuilder.home)])
-        guard applied.status == 0 else {
-            throw CommandError("the patch no longer applies: \(applied.output.prefix { $0 != "\n" })")
-        }
+    private func patched(by variant: Variant) throws -> SourceTree {
+        let copy = Kit.path(".build/zoo/patched")
+        try Patch(file: variant.file).applyToReference(of: variant.referenceLab, in: copy)
         var tree = SourceTree()
         try tree.replaceLabs(with: copy)
         return tree

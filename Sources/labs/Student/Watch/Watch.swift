@@ -76,7 +76,8 @@ struct WatchedFiles {
         let name = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
         folders =
             name == "reference"
-            ? try CourseLab.all().map { "\($0.folder)/Reference" } : [Kit.path(name.isEmpty ? "Labs" : name)]
+            ? try Set(CourseLab.all().map(\.reference) + CourseLab.references().values).sorted()
+            : [Kit.path(name.isEmpty ? "Labs" : name)]
         guard folders.contains(where: { FileManager.default.fileExists(atPath: $0) }) else {
             throw CommandError("there is no \(folders[0]) here: check LAB_SOLUTION.", status: 2)
         }

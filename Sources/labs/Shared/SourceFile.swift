@@ -1,20 +1,20 @@
 /// A Swift file, seen as lines of code and the declarations that they belong to.
 ///
 /// It relies on the layout of `swift format`: a declaration ends where the indentation returns to its own.
-struct SourceFile {
+package struct SourceFile {
     /// A line that is neither empty nor a comment.
-    struct CodeLine {
+    package struct CodeLine {
         /// Its index among all lines.
-        let index: Int
-        let indentation: Int
+        package let index: Int
+        package let indentation: Int
         /// Without spaces, and without a comment at its end.
-        let code: [UInt8]
+        package let code: [UInt8]
     }
 
-    let lines: [String]
-    let code: [CodeLine]
+    package let lines: [String]
+    package let code: [CodeLine]
     /// The ranges of `code` by name, such as `Raft.run`. Overloads and the extensions of a type share a name.
-    private(set) var declarations: [String: [Range<Int>]] = [:]
+    package private(set) var declarations: [String: [Range<Int>]] = [:]
 
     private static let types: Set<Substring> = ["struct", "enum", "actor", "class", "extension", "protocol"]
     private static let members: Set<Substring> = ["func", "var", "let", "typealias"]
@@ -24,7 +24,7 @@ struct SourceFile {
         "indirect", "lazy", "weak", "unowned", "override", "convenience",
     ]
 
-    init(lines: [String]) {
+    package init(lines: [String]) {
         self.lines = lines
         code = lines.enumerated().compactMap { index, line in
             let code = Self.code(of: line)
@@ -35,7 +35,7 @@ struct SourceFile {
     }
 
     /// What counts when lines are compared: neither spaces nor comments.
-    static func code(of line: String) -> [UInt8] {
+    package static func code(of line: String) -> [UInt8] {
         let bytes = Array(line.utf8.drop { $0 == 0x20 })
         guard !bytes.starts(with: "//".utf8) else { return [] }
         let end = bytes.indices.first { bytes[$0] == 0x20 && bytes[$0...].starts(with: "  //".utf8) }
@@ -44,7 +44,7 @@ struct SourceFile {
 
     /// Each run of whole lines that has this code, however it is wrapped.
     /// - Returns: ranges of `lines`.
-    func matches(of wanted: [UInt8], in range: Range<Int>) -> [Range<Int>] {
+    package func matches(of wanted: [UInt8], in range: Range<Int>) -> [Range<Int>] {
         range.compactMap { first in
             var rest = wanted[...]
             for line in code[first..<range.upperBound] {

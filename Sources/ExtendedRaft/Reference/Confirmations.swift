@@ -1,34 +1,33 @@
 import LabKit
 
-/// When each follower last followed the leader of a term: the time, by the leader's own clock, at which the latest
-/// request was *sent* that the follower has answered in that term.
+/// For each follower, the time at which the leader *sent* the latest request that the follower answered in the leader's
+/// term. The times come from the leader's own clock.
 ///
-/// All that a leader can know of its leadership follows from these times. Who answers in a term has voted in no later
-/// one before it was asked. So if a quorum has answered what was sent at some moment or later, nobody else had been
-/// elected at that moment. Of the time at which an answer arrives nothing follows: it may have been under way for
-/// seconds.
+/// A follower that answers in a term had not voted in a later term when the request was sent. So if a quorum has
+/// answered requests that were sent at time T or later, no newer leader had been elected at T. The arrival time of a
+/// reply proves nothing, because the reply may have been delayed for seconds.
 struct Confirmations {
     private var term = 0
     private var times: [Int: NodeClock.Instant] = [:]
 
-    /// A follower has answered a leader's request.
+    /// Records a follower's reply.
     /// - Parameters:
     ///   - peer: the follower.
-    ///   - term: the term of both.
+    ///   - term: the term of the request and the reply.
     ///   - time: when the request was sent.
     mutating func note(_ peer: Int, inTerm term: Int, sentAt time: NodeClock.Instant) {
         if term > self.term { (self.term, times) = (term, [:]) }
         guard term == self.term else { return }
-        // Answers overtake each other.
+        // Replies can arrive out of order.
         times[peer] = max(times[peer] ?? time, time)
     }
 
-    /// The latest moment at which a quorum is known to have followed; nil if there is none.
+    /// The latest time at which a quorum is known to have followed the leader, or nil if there is no such time.
     /// - Parameters:
-    ///   - term: the term that the leader leads.
-    ///   - quorum: which servers are enough.
-    ///   - leader: the leader's own place: it follows itself now.
-    ///   - now: what its clock shows.
+    ///   - term: the leader's term.
+    ///   - quorum: the quorum to use.
+    ///   - leader: the leader's server ID. The leader confirms itself at `now`.
+    ///   - now: the time on the leader's clock.
     func last(inTerm term: Int, by quorum: Quorum, with leader: Int, now: NodeClock.Instant) -> NodeClock.Instant? {
         var times = term == self.term ? times : [:]
         times[leader] = now

@@ -1,29 +1,29 @@
 import LabKit
 
-/// The core together with its disk: what a rule changes is saved before anybody sees the rule's result.
+/// `RaftCore` together with its disk.
 ///
-/// The core can be changed by `step` alone. So no message and no answer can leave this server that depends on a vote,
-/// a term or an entry that a crash would make it forget (Figure 2, "Persistent state: updated on stable storage before
-/// responding to RPCs").
+/// Figure 2 says that persistent state is "updated on stable storage before responding to RPCs". Only `step` can change
+/// the core, and it saves before it returns. So no request or reply can depend on a term, a vote or an entry that a
+/// crash would erase.
 struct DurableCore {
     private(set) var core: RaftCore
     private let disk: Disk
 
-    /// Restores what was on the disk, or begins with a new server's state.
+    /// Restores the state from the disk. If the disk is empty, the server starts with the initial state.
     init(me: Int, peerCount: Int, disk: Disk) {
         let restored = disk.load(RaftCore.PersistentState.self) ?? RaftCore.PersistentState()
         core = RaftCore(me: me, peerCount: peerCount, restored: restored, snapshot: disk.snapshot)
         self.disk = disk
     }
 
-    /// Runs a rule, saves what it changed, and only then returns its result. What else it leaves to do is in
-    /// `core.effects`, until the next step.
+    /// Runs one function of the core and saves what it changed.
+    /// - Returns: the function's result, and the work that is left for the caller.
     mutating func step<Result>(_ rule: (inout RaftCore) -> Result) -> (result: Result, effects: Effects) {
         core.effects = Effects()
         let result = rule(&core)
         core.followMembership()
         if core.effects.mustSaveSnapshot {
-            // Both at once: after a crash between two saves one would be missing what the other has replaced.
+            // Save both atomically. A crash between two saves would leave a log and a snapshot that do not match.
             disk.save(core.persistent, snapshot: core.snapshot)
         } else if core.effects.mustSave {
             disk.save(core.persistent)

@@ -1,24 +1,26 @@
-/// What a rule of the core leaves to do, besides the answer that it returns: etcd's Raft calls this `Ready`. It is done
-/// from top to bottom, so that what must survive a crash is on disk before anybody hears of it.
+/// The work that a step of `RaftCore` leaves to its caller. etcd's Raft calls this `Ready`.
+///
+/// The work is done in the order of the properties, so the state is on disk before any message that depends on it is
+/// sent.
 struct Effects {
-    /// To save `persistent`, which may have changed.
+    /// Save the persistent state, which may have changed.
     var mustSave = false
-    /// To save the snapshot along with it, since it has replaced a part of the log.
+    /// Save the snapshot together with the persistent state, because it has replaced a prefix of the log.
     var mustSaveSnapshot = false
-    /// To wait for a whole election time-out from now on.
+    /// Reset the election timer.
     var restartsElectionTimer = false
-    /// To send heartbeats from now on, as long as this server leads: it has just won its election.
+    /// Start sending heartbeats, because this server has just won an election.
     var startsHeartbeats = false
-    /// To hand the service what was committed.
+    /// Deliver newly committed entries to the service.
     var startsApplying = false
-    /// To send these requests, and to tell the core what comes back.
+    /// Send these requests, and pass their replies to the core.
     private(set) var requests: [(request: Request, peer: Int)] = []
 
     mutating func send(_ request: Request, to peer: Int) {
         requests.append((request, peer))
     }
 
-    /// Leaves out what is for others (Lab 7).
+    /// Drops the requests to servers that do not satisfy the condition (Lab 7).
     mutating func send(onlyTo isMeant: (_ peer: Int) -> Bool) {
         requests.removeAll { !isMeant($0.peer) }
     }

@@ -1,28 +1,30 @@
-/// One command, with the term in which a leader received it.
+/// A command, and the term in which the leader received it.
 struct LogEntry: Codable, Sendable, Equatable {
     var term: Int
     var command: [UInt8]
 }
 
-/// The replicated log. Indexes start at 1 (Figure 2). A snapshot takes the place of a first part of it, and only the
-/// index and term of its last entry are left (section 7). Where there is none, an imaginary entry of index and term 0
-/// stands there, which every log has: neither the first entry nor the snapshot needs a special case.
+/// The replicated log. The first index is 1 (Figure 2).
+///
+/// A snapshot replaces a prefix of the log, and the log keeps only the index and term of the last entry in that prefix
+/// (section 7). A log without a snapshot behaves as if it had one at index 0 and term 0. The consistency check
+/// therefore needs no special case for the first entry or for the entry after a snapshot.
 struct Log: Codable, Sendable, Equatable {
-    /// The last entry that the snapshot has replaced.
+    /// The index and term of the last entry that the snapshot covers.
     private(set) var snapshotIndex = 0
     private(set) var snapshotTerm = 0
-    /// The entries after it.
+    /// The entries after the snapshot.
     private(set) var entries: [LogEntry] = []
-    /// What its entries say of who takes part (Lab 7).
+    /// The membership entries of this log (Lab 7).
     var memberships = MembershipHistory()
 
-    /// The index of the last entry; 0 if there never was one.
+    /// The index of the last entry, or 0 if the log has never had one.
     var lastIndex: Int { snapshotIndex + entries.count }
 
-    /// The term of the last entry; 0 if there never was one.
+    /// The term of the last entry, or 0 if the log has never had one.
     var lastTerm: Int { entries.last?.term ?? snapshotTerm }
 
-    /// The term of the entry at `index`; 0 at index 0, nil where the log has no entry or the snapshot has replaced it.
+    /// The term of the entry at `index`, or nil if `index` is before `snapshotIndex` or after the last entry.
     func term(at index: Int) -> Int? {
         if index == snapshotIndex { return snapshotTerm }
         guard index > snapshotIndex, index <= lastIndex else { return nil }
@@ -31,9 +33,10 @@ struct Log: Codable, Sendable, Equatable {
 
     subscript(index: Int) -> LogEntry { entries[place(of: index)] }
 
+    /// Converts a log index to an offset in `entries`.
     private func place(of index: Int) -> Int { index - snapshotIndex - 1 }
 
-    /// The entries after `index`, up to so many.
+    /// At most `count` of the entries after `index`.
     func entries(after index: Int, atMost count: Int = .max) -> [LogEntry] {
         let first = place(of: index + 1)
         return Array(entries[first..<first + min(count, lastIndex - index)])
@@ -43,41 +46,42 @@ struct Log: Codable, Sendable, Equatable {
         entries.append(entry)
     }
 
-    /// The place in `newEntries`, which follow `index`, of the first that this log lacks or contradicts; nil if it has
-    /// them all.
+    /// Compares this log with `newEntries`, which follow `index` in the leader's log.
+    /// - Returns: the offset in `newEntries` of the first entry that is missing here or conflicts, or nil if this log
+    ///   already has them all.
     func firstDifference(in newEntries: [LogEntry], after index: Int) -> Int? {
         newEntries.indices.first { term(at: index + 1 + $0) != newEntries[$0].term }
     }
 
-    /// Removes the entries after `index`, if any, and appends others in their place.
+    /// Deletes all entries after `index`, and appends `newEntries`.
     mutating func replace(after index: Int, with newEntries: some Collection<LogEntry>) {
         entries.replaceSubrange((index - snapshotIndex)..., with: newEntries)
         memberships.remove(after: index)
     }
 
-    /// A snapshot replaces all entries up to one of `index` and `term`. What follows it stays, if this log has that
-    /// very entry; else nothing of the log is worth keeping (Figure 13, InstallSnapshot steps 6 and 7).
+    /// Discards the entries that a snapshot covers. If the log has an entry with the snapshot's index and term, it
+    /// keeps the entries after that one. Otherwise it discards all entries (Figure 13, steps 6 and 7).
     mutating func compact(upTo index: Int, term: Int) {
         entries = self.term(at: index) == term ? entries(after: index) : []
         (snapshotIndex, snapshotTerm) = (index, term)
         memberships.compact(upTo: index, lastIndex: lastIndex)
     }
 
-    /// Whether this log is more up-to-date than one whose last entry is at `index` and of `term` (section 5.4.1): the
-    /// later last term wins, then the longer log.
+    /// Whether this log is more up-to-date than a log whose last entry has the given index and term (section 5.4.1).
+    /// The later last term wins. If the last terms are equal, the longer log wins.
     func isMoreUpToDate(thanOneEndingAt index: Int, inTerm term: Int) -> Bool {
         lastTerm != term ? lastTerm > term : lastIndex > index
     }
 
-    /// The index of the first entry that has the same term as the one at `index`. Terms never decrease along a log, so
-    /// the entries of one term stand together.
+    /// The index of the first entry that has the same term as the entry at `index`. Terms never decrease along a log,
+    /// so the entries of one term are consecutive.
     func firstIndex(ofTermAt index: Int) -> Int {
         var first = index
         while first > snapshotIndex + 1, term(at: first - 1) == term(at: index) { first -= 1 }
         return first
     }
 
-    /// The index of a term's last entry, searched backwards from `index`; nil if there is none.
+    /// The index of the last entry of a term at or before `index`, or nil if there is no such entry.
     func lastIndex(ofTerm wanted: Int, upTo index: Int) -> Int? {
         var candidate = min(index, lastIndex)
         while candidate > 0, let term = term(at: candidate), term >= wanted {

@@ -1,54 +1,55 @@
 import LabKit
 
-/// What a server can ask of another. A leader numbers its requests to each peer: `PeerProgress` says what for.
+/// A request that the core wants to send. A leader numbers its requests to each follower, so that `PeerProgress` can
+/// recognize the end of the latest one. The number is not part of the message.
 enum Request {
     case vote(RequestVote)
     case entries(AppendEntries, number: Int)
     case snapshot(InstallSnapshot, number: Int)
 }
 
-/// "Vote for me in this term": Figure 2, RequestVote RPC.
+/// Figure 2, RequestVote RPC. Candidates send it to gather votes.
 public struct RequestVote: RPC {
     /// The candidate's term.
     var term: Int
-    /// Who asks.
+    /// The candidate that requests the vote.
     var candidateID: Int
-    /// The index of the candidate's last entry.
+    /// The index of the candidate's last log entry.
     var lastLogIndex: Int
-    /// The term of the candidate's last entry.
+    /// The term of the candidate's last log entry.
     var lastLogTerm: Int
 
-    /// The voter's answer.
+    /// The voter's reply.
     public struct Reply: Codable, Sendable, Equatable {
-        /// The voter's term, for the candidate to catch up with.
+        /// The voter's current term, so that the candidate can update its own.
         var term: Int
-        /// Whether the vote was given.
+        /// Whether the candidate received the vote.
         var voteGranted: Bool
     }
 }
 
-/// "These entries follow that one": Figure 2, AppendEntries RPC. Without entries it is a heartbeat.
+/// Figure 2, AppendEntries RPC. The leader sends it to replicate entries, and as a heartbeat.
 public struct AppendEntries: RPC {
     /// The leader's term.
     var term: Int
-    /// The leader.
+    /// The leader's server ID.
     var leaderID: Int
     /// The index of the entry just before the new ones.
     var prevLogIndex: Int
-    /// The term of that entry.
+    /// The term of the entry at `prevLogIndex`.
     var prevLogTerm: Int
-    /// What follows it.
+    /// The entries to store. There may be none.
     var entries: [LogEntry]
-    /// How far the leader has committed.
+    /// The leader's `commitIndex`.
     var leaderCommit: Int
-    /// What the entries say of who takes part; nil if that is nothing (Lab 7).
+    /// The memberships that the entries carry, or nil if they carry none (Lab 7).
     var memberships: [MembershipEntry]?
 
-    /// The index of the last new entry, or of the entry before them if there are none: how far a follower that accepts
-    /// this request is known to have the leader's log.
+    /// The index of the last new entry, or `prevLogIndex` if there are none. If a follower accepts this request, its
+    /// log matches the leader's up to this index.
     var lastIndex: Int { prevLogIndex + entries.count }
 
-    /// The same without the entries that a snapshot up to `index` has replaced.
+    /// This request without the entries that are covered by a snapshot with the given last index and term.
     func dropping(upTo index: Int, term: Int) -> AppendEntries {
         guard prevLogIndex < index else { return self }
         var rest = self
@@ -57,45 +58,45 @@ public struct AppendEntries: RPC {
         return rest
     }
 
-    /// The follower's answer.
+    /// The follower's reply.
     public struct Reply: Codable, Sendable, Equatable {
-        /// The follower's term, for the leader to catch up with.
+        /// The follower's current term, so that the leader can update its own.
         var term: Int
-        /// Whether the follower had the entry before the new ones, and so has them all now.
+        /// Whether the follower had an entry that matches `prevLogIndex` and `prevLogTerm`, and stored the new ones.
         var success: Bool
-        /// Where to go on after a failure.
+        /// Why the consistency check failed, if it did.
         var conflict: Conflict?
     }
 
-    /// Why a follower could not accept entries. It spares the leader from stepping back one entry at a time (section
-    /// 5.3, last paragraphs).
+    /// Describes the follower's log where the consistency check failed. With it, the leader can skip a whole term of
+    /// conflicting entries in one round trip (end of section 5.3).
     struct Conflict: Codable, Sendable, Equatable {
-        /// The term of the follower's entry at `prevLogIndex`; nil if its log ends before.
+        /// The term of the follower's entry at `prevLogIndex`, or nil if its log is too short.
         var term: Int?
-        /// The first index of that term in the follower's log, or the index after its last entry.
+        /// The first index of that term in the follower's log. If the log is too short, the index after its last entry.
         var index: Int
     }
 }
 
-/// "This is what all entries up to that one came to": Figure 13, InstallSnapshot RPC, with the whole snapshot in one
-/// message. For followers that lack entries which the leader has no more.
+/// Figure 13, InstallSnapshot RPC. The leader sends it when it has discarded entries that a follower needs. Unlike in
+/// the paper, the whole snapshot is sent in one message.
 public struct InstallSnapshot: RPC {
     /// The leader's term.
     var term: Int
-    /// The leader.
+    /// The leader's server ID.
     var leaderID: Int
-    /// The index of the last entry that the snapshot has replaced.
+    /// The index of the last entry that the snapshot covers.
     var lastIncludedIndex: Int
-    /// The term of that entry.
+    /// The term of the entry at `lastIncludedIndex`.
     var lastIncludedTerm: Int
-    /// The service's state after that entry.
+    /// The service's state after it applied that entry.
     var data: [UInt8]
-    /// Who took part there, if an entry had said so (Lab 7).
+    /// The membership in effect at `lastIncludedIndex`, or nil if it is still the initial one (Lab 7).
     var membership: MembershipEntry?
 
-    /// The follower's answer.
+    /// The follower's reply.
     public struct Reply: Codable, Sendable, Equatable {
-        /// The follower's term, for the leader to catch up with.
+        /// The follower's current term, so that the leader can update its own.
         var term: Int
     }
 }

@@ -1,12 +1,12 @@
 import LabKit
 
-/// Which servers can decide for all who leads and what is committed: more than half of them, as long as all take part.
+/// Decides whether a set of servers is enough to elect a leader or to commit an entry.
 ///
-/// Any two majorities have a server in common. So no term has two leaders (section 5.2), and whoever is elected has all
-/// that was ever committed (section 5.4.3). Raft needs no more of a quorum than that.
+/// Any two majorities share a server. That is why a term has at most one leader (section 5.2), and why every leader has
+/// all committed entries (section 5.4.3).
 struct Quorum {
     private let servers: Range<Int>
-    /// What the members have agreed on instead (Lab 7).
+    /// The voters of the current membership, which replace `servers` if they are set (Lab 7).
     private var voters: Voters?
 
     /// A majority of these servers.
@@ -14,13 +14,13 @@ struct Quorum {
         self.servers = servers
     }
 
-    /// Enough of these voters (Lab 7).
+    /// A quorum of these voters (Lab 7).
     init(of voters: Voters) {
         servers = 0..<0
         self.voters = voters
     }
 
-    /// Whether the servers that a condition holds for are enough.
+    /// Whether the servers that satisfy the condition form a quorum.
     func isReached(by condition: (_ server: Int) -> Bool) -> Bool {
         if let voters { return voters.isQuorum(condition) }
         var count = 0

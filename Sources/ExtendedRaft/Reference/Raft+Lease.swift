@@ -1,35 +1,36 @@
 import LabKit
 
-/// Leases (Lab 6B): a leader that a majority has just confirmed need not ask again, for these servers help to elect
-/// nobody else for a while. It rests on clocks, unlike all else in Raft.
+/// Leases (Lab 6B). After a quorum has confirmed the leader, those servers refuse to vote for a while, so the leader
+/// can serve reads without asking again. Unlike the rest of Raft, this depends on bounded clock drift for safety.
 extension Raft {
-    /// From now on this server keeps its part of every lease: having heard a leader, it votes for nobody until the
-    /// shortest election time-out is over. All servers of a cluster must, or none can rely on a lease.
-    /// - Parameter clockError: by how much any server's clock may be too fast or too slow.
+    /// Turns leases on. After a request from a leader, this server then rejects all candidates for the minimum election
+    /// timeout. Leases are safe only if every server in the cluster calls this.
+    /// - Parameter clockError: the largest fraction by which any clock may run fast or slow.
     public func keepLeases(clockError: Double) {
         reads.clockError = clockError
-        // It may have confirmed a leader just before it crashed.
+        // This server may have confirmed a leader just before it crashed.
         reads.lastHeard = node.clock.now
         node.serve(EndLease.self) { await self.answer($0) }
         node.serve(TimeoutNow.self) { await self.answer($0) }
     }
 
-    /// Up to which index a service must have executed the log before it answers a read that has come in just now, found
-    /// without asking anybody.
+    /// The index up to which the service must apply the log before it answers a read that arrives now. It sends no
+    /// messages to confirm leadership.
     /// - Returns: nil if this server has no lease.
     public func leasedIndex() -> Int? { hasLease ? unconfirmedIndex() : nil }
 
-    /// Whether nobody else can have been elected yet.
+    /// Whether this server is the leader and no other server can have been elected yet.
     var hasLease: Bool {
         guard let clockError = reads.clockError, reads.termWithoutLease != core.term,
             let start = lastConfirmation
         else { return false }
-        // The others wait that long by their clocks. If those are fast and ours is slow, less of it has passed here.
+        // The followers measure the timeout on their own clocks. Assume that theirs run fast and the leader's runs
+        // slow.
         let length = Timing.election.lowerBound * ((1 - clockError) / (1 + clockError))
         return node.clock.now < start + length
     }
 
-    /// Whether a vote for somebody else could break a lease: this server's own, or one that it has confirmed.
+    /// Whether granting a vote could break a lease, either this server's own or one that it has confirmed.
     var isBoundByLease: Bool {
         guard reads.clockError != nil, reads.termWithoutLease != core.term,
             let lastHeard = reads.lastHeard

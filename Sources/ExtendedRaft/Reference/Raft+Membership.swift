@@ -1,27 +1,27 @@
 import LabKit
 
-/// What a server of a cluster whose members change asks of Raft (Lab 7).
+/// The interface for membership changes (Lab 7).
 extension Raft {
-    /// Says who takes part as long as the log doesn't: before anything else, and the same on all servers.
+    /// Sets the initial membership. Call it first, with the same value on every server.
     public func begin(with membership: Membership) {
         step { $0.firstMembership = membership }
     }
 
-    /// The membership that this server goes by; nil if all servers take part, always.
+    /// The membership that this server uses, or nil if `begin(with:)` was not called.
     public func membership() -> MembershipEntry? { core.membership }
 
-    /// Appends a membership to the log, if this server leads and may do so, and sends it at once.
+    /// Appends a membership entry and replicates it at once, if this server is the leader and the change is allowed.
     public func propose(_ membership: Membership, after index: Int) -> ProposalAnswer {
         let answer = step { $0.propose(membership, after: index) }
         step { $0.replicate() }
-        // Only replies confirm the reads that wait, and a leader that is now a quorum by itself may get none.
+        // Waiting reads are confirmed when a reply arrives, but a leader that is now a quorum by itself may get none.
         if core.isLeader, core.quorum.isReached(by: { $0 == core.me }) {
             didFollow(core.me, inTerm: core.term, sentAt: node.clock.now)
         }
         return answer
     }
 
-    /// Which of some groups has followed this leader last, with enough of its voters; nil if none has in this term.
+    /// The group in which a quorum confirmed this leader most recently, or nil if no group has done so in this term.
     public func lastToFollow(of groups: [Voters]) -> Voters? {
         guard core.isLeader else { return nil }
         let times = groups.map { group in

@@ -1,13 +1,14 @@
 import LabKit
 
-/// Reads that leave nothing in the log (Lab 6A): section 8 of the paper, and section 6.4 of Ongaro's thesis.
+/// ReadIndex (Lab 6A): reads without log entries. See section 8 of the paper and section 6.4 of Ongaro's thesis.
 ///
-/// A read needs one number: up to which index its service must have executed the log before it answers.
+/// A read needs only its read index. The service must apply the log up to that index before it answers.
 extension Raft {
-    /// That index for a read that has come in just now, found by asking a majority whether this server leads.
-    /// - Returns: nil if this server doesn't lead, or is deposed before a majority has answered.
+    /// The read index for a read that arrives now. It returns once a quorum has confirmed that this server is the
+    /// leader.
+    /// - Returns: nil if this server is not the leader, or loses leadership before a quorum replies.
     public func readIndex() async -> Int? {
-        // First the index, then the question: what is committed while it is under way need not be seen.
+        // Take the index first. The read need not see entries that are committed during the confirmation.
         guard let index = unconfirmedIndex() else { return nil }
         let confirmations = reads.waiting.add(inTerm: core.term, at: node.clock.now)
         startRound()
@@ -15,39 +16,39 @@ extension Raft {
         return nil
     }
 
-    /// The same index, if this server still leads: who uses it must find that out.
-    /// - Returns: nil if this server knows that it doesn't.
+    /// The read index without confirmation. The caller must establish that this server is still the leader.
+    /// - Returns: nil if this server knows that it is not the leader.
     public func unconfirmedIndex() -> Int? {
         guard core.isLeader else { return nil }
         if core.log.term(at: core.commitIndex) == core.term { return core.commitIndex }
-        // Before it has committed an entry of its own term, a leader doesn't know which of the others are committed
-        // (section 5.4.2). All that are come before the first of its own; an empty one will do.
+        // A new leader does not know which entries are committed until it commits one from its own term (section 8).
+        // Its last index is a safe read index. If it has no entry from this term, it appends a no-op.
         if core.log.lastTerm != core.term { _ = start([]) }
         return core.log.lastIndex
     }
 
-    /// Who leads, as far as this server knows: its place among the peers.
+    /// The current leader's server ID, if this server knows it.
     public func leader() -> Int? {
         if core.isLeader { return core.me }
         return reads.leader?.term == core.term ? reads.leader?.place : nil
     }
 
-    /// A leader has sent a heartbeat, or entries.
+    /// Records a request from a leader.
     func didHear(_ leader: Int, inTerm term: Int) {
         guard term >= core.term else { return }
         reads.leader = (leader, term)
         reads.lastHeard = node.clock.now
-        // So this server doesn't lead, and nobody will confirm that it did.
+        // Another server is the leader, so the reads that wait here will never be confirmed.
         reads.waiting.giveUp()
     }
 
-    /// When a quorum last followed this server; nil if it doesn't lead, or nobody has answered yet.
+    /// When a quorum last confirmed this leader. It is nil on other servers, and until a quorum has replied.
     var lastConfirmation: NodeClock.Instant? {
         guard core.isLeader else { return nil }
         return reads.confirmations.last(inTerm: core.term, by: core.quorum, with: core.me, now: node.clock.now)
     }
 
-    /// A follower has answered a request that was sent at that time.
+    /// Records that a follower has answered a request that was sent at `time`.
     func didFollow(_ peer: Int, inTerm term: Int, sentAt time: NodeClock.Instant) {
         // This reply may have committed the leader's own removal (Lab 7), and then no successor will contact it.
         if !core.isLeader, core.term == term { reads.waiting.giveUp() }
@@ -65,7 +66,7 @@ extension Raft {
         guard reads.waiting.needsRound else { return }
         reads.waiting.roundWillBegin(at: node.clock.now)
         step { $0.sendHeartbeats() }
-        // In a cluster of one nobody will answer.
+        // In a cluster of one server, no reply will arrive.
         confirmReads()
     }
 }

@@ -1,30 +1,30 @@
 import LabKit
 
-/// "I have no lease any more, so vote for whom you like": what a leader tells all others before it hands over.
+/// A leader sends this to all other servers before a transfer. It has given up its lease, so they may vote again.
 struct EndLease: RPC {
-    /// The term that the leader leads. If the message is late, there may be another.
+    /// The sender's term, so that the receiver can ignore a late message.
     var leadership: Int
 
     struct Reply: Codable, Sendable {}
 }
 
-/// "Stand for election at once": what it tells its successor then.
+/// A leader sends this to its chosen successor, which starts an election at once.
 struct TimeoutNow: RPC {
-    /// The term that the leader leads.
+    /// The sender's term.
     var leadership: Int
 
     struct Reply: Codable, Sendable {}
 }
 
-/// Handing leadership over (section 3.10 of Ongaro's thesis; Lab 6B).
+/// Leadership transfer (Lab 6B; section 3.10 of Ongaro's thesis).
 extension Raft {
-    /// Hands leadership over to another server, if this one leads. It goes on leading if the other doesn't win.
-    /// - Parameter peer: the successor's place among the peers.
+    /// Transfers leadership to another server. It does nothing unless this server is the leader.
+    /// - Parameter peer: the successor's server ID.
     public func transferLeadership(to peer: Int) async {
         let (term, deadline) = (core.term, node.clock.now + Timing.election.upperBound)
         guard core.isLeader, peer != core.me, peers.indices.contains(peer) else { return }
-        // First of all, and for the whole term: the successor may be elected, and write, before this server hears of
-        // it.
+        // Give up the lease first, and for the rest of the term. The successor may be elected and commit writes before
+        // this server learns of it.
         reads.termWithoutLease = term
         await withTaskGroup(of: Void.self) { group in
             for other in peers.indices where other != core.me {
@@ -33,7 +33,7 @@ extension Raft {
                 }
             }
         }
-        // Who lacks entries can't win (section 5.4.1).
+        // A candidate that lacks entries may not win (section 5.4.1), so wait until the successor has caught up.
         while core.isLeader, core.term == term, !hasAllEntries(peer) {
             guard node.clock.now < deadline, (try? await node.clock.sleep(for: .milliseconds(5))) != nil else { return }
         }

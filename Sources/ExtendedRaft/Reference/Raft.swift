@@ -1,32 +1,37 @@
 import LabKit
 
-/// A Raft server: tells `RaftCore` what happens, and does what its rules leave to do.
+/// A Raft server. It owns the timers, tasks and RPCs, and leaves every decision to `RaftCore`. Read that type first.
 ///
-/// Between two `await`s nothing else runs on this actor, and no rule of the core awaits anything. So each rule sees and
-/// leaves a consistent state; what an `await` separates must be checked again, and the core does that by comparing the
-/// term of a reply's request with its own.
+/// Other code can run on this actor at every `await`, but no function of the core awaits, so each of them is atomic.
+/// The state may change while an RPC is in flight. The core therefore checks that a request's term is still the current
+/// term before it uses the reply.
 ///
-/// Three loops live as long as the server: they wait for the election time-out, for commands to replicate, and for
-/// entries to apply. A fourth sends heartbeats as long as the server leads. When the machine crashes they are cancelled
-/// or woken by an error, calls in flight return nil, and nothing has to be cleaned up.
+/// Three loops run until the server crashes: the election timer, the replicator and the applier. A fourth sends
+/// heartbeats while the server is the leader. A crash cancels the loops or makes their waits throw, and calls in flight
+/// return nil, so there is nothing to clean up.
+///
+/// This is the Raft of Sources/Lab2Raft/Reference, extended with what Labs 6 to 8 need. Those labs import it as
+/// `Lab2Raft`. A fix to the code that the two share belongs in both.
 public actor Raft: RaftPeer {
-    /// The machine it runs on.
+    /// The machine that this server runs on.
     public nonisolated let node: Node
     let peers: [Peer]
     private let apply: Apply
 
-    /// Only `step` changes it.
+    /// The protocol's state. Only `step` changes it.
     private var durable: DurableCore
     var core: RaftCore { durable.core }
-    /// Who follows whom since when, for reads that leave nothing in the log (Lab 6).
+    /// The state for ReadIndex and leases (Lab 6).
     var reads = ReadState()
 
-    /// When to start an election if nothing is heard until then.
+    /// The time at which this server starts an election, unless the timer is reset first.
     private var electionDeadline: NodeClock.Instant
+    /// Wakes the replicator.
     private let submitted = Signal()
+    /// Wakes the applier.
     private let committed = Signal()
 
-    /// Creates a server, new or restarted: what it had saved is on its node's disk.
+    /// Creates a server. After a restart, it reads its persistent state from the node's disk.
     public init(node: Node, peers: [Peer], me: Int, apply: @escaping Apply) {
         self.node = node
         self.peers = peers
@@ -37,7 +42,7 @@ public actor Raft: RaftPeer {
 
     // MARK: - RaftPeer
 
-    /// The server's life: answers requests and runs its loops until the machine crashes.
+    /// Registers the RPC handlers, and runs the server's loops until the machine crashes.
     public func run() async throws {
         node.serve(RequestVote.self) { await self.handle($0) }
         node.serve(AppendEntries.self) { await self.handle($0) }
@@ -50,7 +55,7 @@ public actor Raft: RaftPeer {
         }
     }
 
-    /// Appends a command if this server leads, and wakes the replicator. Returns at once.
+    /// Appends a command to the log if this server is the leader. It returns without waiting for replication.
     public func start(_ command: [UInt8]) -> Submission {
         guard let index = step({ $0.append(command) }) else {
             return Submission(index: 0, term: core.term, isLeader: false)
@@ -59,17 +64,17 @@ public actor Raft: RaftPeer {
         return Submission(index: index, term: core.term, isLeader: true)
     }
 
-    /// Puts the service's state after the entry at `index` in place of all entries up to there.
+    /// Replaces the entries up to and including `index` with a snapshot of the service's state.
     public func snapshot(upTo index: Int, state: [UInt8]) {
         step { $0.compact(upTo: index, into: state) }
     }
 
-    /// The current term, and whether this server believes it is the leader.
+    /// The current term, and whether this server believes that it is the leader.
     public func status() -> (term: Int, isLeader: Bool) {
         (core.term, core.isLeader)
     }
 
-    /// A look inside, which makes failure messages more precise.
+    /// The state that the graders check their invariants against.
     public func inspect() -> RaftState {
         let core = core
         let persistent = core.persistent
@@ -85,26 +90,27 @@ public actor Raft: RaftPeer {
             commitIndex: core.commitIndex, snapshotIndex: persistent.log.snapshotIndex)
     }
 
-    /// Where a leader goes on for each peer, for the picture of a run.
+    /// The leader's `nextIndex` for each server, which the timeline of a run shows. It is nil on other servers.
     public func nextIndexes() -> [Int]? {
         guard case .leader(let progress) = durable.core.role else { return nil }
         return progress.map { $0.nextIndex }
     }
 
-    /// The term of an entry, for checks.
+    /// The term of the entry at `index`, which the graders use to compare logs.
     public func logTerm(at index: Int) -> Int? {
         index == 0 ? nil : core.log.term(at: index)
     }
 
-    // MARK: - Steps
+    // MARK: - Steps and RPCs
 
-    /// Tells the core what has happened, and does what it leaves to do: the one way to change this server. When the
-    /// rule's effects are seen, all that they depend on is on disk.
+    /// Runs one function of the core and carries out its effects. Every change to the protocol's state goes through
+    /// here, and it is on disk before any request or reply is sent.
     func step<Result>(_ rule: (inout RaftCore) -> Result) -> Result {
         let (result, effects) = durable.step(rule)
         if effects.restartsElectionTimer { restartElectionTimer() }
         if effects.startsHeartbeats { startHeartbeats() }
         if effects.startsApplying { committed.raise() }
+        // Each request gets its own task, so that a slow peer does not delay the others.
         for (request, peer) in effects.requests { Task { await send(request, to: peer) } }
         return result
     }
@@ -121,7 +127,7 @@ public actor Raft: RaftPeer {
         return step { $0.answer(request) }
     }
 
-    /// Sends a request, and tells the core what comes back: nothing if the request or its reply got lost.
+    /// Sends a request and passes the reply to the core. `call` returns nil if the request or the reply was lost.
     private func send(_ request: Request, to peer: Int) async {
         switch request {
         case .vote(let request):
@@ -138,21 +144,24 @@ public actor Raft: RaftPeer {
         }
     }
 
-    // MARK: - What happens in time
+    // MARK: - Timers and loops
 
     private func runElectionTimer() async throws {
         while true {
             try await node.clock.sleep(until: electionDeadline)
-            // The deadline may have moved while we slept. One that moved closer is met late, but within the range.
+            // A reset may have moved the deadline during the sleep. If it moved earlier, the election starts a little
+            // late, but still within the range of `Timing.election`.
             if node.clock.now >= electionDeadline { startElection() }
         }
     }
 
+    /// Draws a new random timeout each time, so that a split vote is unlikely to repeat (section 5.2).
     private func restartElectionTimer() {
         electionDeadline = node.clock.now.advanced(by: node.random.duration(in: Timing.election))
     }
 
-    /// The election time-out is over, or the leader wishes it so (Lab 6).
+    /// Handles an election timeout, or a TimeoutNow request (Lab 6). The timer also runs on the leader, where the core
+    /// ignores it.
     func startElection() {
         guard core.mayBeCandidate else { return restartElectionTimer() }
         restartElectionTimer()
@@ -160,7 +169,7 @@ public actor Raft: RaftPeer {
         step { $0.startElection() }
     }
 
-    /// Sends heartbeats as long as this server leads the term.
+    /// Sends heartbeats for as long as this server is the leader of the term that it has just won.
     private func startHeartbeats() {
         let term = core.term
         node.log("leads term \(term)")
@@ -172,15 +181,15 @@ public actor Raft: RaftPeer {
         }
     }
 
-    /// Replicates what clients submit. `start` doesn't send by itself: commands that are submitted in a row travel
-    /// together when this task's turn comes, in the same instant.
+    /// Sends new entries to the followers. `start` only wakes this task, so commands that are submitted in a burst
+    /// share one request. The task runs without waiting for a timer.
     private func runReplicator() async {
         for await _ in submitted.raised { step { $0.replicate() } }
     }
 
-    /// Hands committed entries to the service, one after the other: the only place that does. What a snapshot has
-    /// replaced when the server starts comes first, as that snapshot.
+    /// Delivers committed entries to the service. Only this task calls `apply`, which keeps the entries in order.
     private func runApplier() async {
+        // After a restart, the service first needs the snapshot from the disk.
         committed.raise()
         for await _ in committed.raised {
             while let message = step({ $0.nextToApply() }) { await apply(message) }

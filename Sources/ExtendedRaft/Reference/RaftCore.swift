@@ -1,30 +1,31 @@
 import LabKit
 
-/// The protocol: Figure 2 of the Raft paper as state and rules, without clocks, messages in flight or tasks.
+/// The Raft protocol as a state machine, with no clocks, tasks or network. It implements Figures 2 and 13 of "In Search
+/// of an Understandable Consensus Algorithm (Extended Version)". All section numbers refer to that paper.
 ///
-/// Whatever happens to a server has a function here: the election time-out passed, a client submits a command, a
-/// request comes in, or the reply to one. It looks at the state, changes it, and returns what to answer; what else is
-/// to be done, such as requests to send, it leaves in `effects`. The actor `Raft` calls the functions and does what
-/// they leave. Read the rules in the paper's order: terms, elections, replication as the leader and as a follower sees
-/// it, snapshots, applying.
+/// Each event has a function: an election timeout, a client's command, a request or a reply. The function updates the
+/// state and returns the reply, if there is one. It records any other work, such as requests to send, in `effects`. The
+/// actor `Raft` calls these functions and carries out the effects.
+///
+/// The functions are in the paper's order: terms, elections, log replication and snapshots. Applying entries is last.
 struct RaftCore {
-    /// Figure 2, "Persistent state on all servers". It must be on disk before any message leaves that depends on it.
+    /// Figure 2, "Persistent state on all servers". It must be on disk before a message that depends on it is sent.
     struct PersistentState: Codable, Equatable {
-        /// The latest term this server has seen.
+        /// The latest term that this server has seen.
         var currentTerm = 0
-        /// Whom it voted for in that term.
+        /// The candidate that received this server's vote in the current term, if any.
         var votedFor: Int?
-        /// Its log.
+        /// The log entries.
         var log = Log()
     }
 
-    /// Figure 4: what a server is, with the state that it has only while it is that. A server that changes its role
-    /// can't take votes or guesses of an earlier term along.
+    /// The three server states of Figure 4. Each case holds the data that only that role needs, so votes and follower
+    /// progress cannot survive a change of role.
     enum Role: Equatable {
         case follower
-        /// The servers that voted for this one so far. A set, since the same vote can arrive twice.
+        /// The servers that have voted for this candidate. It is a set because the same vote can arrive twice.
         case candidate(votes: Set<Int>)
-        /// What it knows of each server's log; its own place is not used.
+        /// The leader's view of each follower's log, indexed by server ID. The leader's own element is unused.
         case leader(progress: [PeerProgress])
     }
 
@@ -32,37 +33,39 @@ struct RaftCore {
     let peerCount: Int
     private(set) var quorum: Quorum
 
+    /// Every change requests a save, so no function can forget one.
     private(set) var persistent: PersistentState {
         didSet { effects.mustSave = true }
     }
-    /// The service's state after the entries that are no longer in the log (section 7); empty if all are there.
+    /// The service's state after it applied the entry at `log.snapshotIndex` (section 7). It is empty at first.
     private(set) var snapshot: [UInt8] {
         didSet { effects.mustSaveSnapshot = true }
     }
     private(set) var role = Role.follower
-    /// The highest index known to be committed.
+    /// The index of the highest entry that is known to be committed.
     private(set) var commitIndex = 0
-    /// The highest index handed to the service.
+    /// The index of the highest entry that has been delivered to the service.
     private(set) var lastApplied = 0
-    /// What the rules have left to do since somebody emptied it: `DurableCore.step` does.
+    /// The work that the current step leaves to its caller. `DurableCore.step` clears it before each step.
     var effects = Effects()
-    /// Who takes part as long as the log doesn't say otherwise; nil if it is all servers, always (Lab 7).
+    /// The membership before the log's first membership entry, or nil if all servers are always voters (Lab 7).
     var firstMembership: Membership?
-    /// The last change of the members that is over: committed, and known to be by those who have left (Lab 7).
+    /// The index of the last membership change that is finished: it is committed, and a leader has sent that commit
+    /// index to the removed servers (Lab 7).
     private(set) var lastSettled = 0
 
     /// - Parameters:
-    ///   - me: this server's place among the servers.
-    ///   - peerCount: how many servers the cluster has.
-    ///   - restored: what was on disk.
-    ///   - snapshot: the snapshot that was there, too.
+    ///   - me: this server's ID, which is its index among the peers.
+    ///   - peerCount: the number of servers in the cluster, including this one.
+    ///   - restored: the persistent state from the disk.
+    ///   - snapshot: the snapshot from the disk.
     init(me: Int, peerCount: Int, restored: PersistentState = PersistentState(), snapshot: [UInt8] = []) {
         self.me = me
         self.peerCount = peerCount
         quorum = Quorum(majorityOf: 0..<peerCount)
         persistent = restored
         self.snapshot = snapshot
-        // Only what was committed is ever replaced by a snapshot.
+        // A snapshot covers only committed entries.
         commitIndex = restored.log.snapshotIndex
     }
 
@@ -72,8 +75,8 @@ struct RaftCore {
 
     // MARK: - Terms (section 5.1)
 
-    /// Rules for all servers: whoever sees a newer term, in a request or a reply, adopts it and follows. The vote was
-    /// for the old term.
+    /// Figure 2, "Rules for Servers": a server that sees a higher term in any request or reply adopts that term and
+    /// becomes a follower. It has not yet voted in the new term.
     private mutating func observe(term: Int) {
         guard term > self.term else { return }
         persistent.currentTerm = term
@@ -81,9 +84,9 @@ struct RaftCore {
         role = .follower
     }
 
-    // MARK: - Elections (sections 5.2 and 5.4.1)
+    // MARK: - Leader election (sections 5.2 and 5.4.1)
 
-    /// The election time-out passed: unless this server leads, it begins a new term as its candidate.
+    /// Handles an election timeout. A follower or candidate increments its term, votes for itself and requests votes.
     mutating func startElection() {
         guard !isLeader else { return }
         persistent.currentTerm += 1
@@ -92,25 +95,27 @@ struct RaftCore {
         let request = RequestVote(
             term: term, candidateID: me, lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm)
         for peer in 0..<peerCount where peer != me { effects.send(.vote(request), to: peer) }
-        // In a cluster of one, its own vote decides.
+        // In a cluster of one server, the candidate's own vote is a majority.
         becomeLeaderIfElected()
     }
 
-    /// RequestVote RPC, receiver implementation.
+    /// Figure 2, RequestVote RPC, receiver implementation.
     mutating func answer(_ request: RequestVote) -> RequestVote.Reply {
         observe(term: request.term)
         let isCurrent = request.term == term
-        // A candidate that asks again, because it never heard the answer, gets the same vote again.
+        // A server votes for one candidate per term. If that candidate asks again, it gets the same answer.
         let isFree = persistent.votedFor == nil || persistent.votedFor == request.candidateID
+        // The election restriction (section 5.4.1) ensures that the winner has every committed entry.
         let isCandidateBehind = log.isMoreUpToDate(thanOneEndingAt: request.lastLogIndex, inTerm: request.lastLogTerm)
         guard isCurrent, isFree, !isCandidateBehind else { return RequestVote.Reply(term: term, voteGranted: false) }
         if persistent.votedFor == nil { persistent.votedFor = request.candidateID }
-        // Only a vote that is given puts off our own candidacy (Figure 2, rules for followers).
+        // Only granting a vote resets the timer. Otherwise a candidate that cannot win could keep delaying the servers
+        // that can.
         effects.restartsElectionTimer = true
         return RequestVote.Reply(term: term, voteGranted: true)
     }
 
-    /// Counts a vote, unless it comes too late: from another term than the current one, or when the election is over.
+    /// Counts a vote, unless it was requested in an earlier term or the election is over.
     mutating func receive(_ reply: RequestVote.Reply, to request: RequestVote, from peer: Int) {
         observe(term: reply.term)
         guard request.term == term, reply.voteGranted, case .candidate(var votes) = role else { return }
@@ -125,40 +130,40 @@ struct RaftCore {
         effects.startsHeartbeats = true
     }
 
-    // MARK: - Replication, the leader's side (section 5.3)
+    // MARK: - Log replication on the leader (section 5.3)
 
-    /// A client's command: a leader appends it to its log.
-    /// - Returns: its index; nil if this server isn't the leader.
+    /// Appends a client's command to the leader's log.
+    /// - Returns: the index of the new entry, or nil if this server is not the leader.
     mutating func append(_ command: [UInt8]) -> Int? {
         guard isLeader else { return nil }
         persistent.log.append(LogEntry(term: term, command: command))
-        // In a cluster of one, the leader alone is the majority.
+        // In a cluster of one server, the entry is already on a majority.
         advanceCommitIndex()
         return log.lastIndex
     }
 
-    /// Time for a heartbeat: a leader sends every peer what it lacks, or nothing, whether or not it has answered the
-    /// last request. That answer may take seconds, or never come.
+    /// Sends a request to every follower, even if an earlier one is still in flight: its reply may take seconds or
+    /// never arrive. A heartbeat carries the entries that the follower lacks, so it also retries lost requests.
     mutating func sendHeartbeats() {
         for peer in 0..<peerCount where peer != me { sendEntries(to: peer) }
     }
 
-    /// There are new entries: a leader sends them to every peer that waits for nothing.
+    /// Sends new entries to every follower that has no request in flight.
     mutating func replicate() {
         for peer in 0..<peerCount where peer != me { sendNewEntries(to: peer) }
     }
 
-    /// Sends a peer the entries it lacks, unless a request is on its way: what queues up meanwhile goes with the next.
+    /// Sends a follower the entries that it lacks. If a request is in flight, they wait and form the next batch.
     private mutating func sendNewEntries(to peer: Int) {
         guard case .leader(let progress) = role, !progress[peer].isAwaited else { return }
         if progress[peer].nextIndex <= log.lastIndex { sendEntries(to: peer) }
     }
 
-    /// How many entries one request carries at most. A peer that lacks more gets them in portions, each after the
-    /// answer to the last; sending everything again with every heartbeat would flood a network that loses messages.
+    /// The maximum number of entries in one request. A follower that is further behind gets one batch per round trip.
+    /// Without a limit, every heartbeat to an unreachable follower would carry its whole backlog.
     static let batchSize = 64
 
-    /// Sends a peer what follows the entry that it is believed to have.
+    /// Sends a follower the entries from its `nextIndex` on, or the snapshot if the log no longer has them.
     private mutating func sendEntries(to peer: Int) {
         guard case .leader(var progress) = role else { return }
         let number = progress[peer].beginRequest()
@@ -171,7 +176,7 @@ struct RaftCore {
                 memberships: log.memberships.entries(after: previous, count: Self.batchSize))
             effects.send(.entries(request, number: number), to: peer)
         } else {
-            // It lacks entries that the snapshot has replaced (section 7).
+            // The follower needs entries that the snapshot has replaced (section 7).
             let request = InstallSnapshot(
                 term: term, leaderID: me, lastIncludedIndex: log.snapshotIndex, lastIncludedTerm: log.snapshotTerm,
                 data: snapshot, membership: log.memberships.entry(at: log.snapshotIndex))
@@ -179,12 +184,12 @@ struct RaftCore {
         }
     }
 
-    /// Learns from a follower's answer, unless it is about another term than the current one.
+    /// Updates a follower's progress from its reply, unless the request was sent in an earlier term.
     /// - Parameters:
-    ///   - reply: nil if none came; the next heartbeat tries again.
-    ///   - request: what was asked.
-    ///   - number: the request's number.
-    ///   - peer: who answers.
+    ///   - reply: nil if the request or the reply was lost. The next heartbeat then retries.
+    ///   - request: the request that was sent.
+    ///   - number: the number of that request.
+    ///   - peer: the follower.
     mutating func receive(_ reply: AppendEntries.Reply?, to request: AppendEntries, number: Int, from peer: Int) {
         endRequest(number, to: peer, inTerm: request.term)
         guard let reply else { return }
@@ -192,10 +197,10 @@ struct RaftCore {
         guard isOfThisTime(number, to: peer) else { return }
         guard request.term == term, case .leader(var progress) = role else { return }
         if reply.success {
-            // What the follower confirmed follows from the request, not from what the log is by now.
+            // Use the request's last index. The leader's log may have grown since the request was sent.
             progress[peer].confirm(upTo: request.lastIndex)
         } else if let conflict = reply.conflict, request.prevLogIndex == progress[peer].nextIndex - 1 {
-            // Only a refusal of the present guess says anything about it.
+            // The second condition ignores a late rejection of a `nextIndex` that the leader has already changed.
             progress[peer].retreat(to: nextIndex(after: conflict, before: request.prevLogIndex))
         }
         role = .leader(progress: progress)
@@ -203,18 +208,18 @@ struct RaftCore {
         sendNewEntries(to: peer)
     }
 
-    /// A leader's request has been answered or given up.
+    /// Records that a request of the current term is no longer in flight.
     private mutating func endRequest(_ number: Int, to peer: Int, inTerm term: Int) {
         guard term == self.term, case .leader(var progress) = role else { return }
         progress[peer].endRequest(number)
         role = .leader(progress: progress)
     }
 
-    /// Where to try next (section 5.3, last paragraphs): after our own last entry of the follower's conflicting term
-    /// if we have one, else at the first entry of that term in the follower's log.
+    /// Chooses a follower's `nextIndex` after a failed consistency check (end of section 5.3).
     ///
-    /// A term begins at the same index in all logs that have entries of it, for one leader put them there. So the first
-    /// choice is sure to match, and the second skips a term that we lack as a whole: one round trip for each such term.
+    /// If the leader has entries of the conflicting term, it continues after the last of them. The follower has that
+    /// entry too, because one leader created all entries of the term. Otherwise the leader skips the whole term, or
+    /// continues at the end of a log that was too short. Either way it needs one round trip per term, not per entry.
     private func nextIndex(after conflict: AppendEntries.Conflict, before previous: Int) -> Int {
         guard let term = conflict.term, let last = log.lastIndex(ofTerm: term, upTo: previous) else {
             return conflict.index
@@ -222,56 +227,61 @@ struct RaftCore {
         return last + 1
     }
 
-    /// Rules for leaders: "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and
-    /// log[N].term == currentTerm: set commitIndex = N". An entry of an older term can be on a majority and still be
-    /// overwritten (section 5.4.2, Figure 8); it is committed along with the first of the current one.
+    /// Figure 2, the last rule for leaders: commit index N if a majority has it and its entry is from the current term.
+    ///
+    /// An entry from an earlier term can be on a majority and still be overwritten (section 5.4.2 and Figure 8). It is
+    /// committed only indirectly, when a later entry from the current term is committed.
     private mutating func advanceCommitIndex() {
         guard commitIndex < log.lastIndex, case .leader(let progress) = role else { return }
         var matchIndexes = progress.map { $0.matchIndex }
         matchIndexes[me] = log.lastIndex
+        // The highest index that a majority has is always one of these values, so no other N needs to be tried.
         for index in matchIndexes where index > commitIndex && log.term(at: index) == term {
             if quorum.isReached(by: { matchIndexes[$0] >= index }) { commit(upTo: index) }
         }
     }
 
-    /// What is committed stays so, whatever a late message says.
+    /// Raises `commitIndex`. It never decreases, even if a late message carries a lower value.
     private mutating func commit(upTo index: Int) {
         guard index > commitIndex else { return }
         commitIndex = index
         effects.startsApplying = true
     }
 
-    // MARK: - Replication, the follower's side (section 5.3)
+    // MARK: - Log replication on a follower (section 5.3)
 
-    /// AppendEntries RPC, receiver implementation.
+    /// Figure 2, AppendEntries RPC, receiver implementation.
     mutating func answer(_ request: AppendEntries) -> AppendEntries.Reply {
         observe(term: request.term)
+        // Step 1: reject a request from an earlier term.
         guard request.term == term else { return AppendEntries.Reply(term: term, success: false) }
         followLeader()
-        // What a snapshot has replaced was committed, and so is the same in every log.
+        // Entries that the snapshot covers are committed, so they match the leader's and need no check.
         let request = request.dropping(upTo: log.snapshotIndex, term: log.snapshotTerm)
+        // Step 2: the consistency check.
         if let conflict = conflict(with: request) {
             return AppendEntries.Reply(term: term, success: false, conflict: conflict)
         }
-        // Only from the first difference on: a late request may bring entries that are long in the log, and cutting off
-        // what follows them would lose entries that were acknowledged (Figure 2, AppendEntries steps 3 and 4).
+        // Steps 3 and 4: truncate only at a conflict. A late request may repeat entries that the log already has, and
+        // truncating after them would delete entries that this server has acknowledged.
         if let first = log.firstDifference(in: request.entries, after: request.prevLogIndex) {
             persistent.log.replace(after: request.prevLogIndex + first, with: request.entries[first...])
             if let memberships = request.memberships { persistent.log.memberships.append(memberships) }
         }
-        // Beyond the last entry of this request our log may hold what the leader's doesn't.
+        // Step 5: commit no further than the request's last entry. Later entries may differ from the leader's.
         commit(upTo: min(request.leaderCommit, request.lastIndex))
         return AppendEntries.Reply(term: term, success: true)
     }
 
-    /// The leader of the current term has spoken: nobody needs an election, and a candidate has lost its own (section
-    /// 5.2).
+    /// Accepts the sender of a request as the leader of the current term. A candidate returns to the follower state
+    /// (section 5.2), and the election timer is reset.
     private mutating func followLeader() {
         role = .follower
         effects.restartsElectionTimer = true
     }
 
-    /// The consistency check: how our log differs at the entry before the new ones; nil if it doesn't.
+    /// The consistency check.
+    /// - Returns: nil if the log has an entry that matches `prevLogIndex` and `prevLogTerm`, or else how it differs.
     private func conflict(with request: AppendEntries) -> AppendEntries.Conflict? {
         guard let ours = log.term(at: request.prevLogIndex) else {
             return AppendEntries.Conflict(term: nil, index: log.lastIndex + 1)
@@ -282,20 +292,20 @@ struct RaftCore {
 
     // MARK: - Snapshots (section 7)
 
-    /// The service has put its state after the entry at `index` into a snapshot: it takes the place of the entries up
-    /// to there, unless it is older than the last one.
+    /// Replaces the entries up to and including `index` with the service's snapshot. It does nothing if the current
+    /// snapshot already covers `index`, which can happen after an InstallSnapshot request.
     mutating func compact(upTo index: Int, into snapshot: [UInt8]) {
         guard index > log.snapshotIndex, index <= lastApplied, let term = log.term(at: index) else { return }
         persistent.log.compact(upTo: index, term: term)
         self.snapshot = snapshot
     }
 
-    /// InstallSnapshot RPC, receiver implementation (Figure 13).
+    /// Figure 13, InstallSnapshot RPC, receiver implementation.
     mutating func answer(_ request: InstallSnapshot) -> InstallSnapshot.Reply {
         observe(term: request.term)
         guard request.term == term else { return InstallSnapshot.Reply(term: term) }
         followLeader()
-        // A late request must not take back what was committed since.
+        // Ignore a snapshot that covers nothing new. A late request must not move the service back to an older state.
         if request.lastIncludedIndex > commitIndex {
             persistent.log.compact(upTo: request.lastIncludedIndex, term: request.lastIncludedTerm)
             persistent.log.memberships.adopt(request.membership, at: request.lastIncludedIndex)
@@ -305,7 +315,7 @@ struct RaftCore {
         return InstallSnapshot.Reply(term: term)
     }
 
-    /// Learns that a follower has what a snapshot stands for, unless that was in another term.
+    /// Records that a follower has everything that a snapshot covers, unless the request was sent in an earlier term.
     mutating func receive(_ reply: InstallSnapshot.Reply?, to request: InstallSnapshot, number: Int, from peer: Int) {
         endRequest(number, to: peer, inTerm: request.term)
         guard let reply else { return }
@@ -318,10 +328,10 @@ struct RaftCore {
         sendNewEntries(to: peer)
     }
 
-    // MARK: - Applying (section 5.3)
+    // MARK: - Applying committed entries (section 5.3)
 
-    /// Takes what the service hasn't seen and gets next: the snapshot, if it doesn't have all that was replaced by it,
-    /// or a committed entry.
+    /// Advances `lastApplied`, and returns the next message for the service, or nil if the service is up to date. The
+    /// message is the snapshot if the service is behind it, and otherwise the next committed entry.
     mutating func nextToApply() -> ApplyMessage? {
         guard lastApplied < commitIndex else { return nil }
         if lastApplied < log.snapshotIndex {
@@ -333,10 +343,10 @@ struct RaftCore {
         return .command(index: lastApplied, term: entry.term, bytes: entry.command)
     }
 
-    // MARK: - Members (section 6; Lab 7)
+    // MARK: - Membership changes (section 6; Lab 7)
 
-    /// A leader changes who takes part: `propose(_:after:)` says when it may.
-    /// - Returns: the entry's index.
+    /// Appends a membership entry to the leader's log. `propose(_:after:)` checks that the change is allowed.
+    /// - Returns: the index of the entry.
     mutating func append(_ membership: Membership) -> Int {
         if case .leader(var progress) = role {
             for peer in progress.indices where isNew(peer, in: membership) {
@@ -349,19 +359,19 @@ struct RaftCore {
         return log.lastIndex
     }
 
-    /// After each rule: goes by the last membership in the log, whatever the rule has made of that.
+    /// Runs after every step, and adopts the last membership in the log. The step may have appended or removed one.
     mutating func followMembership() {
         guard firstMembership != nil, let last = membership else { return }
         quorum = Quorum(of: last.membership.voters)
-        // That may be fewer than before, and what they have is enough.
+        // The new quorum may be smaller, and may already have more entries.
         advanceCommitIndex()
         let isOver = lastSettled < last.index && last.index <= commitIndex
-        // Those who have left learn of it now or never.
+        // These are the last requests to the removed servers, so they must carry the new commit index.
         if isOver { sendHeartbeats() }
         effects.send(onlyTo: isPeer)
         guard isOver else { return }
         lastSettled = last.index
-        // The others can go on without a leader that has left.
+        // A removed leader steps down once its removal is committed (section 6).
         if isLeader, !last.membership.voters.contains(me) { role = .follower }
     }
 }

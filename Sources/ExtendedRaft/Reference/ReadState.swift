@@ -1,20 +1,20 @@
 import LabKit
 
-/// What a server must know so that reads need no entry in the log (Lab 6).
+/// A server's state for reads without log entries (Lab 6).
 struct ReadState {
-    /// When each follower last followed this server.
+    /// When each follower last confirmed that this server is the leader.
     var confirmations = Confirmations()
-    /// The reads that wait until a majority has.
+    /// The reads that wait for a quorum's confirmation.
     var waiting = WaitingReads()
-    /// Who was heard to lead last, and which term.
+    /// The server ID and term of the leader that last sent this server a request.
     var leader: (place: Int, term: Int)?
 
-    // Lab 6B
+    // MARK: - Leases (Lab 6B)
 
-    /// By how much any clock may be wrong; nil as long as nobody relies on leases, and votes are given as in Lab 2.
+    /// The largest fraction by which any clock may run fast or slow. It is nil while leases are off.
     var clockError: Double?
-    /// When a leader was last heard.
+    /// When this server last received a request from a leader.
     var lastHeard: NodeClock.Instant?
-    /// The last term whose leader has given up its lease, to hand over: in that term no promise binds anybody.
+    /// The last term whose leader gave up its lease for a transfer. In that term, servers may vote at any time.
     var termWithoutLease: Int?
 }

@@ -1,9 +1,9 @@
-/// How long a server waits for what.
+/// The heartbeat interval and the election timeout (sections 5.2 and 5.6).
 enum Timing {
-    /// A leader with nothing to say says so this often. The hand-out allows ten heartbeats a second.
+    /// The time between a leader's heartbeats. The lab allows at most ten a second.
     static let heartbeat = Duration.milliseconds(100)
 
-    /// A follower that hears from nobody for a time drawn from here starts an election. The range is wide, so that two
-    /// servers rarely start at once (section 5.2), and its low end leaves room for two lost heartbeats.
+    /// Each election timeout is drawn at random from this range. The range is wide, so that split votes are rare. Its
+    /// lower bound is long enough for a follower to miss two heartbeats in a row without starting an election.
     static let election = Duration.milliseconds(350) ... .milliseconds(700)
 }

@@ -1,8 +1,8 @@
 import LabKit
 
-/// Quorums of clusters whose members change (Lab 7).
+/// Quorums for clusters whose membership changes (Lab 7).
 extension Voters {
-    /// Whether the servers that a condition holds for can decide.
+    /// Whether the servers that satisfy the condition form a quorum.
     public func isQuorum(_ condition: (_ server: Int) -> Bool) -> Bool {
         switch self {
         case .majority(let servers): 2 * servers.count(where: condition) > servers.count
@@ -11,13 +11,13 @@ extension Voters {
         }
     }
 
-    /// Whether each quorum of these voters has a server in common with each quorum of others: then a cluster can go
-    /// from one to the other in one step.
+    /// Whether every quorum of these voters overlaps every quorum of `others`. If so, a cluster can change from one to
+    /// the other in a single step.
     ///
-    /// There is none in common if some servers are a quorum here, and the rest is one there. So each set of servers is
-    /// tried: 4096 of them if there are twelve, which takes a few milliseconds, and a membership changes rarely.
+    /// Two quorums are disjoint if some set of servers is a quorum here and the remaining servers are a quorum of
+    /// `others`. This function tries every set. For twelve servers that is 4,096 sets, and membership changes are rare.
     public func isCoherent(with others: Voters) -> Bool {
-        // One bit for each server.
+        // Each server is one bit.
         let all = (servers + others.servers).reduce(0 as UInt64) { $0 | 1 << UInt64($1) }
         var some = all
         while true {
@@ -25,7 +25,7 @@ extension Voters {
                 return false
             }
             if some == 0 { return true }
-            // The next smaller number that has no other bits.
+            // The next smaller subset of `all`.
             some = (some - 1) & all
         }
     }

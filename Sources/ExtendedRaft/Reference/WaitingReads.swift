@@ -1,6 +1,6 @@
 import LabKit
 
-/// Reads that wait until it is certain that this server led when they came.
+/// Reads that wait for proof that this server was the leader when they arrived.
 struct WaitingReads {
     private struct Read {
         let term: Int
@@ -9,39 +9,38 @@ struct WaitingReads {
     }
 
     private var reads: [Read] = []
-    /// When the heartbeats were sent that are under way for them; nil if there are none.
+    /// When the current round of heartbeats was sent, or nil if no round is in flight.
     private var round: NodeClock.Instant?
 
-    /// Whether none wait.
+    /// Whether no read is waiting.
     var isEmpty: Bool { reads.isEmpty }
-    /// Whether heartbeats must be sent for them. While some are under way, who comes waits for the next, however many
-    /// there are.
+    /// Whether a new round of heartbeats is needed. All reads that arrive during one round share the next.
     var needsRound: Bool { round == nil && !reads.isEmpty }
 
-    /// A read has come in.
-    /// - Returns: its confirmation as the only element; it ends without one if there will be none.
+    /// Adds a read that has just arrived.
+    /// - Returns: a stream that yields once if the read is confirmed, and otherwise ends without an element.
     mutating func add(inTerm term: Int, at time: NodeClock.Instant) -> AsyncStream<Void> {
         let (confirmations, confirmation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         reads.append(Read(term: term, arrival: time, confirmation: confirmation))
         return confirmations
     }
 
-    /// Heartbeats are about to be sent.
+    /// Records that a round of heartbeats is about to be sent.
     mutating func roundWillBegin(at time: NodeClock.Instant) { round = time }
 
-    /// A quorum followed this server at a certain time. Any heartbeats may have shown that, so that lost ones hold
-    /// nobody up for long.
+    /// Confirms the reads that arrived no later than `time`, when a quorum followed this server. Regular heartbeats
+    /// count too, so a lost round delays reads only briefly.
     mutating func confirm(inTerm term: Int, at time: NodeClock.Instant) {
         if let round, round <= time { self.round = nil }
-        // One that came at the very moment of sending had been asked for before.
+        // A read that arrived at the instant of sending counts, because its client had issued it earlier.
         let isConfirmed = { (read: Read) in read.term == term && read.arrival <= time }
         for read in reads where isConfirmed(read) { read.confirmation.yield() }
         end(where: isConfirmed)
-        // Nobody can confirm any more that this server led an earlier term.
+        // Reads from an earlier term can no longer be confirmed.
         end { $0.term != term }
     }
 
-    /// This server doesn't lead any more.
+    /// Fails all waiting reads, because this server is no longer the leader.
     mutating func giveUp() {
         round = nil
         end { _ in true }

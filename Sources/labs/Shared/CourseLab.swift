@@ -97,7 +97,9 @@ package struct CourseLab {
 
     /// Makes a directory hold `references(for:)`, and touches only the files that differ.
     /// - Parameter leftOut: labs that are put there in another way.
-    package static func copyReference(to solution: String, for numbers: [String]? = nil, without leftOut: [CourseLab] = [])
+    package static func copyReference(
+        to solution: String, for numbers: [String]? = nil, without leftOut: [CourseLab] = []
+    )
         throws
     {
         let folders = try references(for: numbers)

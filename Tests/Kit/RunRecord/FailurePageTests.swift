@@ -38,7 +38,7 @@ final class FailurePageTests: PageTestCase {
         try expect(
             [
                 ("it has a lane", "refreshNow(), shown[0].kind === 'failing' && shown[0].height > 0"),
-                ("the first number is there", "[...claimed.values()].flat().length > 0"),
+                text[0] === '10 %')") => ("the decisive step is labelled", "labels.some(({ text }) => text.includes('inevitable'))") => text[0] === '10 %')"),
                 ("all else is as before", "view.selected.on === 'S0' && shown.some((lane) => lane.name === 'S1')"),
             ], in: Array(record.utf8))
     }
@@ -50,10 +50,13 @@ final class FailurePageTests: PageTestCase {
         try expect([
             (
                 "who did not, of one",
-                words("['S1']", "0") + ".join() === 'From 0.000000 s on, for 0.0 s, there was no leader among S1. "
-                    + "Nobody stood for election.'"
+                words("['S1']", "0") + ".join() === 'There was no leader among S1 for 0.0 s, starting at 0.000000 s. "
+                    + "No server started an election.'"
             ),
-            ("an election and its votes", "electionWords(candidacies[0]) === 'S0 stood for term 1: S1 voted for it.'"),
+            (
+                "an election and its votes",
+                "electionWords(candidacies[0]) === 'S0 started an election for term 1: S1 voted for it.'"
+            ),
             ("one of them leads", words("['S0']", "0") + ".length === 0"),
             ("nobody waited", words("['S1']", "null") + ".length === 0"),
         ])
@@ -72,15 +75,15 @@ final class FailurePageTests: PageTestCase {
                 {"t":10000000
                 """)
         let words =
-            "S1 had heard a leader 0 ms before it stood for term 2: S0's AppendEntries. Since then S0's "
-            + "InstallSnapshot was lost."
+            "S1 last received a leader's message (S0's AppendEntries) 0 ms before its election for term 2. "
+            + "After that, S0's InstallSnapshot was lost."
         try expect(
             [
                 ("the failure says it", "by('failure').textContent.includes(\"\(words)\")"),
                 ("and the event", "refreshNow(), by('event').textContent.includes(\"\(words)\")"),
                 (
                     "the first had heard of none",
-                    "reasonToStand(candidacies[0]) === 'S0 had heard of no leader before.'"
+                    "reasonToStand(candidacies[0]) === 'S0 had not yet received a message from any leader.'"
                 ),
             ], in: Array(record.utf8))
     }

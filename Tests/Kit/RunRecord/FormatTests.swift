@@ -55,11 +55,11 @@ final class FormatTests: XCTestCase {
             }
         }
         let head = #"{"t":0,"kind":"run","version":1}"#
-        XCTAssertTrue(refusal("").contains("no record of a run"))
-        XCTAssertTrue(refusal("hello").contains("no record of a run"))
-        XCTAssertTrue(refusal(#"{"t":0,"kind":"run","version":2}"#).contains("later version"))
-        XCTAssertEqual(refusal(head + "\n{\"t\":0,\"kind\":\"start\"}\n{\"t\":"), "line 3 is no line of a record.")
-        XCTAssertEqual(refusal(head + "\n{\"t\":-1,\"kind\":\"start\"}"), "line 2 is no line of a record.")
+        XCTAssertTrue(refusal("").contains("not the record of a run"))
+        XCTAssertTrue(refusal("hello").contains("not the record of a run"))
+        XCTAssertTrue(refusal(#"{"t":0,"kind":"run","version":2}"#).contains("too new"))
+        XCTAssertEqual(refusal(head + "\n{\"t\":0,\"kind\":\"start\"}\n{\"t\":"), "line 3 is not a valid record line.")
+        XCTAssertEqual(refusal(head + "\n{\"t\":-1,\"kind\":\"start\"}"), "line 2 is not a valid record line.")
         // Kinds of a later version are passed over.
         XCTAssertEqual(refusal(head + "\n{\"t\":0,\"kind\":\"later\"}"), "read")
     }

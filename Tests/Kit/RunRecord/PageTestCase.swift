@@ -5,9 +5,32 @@ import XCTest
 
 /// Tries a picture's script in a browser, where Chromium is installed.
 class PageTestCase: XCTestCase {
+    private static let runHelpers = """
+        const vote = run.events.find((event) => event.kind === 'send' && event.answers);
+        const press = (key, shiftKey = false) => dispatchKey(key, shiftKey);
+        const pressInSearch = (key) => dispatchKey(key, false, by('search'));
+        function dispatchKey(key, shiftKey, target = canvas) { return target.dispatchEvent(new \
+        KeyboardEvent('keydown', { key, shiftKey, bubbles: true, cancelable: true })); }
+        const cells = (name) => [...document.querySelectorAll('#servers tbody tr')].find((row) => \
+        row.cells[0].textContent === name)
+          .querySelectorAll('td').values().map((cell) => cell.textContent).toArray();
+        const logTexts = () => [...document.querySelectorAll('.log i')].map((cell) => cell.textContent);
+        function passed() { const seen = []; for (let last; last !== view.selected; press('ArrowRight')) { last = \
+        view.selected; seen.push(last); } return seen; }
+        """
+
     /// Each condition holds in the page, one after the other.
     func expect(
         _ conditions: [(what: String, script: String)], in record: [UInt8] = sampleRecord(),
+        file: StaticString = #filePath, line: UInt = #line
+    ) throws {
+        let page = String(decoding: RunPage(of: record).html, as: UTF8.self)
+        try expect(conditions, inPage: page, helpers: Self.runHelpers, file: file, line: line)
+    }
+
+    /// Each condition holds in any page of the kit. Conditions can use the page's own script and `helpers`.
+    func expect(
+        _ conditions: [(what: String, script: String)], inPage html: String, helpers: String,
         file: StaticString = #filePath, line: UInt = #line
     ) throws {
         let browser = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"]
@@ -15,23 +38,13 @@ class PageTestCase: XCTestCase {
         guard let browser else { throw XCTSkip("Chromium is not installed, so the page's scripts are not tried.") }
         let checks = conditions.map { "[\(literal($0.what)), () => (\($0.script))]" }.joined(separator: ",\n")
         let script = """
-            const vote = run.events.find((event) => event.kind === 'send' && event.answers);
-            const press = (key, shiftKey = false) => dispatchKey(key, shiftKey);
-            const pressInSearch = (key) => dispatchKey(key, false, by('search'));
-            function dispatchKey(key, shiftKey, target = canvas) { return target.dispatchEvent(new \
-            KeyboardEvent('keydown', { key, shiftKey, bubbles: true, cancelable: true })); }
-            const cells = (name) => [...document.querySelectorAll('#servers tbody tr')].find((row) => \
-            row.cells[0].textContent === name)
-              .querySelectorAll('td').values().map((cell) => cell.textContent).toArray();
-            const logTexts = () => [...document.querySelectorAll('.log i')].map((cell) => cell.textContent);
-            function passed() { const seen = []; for (let last; last !== view.selected; press('ArrowRight')) { last = \
-            view.selected; seen.push(last); } return seen; }
+            \(helpers)
             const wrong = [\(checks)].flatMap(([what, holds]) => { try { return holds() ? [] : [what]; } catch (error) \
             { return [`${what}: ${error}`]; } });
             document.body.dataset.result = wrong.length ? wrong.join('; ') : 'all is well';
 
             """
-        var text = String(decoding: RunPage(of: record).html, as: UTF8.self)
+        var text = html
         text.insert(contentsOf: script, at: text.range(of: "</script>", options: .backwards)!.lowerBound)
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

@@ -19,7 +19,7 @@ final class PageTests: PageTestCase {
     func testStepsAndCauses() throws {
         try expect([
             ("Home selects the set-up, which is one event", "press('Home'), view.selected.i === 1"),
-            ("in a word", "sentence(view.selected) === 'all is set up: S0, S1 start'"),
+            ("in a word", "sentence(view.selected) === 'set-up: S0, S1 start'"),
             ("a step forward", "press('ArrowRight'), view.selected.i === 2"),
             ("and back", "press('ArrowLeft'), view.selected.i === 1"),
             ("of one machine", "press('ArrowRight', true), view.selected.on === 'S1' && view.selected.i > 2"),
@@ -122,7 +122,7 @@ final class PageTests: PageTestCase {
     func testASnapshotIsOneCell() throws {
         try expect(
             [
-                ("of the log at the cursor", "refreshNow(), logTexts().join() === 'snapshot to 6,2'"),
+                ("of the log at the cursor", "refreshNow(), logTexts().join() === 'snapshot up to 6,2'"),
                 ("and of that in the lane", "machine('S0').strips.at(-1).tail.join() === '2,2'"),
                 (
                     "whose entries are no news",
@@ -186,14 +186,14 @@ final class PageTests: PageTestCase {
             (
                 // Chromium sends the field an event of its own for Enter.
                 "Enter goes to the first match, and not on to the second",
-                "press('Home'), by('search').value = 's0 gets', pressInSearch('Enter'), "
+                "press('Home'), by('search').value = 's0 receives', pressInSearch('Enter'), "
                     + "by('search').dispatchEvent(new Event('search')), by('found').textContent === '1 of 1' "
                     + "&& view.selected.id === 2"
             ),
             ("then keys are the picture's", "document.activeElement === canvas"),
             (
                 "the matches are counted",
-                "by('search').value = 'gets from', press('Home'), press('n'), press('n'), "
+                "by('search').value = 'receives from', press('Home'), press('n'), press('n'), "
                     + "by('found').textContent === '2 of 3'"
             ),
             ("back", "press('N'), by('found').textContent === '1 of 3'"),
@@ -204,7 +204,7 @@ final class PageTests: PageTestCase {
             ),
             (
                 "which is selected when one searches again",
-                "press('/'), by('search').selectionStart === 0 && by('search').selectionEnd === 'gets from'.length"
+                "press('/'), by('search').selectionStart === 0 && by('search').selectionEnd === 'receives from'.length"
             ),
         ])
     }

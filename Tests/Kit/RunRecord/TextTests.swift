@@ -43,7 +43,7 @@ final class TextTests: XCTestCase {
     func testWhatASnapshotReplacedIsNoNews() throws {
         let run = try RecordedRun(reading: sampleOfSnapshot())
         let lines = ColumnText(run, width: 100, isColoured: false, only: []).lines(RecordFilter())
-        XCTAssertTrue(lines.contains { $0.hasSuffix("log 6 of term [2], snapshot to 6") }, "\(lines)")
+        XCTAssertTrue(lines.contains { $0.hasSuffix("log 6 of term [2], snapshot up to 6") }, "\(lines)")
     }
 
     func testColoursOnlyWhereTheyAreWanted() throws {

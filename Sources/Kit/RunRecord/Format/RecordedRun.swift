@@ -41,11 +41,11 @@ package struct RecordedRun: Sendable {
     package init(reading bytes: [UInt8]) throws {
         var lines = bytes.split(separator: UInt8(ascii: "\n")).makeIterator()
         guard let first = lines.next().flatMap({ RecordEvent($0[...]) }), first.kind == .run else {
-            throw Malformed(description: "it is no record of a run: the first line has no \"kind\":\"run\".")
+            throw Malformed(description: "it is not the record of a run: the first line has no \"kind\":\"run\".")
         }
         guard let version = first["version"]?.number, version <= RecordWriter.version else {
             throw Malformed(
-                description: "it is a record of a later version than \(RecordWriter.version), which this program reads."
+                description: "the record's version is too new: this program reads version \(RecordWriter.version)."
             )
         }
         header = first
@@ -53,7 +53,7 @@ package struct RecordedRun: Sendable {
         while let line = lines.next() {
             number += 1
             guard let event = RecordEvent(line) else {
-                throw Malformed(description: "line \(number) is no line of a record.")
+                throw Malformed(description: "line \(number) is not a valid record line.")
             }
             if event.kind != nil { add(event) }
         }
@@ -121,7 +121,7 @@ package struct RecordEvent: Sendable {
     /// The role of the server on that machine, after the event; nil if it is not known.
     fileprivate(set) var role: String?
 
-    /// - Returns: nil if it is no line of a record.
+    /// - Returns: nil if it is not a valid record line.
     init?(_ line: ArraySlice<UInt8>) {
         guard let fields = RecordParser.value(of: line) else { return nil }
         self.init(fields)

@@ -50,7 +50,8 @@ package enum SideBySide {
     private static func header(_ first: RecordEvent, _ mark: String) -> RecordValue {
         let name = mark.prefix { $0 != " " }
         let fields = changed(first.fields) { field, value in
-            field == "options" ? .text("\(value.text ?? ""); what begins with '\(name)' is the other run") : value
+            field == "options"
+                ? .text("\(value.text ?? ""); names that start with '\(name)' belong to the other run") : value
         }
         guard case .fields(let all) = fields else { return fields }
         return .fields(all + [("isSideBySide", .flag(true))])

@@ -8,8 +8,6 @@ const gutter = () => (canvas.clientWidth < 600 ? 62 : 96);
 let shown = [];
 /** What can be clicked: lines of messages, and boxes. */
 let targets = [];
-/** Where small texts stand already, by their baseline. */
-let claimed = new Map();
 let theme = {};
 
 /** Terms next to each other differ for everyone: Okabe and Ito's colours, which people tell apart whatever they see. */
@@ -37,7 +35,7 @@ function draw() {
   pen.fillStyle = theme.paper;
   pen.fillRect(0, 0, canvas.clientWidth, shown.height);
   targets = [];
-  claimed = new Map();
+  labels = [];
   pen.save();
   pen.beginPath();
   pen.rect(gutter(), 0, canvas.clientWidth, shown.height);
@@ -49,6 +47,7 @@ function draw() {
   drawAxis();
   drawVerdict();
   drawCursor();
+  drawLabels();
   pen.restore();
   drawNames();
 }
@@ -80,35 +79,6 @@ function hatch(left, top, width, height, colour, gap = 6) {
   pen.restore();
 }
 
-/** A text within bounds; as much of it as fits, and nothing if that is too little to read. */
-function label(text, left, right, baseline, colour, font = '11px system-ui, sans-serif') {
-  [left, right] = [Math.max(left, gutter()) + 3, Math.min(right, canvas.clientWidth) - 2];
-  if (!text || right - left < 12) return 0;
-  pen.font = font;
-  let fits = text;
-  if (pen.measureText(text).width > right - left) {
-    const letters = Math.floor(text.length * (right - left) / pen.measureText(text).width) - 1;
-    if (letters < 2) return 0;
-    fits = `${text.slice(0, letters)}…`;
-  }
-  pen.fillStyle = colour;
-  pen.fillText(fits, left, baseline);
-  return pen.measureText(fits).width;
-}
-
-const small = '10px system-ui, sans-serif';
-
-/** Whether a small text has room here, where none may stand on another. */
-function claim(text, left, baseline) {
-  pen.font = small;
-  const right = left + pen.measureText(text).width + 6;
-  const row = Math.round(baseline);
-  const others = claimed.get(row) ?? [];
-  if (others.some((other) => left < other.right && other.left < right)) return false;
-  claimed.set(row, [...others, { left, right }]);
-  return true;
-}
-
 /** Each span in view, with its left and right end on the screen. */
 function eachSpan(spans, body) {
   for (const part of spans ?? []) {
@@ -129,21 +99,24 @@ function drawLane(lane) {
   if (lane.kind === 'failing') drawFailing(lane);
 }
 
-function drawBand({ role, term, text, isDown }, left, right, top, height) {
+/** @param visibleUntil where another band starts to cover this one */
+function drawBand({ role, term, text, isDown }, left, right, top, height, visibleUntil = right) {
+  const style = { font: fonts.normal, rank: ranks.state, canSlide: true };
   const width = Math.max(right - left, 1);
   if (isDown) {
     box(left, top, width, height, theme.soft, 0.25);
     hatch(left, top, width, height, theme.soft);
-    return label('down', left, right, top + 13, theme.ink);
+    return label(['down'], left, right, top + 13, style);
   }
   if (term === undefined && !text) return;
   const isLeader = role === 'leader';
   box(left, top, width, height, hueOf(term), isLeader ? 1 : role === 'candidate' ? 0.45 : 0.2);
   if (role === 'candidate') hatch(left, top, width, height, hueOf(term), 4);
   box(left, top, 1, height, theme.ink, 0.5);
-  const words = text ?? `${isLeader ? '★ ' : ''}${role ?? ''} ${term}`;
-  const style = isLeader ? 'bold 11px system-ui, sans-serif' : undefined;
-  label(words, left, right, top + 13, isLeader ? (isLight(hueOf(term)) ? '#000' : '#fff') : theme.ink, style);
+  const star = isLeader ? '★ ' : '';
+  if (isLeader) Object.assign(style, { font: fonts.bold, colour: isLight(hueOf(term)) ? '#000' : '#fff' });
+  const words = text ?? [`${star}${role ? `${role}, ` : ''}term ${term}`, `${star}${role ?? ''} ${term}`, `${star}${term}`];
+  label(words, left, visibleUntil, top + 13, style);
 }
 
 const isLight = (colour) => ['#e69f00', '#56b4e9', '#cc79a7', '#b7a800', '#009e73', '#d55e00'].includes(colour);
@@ -153,8 +126,7 @@ function drawServer(on, top) {
     if (!text) return;
     box(left, top, right - left, 60, theme.bad, 0.08);
     hatch(left, top + 50, right - left, 10, theme.bad, 8);
-    box(left, top + 50, Math.min(right - left, pen.measureText(`✂ ${text}`).width + 8), 10, theme.lane, 0.85);
-    label(`✂ ${text}`, left, right, top + 58, theme.bad, 'bold 10px system-ui, sans-serif');
+    label(`✂ ${text}`, left, right, top + 58, { colour: theme.bad, font: fonts.smallBold, rank: ranks.state, fill: theme.lane, canSlide: true });
   });
   eachSpan(on.bands, (band, left, right) => drawBand(band, left, right, top + 3, 18));
   eachSpan(on.strips, (strip, left, right) => drawLog(strip, left, right, top + 24));
@@ -175,12 +147,13 @@ function drawLog({ length, tail, commitIndex = 0, lastApplied, snapshotIndex, is
     const start = left + 1 + place * cell;
     box(start, top, cell - 1, 11, hueOf(term), 0.35);
     if (index === snapshotIndex) hatch(start, top, cell - 1, 11, theme.soft, 4);
-    else label(String(term || '·'), start - 2, start + cell + 6, top + 9, theme.ink, '9px system-ui, sans-serif');
+    else label([String(term || '·')], start - 1, start + cell + 4, top + 9, { font: fonts.tiny, rank: ranks.state });
     if (index <= commitIndex) box(start, top + 11, cell, 2, theme.ink);
   }
   const applied = lastApplied === undefined ? '' : `, applied ${lastApplied}`;
-  const snapshot = snapshotIndex ? `, snapshot to ${snapshotIndex}` : '';
-  label(`log ${length}, committed ${commitIndex}${applied}${snapshot}`, left + cells * cell, right, top + 9, theme.soft, small);
+  const snapshot = snapshotIndex ? `, snapshot up to ${snapshotIndex}` : '';
+  const committed = `log ${length}, committed ${commitIndex}`;
+  label([committed + applied + snapshot, committed, `log ${length}`], left + cells * cell, right, top + 9, { colour: theme.soft, hasHalo: true });
 }
 
 function drawNotes(on, baseline) {
@@ -190,7 +163,7 @@ function drawNotes(on, baseline) {
     const place = x(event.t);
     box(place, baseline - 8, 1, 9, theme.soft);
     const text = event.text.length > 40 ? `${event.text.slice(0, 38)}…` : event.text;
-    if (claim(text, place, baseline)) label(text, place, place + 300, baseline, theme.soft, small);
+    label(text, place, Infinity, baseline, { colour: theme.soft, hasHalo: true });
   }
 }
 
@@ -198,21 +171,24 @@ function drawGroup(lane) {
   const leading = lane.machines.flatMap((on) => on.bands.filter((band) => band.role === 'leader').map((band) => ({ on, ...band })));
   leading.sort((one, other) => one.term - other.term);
   eachSpan(leading, (band, left, right) => {
-    drawBand({ term: band.term, role: 'leader', text: `★ ${band.on.name} leads term ${band.term}` }, left, right, lane.top + 4, 18);
+    const covering = leading.filter((other) => other.term > band.term && other.to > band.t && x(Math.min(other.to, end)) > left);
+    const text = [`★ ${band.on.name} leads term ${band.term}`, `★ ${band.on.name}`];
+    drawBand({ term: band.term, role: 'leader', text }, left, right, lane.top + 4, 18, Math.min(right, ...covering.map(({ t }) => x(t))));
   });
   for (const on of lane.machines) {
     eachSpan(on.bands, (band, left, right) => {
-      if (band.isDown) label(`✝ ${on.name}`, left, Math.max(right, left + 60), lane.top + 55, theme.bad, small);
+      if (!band.isDown) return;
+      label([`${on.name} down`], left, Math.max(right, left + 90), lane.top + 55, { colour: theme.bad, canSlide: true, hasHalo: true });
     });
   }
   eachSpan(shards.get(lane.group), ({ configuration, shards: tiles, isMaster }, left, right) => {
     const width = Math.min(isMaster ? 26 : 14, (right - left - 44) / Math.max(tiles.length, 1));
-    label(`№ ${configuration}`, left, Math.min(left + 44, right), lane.top + 36, theme.soft, small);
+    label([`#${configuration}`], left, Math.min(left + 36, right), lane.top + 36, { colour: theme.soft, rank: ranks.state });
     if (width < 5) return;
     tiles.forEach((tile, place) => {
       const start = left + 34 + place * width;
       box(start, lane.top + 26, width - 1, 13, hueOf(isMaster ? tile : tile * 3), isMaster && !tile ? 0.1 : 0.6);
-      label(String(tile), start - 1, start + width + 4, lane.top + 36, theme.ink, '9px system-ui, sans-serif');
+      label([String(tile)], start - 1, start + width + 2, lane.top + 36, { font: fonts.tiny, rank: ranks.state });
     });
   });
 }
@@ -231,16 +207,15 @@ function drawFailing({ top, height }) {
   pen.fill();
   pen.globalAlpha = 1;
   for (const [left, level, percent] of points) {
-    const text = `${percent} %`;
-    if (percent < 100 && left > gutter() && claim(text, left, top)) label(text, left - 3, left + 60, level - 2, theme.ink, small);
+    if (percent < 100 && left > gutter()) label([`${percent} %`], left - 3, left + 60, level - 2);
   }
   if (sealed === undefined || !isSeen(sealed, sealed)) return;
-  const words = 'from here on nothing would have helped';
+  const words = 'the failure is inevitable from here';
   const place = x(sealed);
   box(place, top, 2, height - 4, theme.bad);
-  pen.font = 'bold 11px system-ui, sans-serif';
-  const left = place + pen.measureText(words).width + 12 > canvas.clientWidth ? place - pen.measureText(words).width - 10 : place;
-  label(words, left, left + 300, top + 11, theme.bad, 'bold 11px system-ui, sans-serif');
+  const width = widthOf(words, fonts.bold);
+  const left = place + width + 12 > canvas.clientWidth ? place - width - 10 : place;
+  label(words, left, Infinity, top + 11, { colour: theme.bad, font: fonts.bold, rank: ranks.state });
 }
 
 const answerTo = (call) => run.operations.get(call.id)?.end;
@@ -255,8 +230,8 @@ function drawOperations(on, top, height) {
     box(left, top, right - left, height, theme.soft, answer ? 0.28 : 0.12);
     box(left, top, 1, height, theme.ink);
     if (answer) box(right - 1, top, 1, height, theme.ink); else hatch(left, top, right - left, height, theme.soft, 9);
-    const output = answer?.output ? ` → ${answer.output}` : answer ? '' : ' … no answer';
-    label(operationWords(event) + output, left, right, top + height - 4, theme.ink, small);
+    const output = answer?.output ? ` → ${answer.output}` : answer ? '' : ' … no reply';
+    label(operationWords(event) + output, left, right, top + height - 3, { rank: ranks.state, canSlide: true });
     targets.push({ event, left, right, top, bottom: top + height });
   }
 }
@@ -271,7 +246,8 @@ function drawTest(lane) {
     const row = rows.findIndex((free) => free <= place);
     if (row < 0) continue;
     const text = event.kind === 'call' ? operationWords(event) : sentence(event).replace('the test ', '');
-    rows[row] = place + 8 + label(text, place, place + 420, lane.top + 13 + row * 16, theme.ink);
+    rows[row] = place + 8 + Math.min(widthOf(text, fonts.normal), 415);
+    label(text, place, place + 420, lane.top + 13 + row * 16, { font: fonts.normal, rank: ranks.state, hasHalo: true });
     targets.push({ event, left: place, right: rows[row], top: lane.top + row * 16, bottom: lane.top + 16 + row * 16 });
   }
 }

@@ -22,16 +22,16 @@ function fateOfVote(candidacy, voter) {
     && send.answers === undefined && send.body?.term === term);
   const vote = voteOf(voter, term);
   const arrival = request?.receives[0];
-  if (!request) return `${voter.name} was not asked`;
+  if (!request) return `${voter.name} was not asked for its vote`;
   if (!arrival) return `${voter.name} was not reached`;
   if (vote === candidacy.on) {
     const reply = all.find(({ send }) => send.answers === request.send.id);
-    return `${voter.name} voted for it${reply && !reply.receives.length ? ', but its answer did not arrive' : ''}`;
+    return `${voter.name} voted for it${reply && !reply.receives.length ? ', but its reply did not arrive' : ''}`;
   }
   if (vote) return `${voter.name} had voted for ${vote}`;
   if (variable(voter, 'term', arrival.i) > term) return `${voter.name} was in a newer term`;
   const isBehind = isNewer(logOf(voter, arrival.i), logOf(machine(candidacy.on), candidacy.i));
-  return `${voter.name} did not vote${isBehind ? ', its log is more up-to-date' : ''}`;
+  return `${voter.name} did not grant its vote${isBehind ? ' (its log is more up-to-date)' : ''}`;
 }
 
 /** What came of an election, in words. */
@@ -39,7 +39,7 @@ function electionWords(candidacy) {
   const { group } = machine(candidacy.on);
   const voters = servers.filter((server) => server.group === group && server.name !== candidacy.on);
   const fates = voters.map((voter) => fateOfVote(candidacy, voter));
-  return `${candidacy.on} stood for term ${candidacy.state.term}: ${fates.join('; ')}.`;
+  return `${candidacy.on} started an election for term ${candidacy.state.term}: ${fates.join('; ')}.`;
 }
 
 /** Whether a message is a request of one who led when it left. */
@@ -51,19 +51,19 @@ function reasonToStand(candidacy) {
   const { on, t, i } = candidacy;
   const heard = machine(on).events
     .findLast((event) => event.i < i && event.kind === 'receive' && isOfLeader(event.message));
-  if (!heard) return `${on} had heard of no leader before.`;
+  if (!heard) return `${on} had not yet received a message from any leader.`;
   const { send } = heard.message;
   const missed = all.filter((message) => message.send.to === on && message.send.i > send.i && message.send.i < i
     && isOfLeader(message) && !message.receives.some((arrival) => arrival.i < i));
   const fates = missed.map((message) => `${message.send.on}'s ${message.send.rpc} ${
-    message.receives.length ? 'came too late' : message.held ? 'was held up' : 'was lost'}`);
+    message.receives.length ? 'arrived too late' : message.held ? 'was held by the test' : 'was lost'}`);
   const counted = [...new Set(fates)].map((fate) => {
     const count = fates.filter((other) => other === fate).length;
     return count > 1 ? `${fate} (${count} times)` : fate;
   });
   const pause = `${((t - heard.t) / 1e6).toFixed(0)} ms`;
-  return `${on} had heard a leader ${pause} before it stood for term ${candidacy.state.term}: ${send.on}'s ${send.rpc}. `
-    + `Since then ${counted.join(', ') || 'it had been sent nothing'}.`;
+  return `${on} last received a leader's message (${send.on}'s ${send.rpc}) ${pause} before its election for term ${candidacy.state.term}. `
+    + `After that, ${counted.join(', ') || 'no leader sent it anything'}.`;
 }
 
 /**
@@ -95,9 +95,9 @@ function wordsOnElections(failure) {
   const idle = among.filter((name) => !held.some((event) => event.on === name)).join(', ');
   const last = held.slice(-3);
   const words = [
-    `From ${seconds(from)} on, for ${((to - from) / 1e9).toFixed(1)} s, there was no leader among ${among.join(', ')}.`,
-    held.length ? idle && `${idle} did not stand for election.` : 'Nobody stood for election.',
-    held.length > last.length && `There were ${held.length} elections, these the last:`,
+    `There was no leader among ${among.join(', ')} for ${((to - from) / 1e9).toFixed(1)} s, starting at ${seconds(from)}.`,
+    held.length ? idle && `${idle} did not start an election.` : 'No server started an election.',
+    held.length > last.length && `There were ${held.length} elections. The last ones were:`,
   ];
   return [{ text: words.filter(Boolean).join(' ') }, ...last.map((event) => ({ text: electionWords(event), event }))];
 }

@@ -69,8 +69,8 @@ function cutsOf(servers) {
         if (out && back) both.push(peer.name); else if (out) sends.push(peer.name); else if (back) hears.push(peer.name);
       }
       const text = both.length === peers(server).length ? '' : [
-        both.length || sends.length || hears.length ? '' : 'cut off', both.length ? `only with ${both.join(' ')}` : '',
-        sends.length ? `sends to ${sends.join(' ')}` : '', hears.length ? `hears ${hears.join(' ')}` : '',
+        both.length || sends.length || hears.length ? '' : 'cut off', both.length ? `connected only to ${both.join(' ')}` : '',
+        sends.length ? `can send to ${sends.join(' ')}` : '', hears.length ? `can receive from ${hears.join(' ')}` : '',
       ].filter(Boolean).join(', ');
       span(spans.get(server.name), event.t, { key: text, text });
     }

@@ -65,11 +65,7 @@ function drawMoves() {
     pen.globalAlpha = 0.8;
     arrow(left, top, right, bottom);
     pen.globalAlpha = 1;
-    pen.font = 'bold 11px system-ui, sans-serif';
-    const width = pen.measureText(String(shard)).width + 4;
-    box(middle[0], middle[1] - 7, width, 13, theme.lane);
-    pen.fillStyle = theme.ink;
-    pen.fillText(String(shard), middle[0] + 2, middle[1] + 4);
+    label([String(shard)], middle[0], Infinity, middle[1] + 4, { font: fonts.bold, fill: theme.lane });
   }
 }
 
@@ -89,8 +85,8 @@ function drawMessage(message, strength, isNamed) {
     pen.setLineDash(isReply(message) ? [4, 3] : []);
     if (isLate && !isSelected) pen.strokeStyle = pen.fillStyle = theme.bad;
     arrow(start, from, x(arrival.t), to);
-    if (copy) label('again', x(arrival.t), x(arrival.t) + 40, to - 4, theme.bad, small);
-    else if (isLate) label('late', x(arrival.t), x(arrival.t) + 30, to - 4, theme.bad, small);
+    const style = { colour: theme.bad, rank: ranks.message, fill: theme.lane };
+    if (copy || isLate) label([copy ? 'duplicate' : 'late'], x(arrival.t), Infinity, to + 3, style);
     targets.push({ line: [start, from, x(arrival.t), to], event: message.send, arrival });
   });
   pen.setLineDash([]);
@@ -155,15 +151,13 @@ function drawAwaited() {
     const { rpc, to } = message.send;
     if (isUnderWay(message) && !view.hidden.has(rpc)) awaited.set(to, (awaited.get(to) ?? 0) + 1);
   }
-  pen.font = small;
   for (const [name, count] of awaited) {
     const height = heightOf(name);
     if (height === undefined) continue;
-    const text = `${count} not arrived`;
-    const width = pen.measureText(text).width + 6;
+    const text = `${count} in transit`;
+    const width = widthOf(text, fonts.small) + 6;
     const left = x(end) + 4 + width > canvas.clientWidth ? x(end) - 4 - width : x(end) + 4;
-    box(left, height - 6, width, 12, theme.lane, 0.85);
-    label(text, left, left + width + 4, height + 3, theme.ink, small);
+    label([text], left, Infinity, height + 3, { fill: theme.lane });
   }
 }
 
@@ -177,9 +171,8 @@ function nameMessage(message, start, from, to) {
   const baseline = from + (to > from ? 34 : -30);
   const arrival = message.receives[0];
   const left = start + (arrival ? ((baseline - from) / (to - from)) * (x(arrival.t) - start) : 4);
-  if (!claim(text, left + 4, baseline) && view.selected?.message !== message) return;
-  box(left + 4, baseline - 9, pen.measureText(text).width + 3, 11, theme.lane, 0.85);
-  label(text, left + 2, left + 200, baseline, theme.ink, small);
+  const rank = view.selected?.message === message ? ranks.selection : ranks.message;
+  label([text], Math.min(left + 2, canvas.clientWidth - widthOf(text, fonts.small) - 6), Infinity, baseline, { rank, fill: theme.lane });
 }
 
 // --- What lies over the lanes
@@ -196,6 +189,9 @@ function drawVeil() {
     if (left < canvas.clientWidth) {
       box(Math.max(left, gutter()), lane.top, canvas.clientWidth - Math.max(left, gutter()), lane.height - 4, theme.veil);
     }
+    for (const request of labels) {
+      if (request.left >= left && request.baseline > lane.top && request.baseline < lane.top + lane.height) request.alpha = 0.25;
+    }
   }
 }
 
@@ -203,7 +199,8 @@ function drawVeil() {
 function drawVerdict() {
   const failure = run.verdict.failure;
   if (!failure) return;
-  if (isTime(failure.since)) drawMark(failure.since, 'since here', -1);
+  drawMark(failure.t, `✗ ${failure.kind}`, 1);
+  if (isTime(failure.since)) drawMark(failure.since, 'problem begins', -1);
   if (!isSeen(failure.t, failure.t)) return;
   for (const name of failure.on) {
     const lane = shown.of.get(name);
@@ -212,7 +209,6 @@ function drawVerdict() {
     pen.lineWidth = 2;
     pen.strokeRect(Math.max(x(failure.t) - 70, gutter()), lane.top + 1, 72, lane.height - 6);
   }
-  drawMark(failure.t, `✗ ${failure.kind}`, 1);
 }
 
 /** A red line through all lanes, with words above them on one of its sides: on the other where there is no room. */
@@ -220,12 +216,10 @@ function drawMark(time, words, side) {
   if (!isSeen(time, time)) return;
   const place = x(time);
   box(place - 1, 0, 3, shown.height, theme.bad);
-  pen.font = 'bold 12px system-ui, sans-serif';
-  const width = pen.measureText(words).width + 10;
+  const width = widthOf(words, fonts.mark) + 8;
   const hasRoom = side > 0 ? place + width <= canvas.clientWidth : place - width >= gutter();
   const left = hasRoom === (side > 0) ? place : place - width;
-  box(left, 0, width, 18, theme.bad);
-  label(words, left, left + width + 4, 13, theme.paper, 'bold 12px system-ui, sans-serif');
+  label([words], left, Infinity, scrolledAway() + 13, { colour: theme.paper, font: fonts.mark, rank: ranks.mark, fill: theme.bad });
 }
 
 function drawCursor() {
@@ -249,11 +243,8 @@ function drawCursor() {
   pen.stroke();
   const moment = momentOf(event);
   if (moment.length < 2) return;
-  pen.font = small;
   const text = `${moment.indexOf(event) + 1} of ${moment.length}`;
-  const left = place - 12 - pen.measureText(text).width;
-  box(left, height - 5, pen.measureText(text).width + 4, 11, theme.lane, 0.85);
-  label(text, left - 1, place, height + 4, theme.ink, small);
+  label([text], place - 14 - widthOf(text, fonts.small), place, height + 4, { rank: ranks.selection, fill: theme.lane });
 }
 
 // --- Names and times
@@ -265,8 +256,9 @@ function drawNames() {
     const mark = lane.kind === 'group' ? (opened.has(lane.group) ? '▾ ' : '▸ ') : '';
     pen.font = lane.kind === 'client' ? '11px system-ui, sans-serif' : 'bold 13px system-ui, sans-serif';
     pen.fillStyle = isGuilty ? theme.bad : theme.ink;
-    pen.fillText(mark + lane.name, 8, lane.top + (lane.kind === 'client' ? 13 : 18), gutter() - 12);
-    if (isGuilty) pen.fillText('✗', gutter() - 14, lane.top + 18);
+    const baseline = lane.top + (lane.kind === 'client' ? 13 : 18);
+    pen.fillText(mark + lane.name, 8, baseline, gutter() - (isGuilty ? 25 : 12));
+    if (isGuilty) pen.fillText('✗', gutter() - 14, baseline);
     if (lane.kind === 'group') targets.push({ group: lane.group, left: 0, right: gutter(), top: lane.top, bottom: lane.top + lane.height });
   }
 }
@@ -291,9 +283,8 @@ function drawAxis() {
     const round = Math.ceil(time / unit) * unit;
     if (round < 0 || x(round) < free) continue;
     box(x(round), top + above - 6, 1, 8, theme.soft);
-    pen.fillStyle = theme.soft;
-    pen.font = '11px system-ui, sans-serif';
-    pen.fillText(`${(round / 1e9).toFixed(Math.max(0, 9 - Math.round(Math.log10(unit))))} s`, x(round) + 3, top + 13);
+    const text = `${(round / 1e9).toFixed(Math.max(0, 9 - Math.round(Math.log10(unit))))} s`;
+    label([text], x(round), Infinity, top + 13, { colour: theme.soft, font: fonts.normal, rank: ranks.axis });
     free = x(round) + width;
   }
 }

@@ -40,11 +40,12 @@ function aboutFailure(failure) {
   const [, first, rest] = (failure.message ?? '').match(/^(.*?\.)\s+(?=[A-Z])(.*)$/s) ?? ['', failure.message];
   const facts = [
     section && `${/^\d/.test(section) ? 'section ' : ''}${section} of ${paper}`, term && `term ${term}`, index && `index ${index}`,
-    isTime(failure.since) ? `wrong since ${seconds(failure.since)}, noticed at ${seconds(failure.t)}` : `at ${seconds(failure.t)}`,
+    isTime(failure.since) ? `began at ${seconds(failure.since)}, detected at ${seconds(failure.t)}` : `at ${seconds(failure.t)}`,
   ];
   return [
-    element('p', { text: first, style: 'message' }),
-    question && element('p', { text: question, style: 'question' }),
+    element('p', { text: `Problem: ${first ?? failure.kind}`, style: 'message' }),
+    failure.requirement && element('p', { text: `Requirement: ${failure.requirement}` }),
+    question && element('p', { text: `Check: ${question}`, style: 'question' }),
     ...wordsOnElections(failure).map(({ text, event }) => (
       event ? element('p', { style: 'cause' }, link(event, text)) : element('p', { text }))),
     rest && element('p', { text: rest }),
@@ -69,12 +70,12 @@ function showEvent() {
     const { receives, lost, held } = event.message;
     const after = (other) => `after ${((other.t - event.t) / 1e6).toFixed(2)} ms`;
     const fate = [held && 'held by the test', ...receives.map((arrival) => `arrives ${after(arrival)}`), lost && `${lost.why} (${after(lost)})`];
-    const open = isUnderWay(event.message) ? 'still on its way when the run ends' : `${event.to} can't be reached`;
+    const open = isUnderWay(event.message) ? 'still in transit when the run ends' : `${event.to} can't be reached`;
     panel.append(element('p', { text: fate.filter(Boolean).join(', ') || open, style: 'facts' }));
   }
   panel.append(...background(event));
   const causes = causesOf(event);
-  if (causes.length) panel.append(element('p', { text: 'It follows from', style: 'facts' }));
+  if (causes.length) panel.append(element('p', { text: 'Caused by', style: 'facts' }));
   for (const cause of causes) panel.append(element('p', { style: 'cause' }, link(cause)));
 }
 
@@ -82,8 +83,8 @@ function showEvent() {
 function momentList(event) {
   const moment = momentOf(event);
   if (moment.length < 2) return [];
-  const count = `${moment.indexOf(event) + 1} of ${moment.length} events at this moment`;
-  const summary = element('summary', { text: count, title: 'all of them (o)' });
+  const count = `${moment.indexOf(event) + 1} of ${moment.length} events at this instant`;
+  const summary = element('summary', { text: count, title: 'list them (o)' });
   const list = element('details', { style: 'facts' }, summary, ...moment.map((other) => element('p', { style: 'cause' },
     other === event ? element('b', { text: sentence(event) }) : link(other, sentence(other)))));
   list.open = Boolean(view.isMomentOpen);
@@ -95,7 +96,7 @@ function momentList(event) {
 function background(event) {
   const write = writeBefore(run.operations.get(event.kind === 'return' ? event.id : undefined)?.call);
   if (write) {
-    return [element('p', { text: 'What had been written before it began', style: 'facts' }),
+    return [element('p', { text: 'The last write that completed before this read began', style: 'facts' }),
       element('p', { style: 'cause' }, link(write))];
   }
   if (!candidacies.includes(event)) return [];

@@ -192,17 +192,17 @@ const rpcOf = (event) => event.message?.send?.rpc ?? '';
 const isReply = (message) => message.send?.answers !== undefined;
 
 function messageWords(message) {
-  if (!message.send) return 'a message whose sending was left out';
+  if (!message.send) return 'a message whose send event was omitted';
   const { rpc, body } = message.send;
   const contents = body && typeof body === 'object' ? fields(body) : brief(body);
-  return `${isReply(message) ? `reply to ${rpc}` : rpc}: ${contents}`;
+  return `${rpc}${isReply(message) ? ' reply' : ''}${contents && ` (${contents})`}`;
 }
 
 const linkWords = (links) => links.map(([from, to]) => `${from}→${to}`).join(' ');
 
 const reasons = {
-  lost: 'is lost on its way to', unreachable: 'does not reach, or gets no answer from,', late: 'comes too late for',
-  unanswered: 'gets no answer from',
+  lost: 'is lost on the way to', unreachable: 'does not reach, or gets no reply from,', late: 'arrives too late for',
+  unanswered: 'gets no reply from',
 };
 
 function operationWords({ op, key, value, at }) {
@@ -210,28 +210,41 @@ function operationWords({ op, key, value, at }) {
   return contents.length ? `${op}(${contents.join(', ')})` : op;
 }
 
+/** The stored text of a test's action cannot change, so it is reworded for display. `Text/Rewording.swift` has the same table. */
+const rewordings = [
+  ['stands still for', 'is paused for'],
+  ['has a clock from now on that runs at', 'now has a clock that runs at'],
+  ['take as long as all others', 'have the normal latency'],
+  ['is to stand for election', 'will start an election'],
+  ['is to stand in vain', 'will start an election and lose it'],
+  ['takes itself for the leader', 'still acts as the leader'],
+  [', reaches ', ', sends to '],
+  [', hears ', ', receives from '],
+];
+const reworded = (text) => rewordings.reduce((result, [stored, displayed]) => result.replaceAll(stored, displayed), text);
+
 /** An event as a sentence. */
 function sentence(event) {
-  if (event === setUp) return `all is set up: ${servers.map((server) => server.name).join(', ')} start`;
+  if (event === setUp) return `set-up: ${servers.map((server) => server.name).join(', ')} start`;
   switch (event.kind) {
     case 'start': return `${event.on} starts`;
     case 'crash': return `${event.on} crashes`;
-    case 'send': return `${event.on} sends ${event.to} ${messageWords(event.message)}`;
-    case 'receive': return `${event.on} gets from ${event.message.send?.on ?? 'somebody'} ${messageWords(event.message)}`;
-    case 'lost': return `${event.message.send?.on ?? 'somebody'}'s message ${reasons[event.why] ?? event.why} ${event.on}: ${
+    case 'send': return `${event.on} sends to ${event.to}: ${messageWords(event.message)}`;
+    case 'receive': return `${event.on} receives from ${event.message.send?.on ?? 'an unknown machine'}: ${messageWords(event.message)}`;
+    case 'lost': return `${event.message.send?.on ?? 'an unknown machine'}'s message ${reasons[event.why] ?? event.why} ${event.on}: ${
       messageWords(event.message)}`;
-    case 'held': return `the test holds a message of ${event.on}: ${messageWords(event.message)}`;
+    case 'held': return `the test holds a message from ${event.on}: ${messageWords(event.message)}`;
     case 'state': return `${event.on} now has ${changes(event)}`;
     case 'cut': return `cut: ${linkWords(event.links)}`;
-    case 'mend': return `mended: ${linkWords(event.links)}`;
-    case 'network': return `the network${event.about ? ` of ${event.about}` : ''}: ${event.text || 'as usual again'}`;
-    case 'call': return `${event.on} asks: ${operationWords(event)}`;
-    case 'return': return `${event.on} has its answer to ${
+    case 'mend': return `healed: ${linkWords(event.links)}`;
+    case 'network': return `the network${event.about ? ` of ${event.about}` : ''}: ${event.text || 'back to normal'}`;
+    case 'call': return `${event.on} calls ${operationWords(event)}`;
+    case 'return': return `${event.on} gets the result of ${
       operationWords(run.operations.get(event.id)?.call ?? { op: 'an operation' })}${event.output ? `: ${event.output}` : ''}`;
     case 'apply': return `${event.on} applies ${event.text}`;
     case 'note': return `${event.on} notes: ${event.text}`;
-    case 'test': return `${event.on} ${event.text}`;
-    case 'gap': return `${event.count} messages before this are left out, for the run is long`;
+    case 'test': return `${event.on} ${reworded(event.text ?? '')}`;
+    case 'gap': return `${event.count} earlier messages are omitted because the run is long`;
     case 'verdict': return event.passed ? 'the run passes' : `the run fails: ${event.failure?.kind}`;
     default: return event.kind;
   }

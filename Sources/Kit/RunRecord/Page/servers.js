@@ -4,7 +4,7 @@ const usual = [
   'role', 'term', 'votedFor', 'votes', 'commitIndex', 'lastApplied', 'log', 'voters', 'learners', 'stateSize',
 ];
 const titles = {
-  votedFor: 'vote', votes: 'has votes of', commitIndex: 'committed', lastApplied: 'applied', stateSize: 'state, bytes',
+  votedFor: 'voted for', votes: 'votes from', commitIndex: 'committed', lastApplied: 'applied', stateSize: 'state (bytes)',
 };
 /** What stands elsewhere: a snapshot is a cell of the log. */
 const unlisted = ['snapshotIndex'];
@@ -82,7 +82,7 @@ function cellsOf(on, columns, number, isLong) {
     const value = valueOf(on, name, number);
     const highest = steady.includes(name) ? peak(on, name, number) : 0;
     if (highest > value) {
-      const title = `it was ${highest} before, and went back`;
+      const title = `it decreased from ${highest}`;
       return element('td', { text: `${value} ↓ ${highest}`, style: 'back', title });
     }
     const text = cellText(value);
@@ -123,7 +123,7 @@ function logCells(on, isLong, number) {
     cell.style.background = `color-mix(in srgb, ${hueOf(term)} 40%, transparent)`;
     return cell;
   });
-  const snapshot = snapshotIndex ? element('i', { text: `snapshot to ${snapshotIndex}`, style: 'committed snapshot',
+  const snapshot = snapshotIndex ? element('i', { text: `snapshot up to ${snapshotIndex}`, style: 'committed snapshot',
     title: `a snapshot has replaced the entries up to index ${snapshotIndex}, term ${log[snapshotIndex - 1]}` }) : undefined;
   const earlier = hidden ? element('i', { text: '…', title: `the log up to index ${runs[hidden].from - 1}` }) : undefined;
   return element('span', { style: 'log' }, snapshot, earlier, ...cells);

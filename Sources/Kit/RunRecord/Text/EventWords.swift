@@ -30,11 +30,11 @@ struct EventWords {
         case .start: self.init(.faults, "starts", .strong)
         case .crash: self.init(.faults, "CRASHES", .bad)
         case .cut: self.init(.faults, "cut: \(Self.links(event))", .bad)
-        case .mend: self.init(.faults, "mended: \(Self.links(event))", .strong)
+        case .mend: self.init(.faults, "healed: \(Self.links(event))", .strong)
         case .network:
             let about = field("about").isEmpty ? "" : "\(field("about")): "
-            self.init(.faults, "network: \(about)\(field("text").isEmpty ? "as usual again" : field("text"))", .strong)
-        case .test: self.init(.faults, field("text"), .strong)
+            self.init(.faults, "network: \(about)\(field("text").isEmpty ? "back to normal" : field("text"))", .strong)
+        case .test: self.init(.faults, field("text").reworded, .strong)
         case .send, .receive, .lost, .held: self.init(message: event, in: run)
         case .state: self.init(state: event["state"] ?? .none, of: event.role)
         case .apply: self.init(.log, "applies \(field("text"))", .quiet)
@@ -45,7 +45,7 @@ struct EventWords {
         case .answer where run.operation(of: event)?.immediateAnswer != nil: return nil
         case .answer:
             self.init(.clients, "answered: \(event["output"] == RecordValue.none ? "done" : field("output"))", .plain)
-        case .gap: self.init(.messages, "\(field("count")) messages before this are left out", .strong)
+        case .gap: self.init(.messages, "\(field("count")) earlier messages are omitted", .strong)
         case .run, .machine, .verdict, nil: return nil
         }
     }
@@ -112,7 +112,7 @@ struct EventWords {
         case "stateSize": return ""
         case "lastApplied", "snapshotIndex":
             // The line that tells what was applied says it.
-            return name == "snapshotIndex" && value != .number(0) ? "snapshot to \(value.brief)" : ""
+            return name == "snapshotIndex" && value != .number(0) ? "snapshot up to \(value.brief)" : ""
         default: return "\(name) \(value.brief)"
         }
     }

@@ -2,22 +2,22 @@
 function drawLabel(pen, o) {
   const left = Math.max(x(o.call), margin), w = Math.min(right(o), width) - left, y = top(rowOf.get(o.client));
   const number = o.number == null ? '' : String(o.number), text = number + (number && '  ') + o.text;
-  const letters = Math.floor((w - 9) / 6.2);
-  const isWide = letters >= Math.min(text.length, number.length + 5);
-  if (!isWide && w < number.length * 6) return;
+  // The axis covers a row that has scrolled under it.
+  if (y + rowHeight / 2 - 8 < axisHeight || w < 6) return;
+  const cut = count => (count < text.length ? text.slice(0, count) + '…' : text);
+  const fewest = Math.min(text.length, number.length + 4);
+  let letters = Math.min(text.length, Math.floor(w / 3));
+  while (letters >= fewest && pen.measureText(cut(letters)).width > w - 9) letters--;
   pen.fillStyle = o === stuck ? '#fff' : o.number != null ? '#173a5e' : '#5c6b7a';
-  if (isWide) {
-    const shown = text.length <= letters ? text : text.slice(0, letters - 1) + '…';
-    // A light edge, so that the path does not hide the letters.
-    if (o !== stuck) {
-      pen.strokeStyle = '#ffffffd0'; pen.lineWidth = 3; pen.lineJoin = 'round';
-      pen.strokeText(shown, left + 5, y + rowHeight / 2 - 1);
-    }
-    pen.fillText(shown, left + 5, y + rowHeight / 2 - 1);
-  } else {
-    pen.font = '10px system-ui, sans-serif'; pen.textAlign = 'center';
-    pen.fillText(number, left + w / 2, y + rowHeight / 2 - 2);
-    pen.font = '12px system-ui, sans-serif'; pen.textAlign = 'left';
+  if (letters >= fewest) {
+    // A light outline keeps the path from hiding the letters.
+    pen.strokeStyle = '#ffffffd0'; pen.lineWidth = 3; pen.lineJoin = 'round';
+    write(pen, cut(letters), left + 5, y + rowHeight / 2 - 1, o !== stuck);
+  } else if (number) {
+    pen.font = '10px system-ui, sans-serif';
+    const length = pen.measureText(number).width;
+    if (length <= w) write(pen, number, left + (w - length) / 2, y + rowHeight / 2 - 1);
+    pen.font = '12px system-ui, sans-serif';
   }
 }
 
@@ -61,7 +61,7 @@ function drawOverview() {
   pen.fillStyle = '#1565c022'; pen.strokeStyle = '#1565c0';
   const [a, b] = [Math.max(margin, at(from)), Math.min(w - 6, Math.max(at(to), at(from) + 3))];
   pen.fillRect(a, 2, b - a, h - 4); pen.strokeRect(a, 2, b - a, h - 4);
-  pen.fillStyle = '#5c6b7a'; pen.fillText('all time', 14, h / 2);
+  pen.fillStyle = '#5c6b7a'; pen.fillText('overview', 14, h / 2);
 }
 
 function show(a, b) {
@@ -91,9 +91,9 @@ function about(o) {
     `client ${o.client}, ` + (data.keys[o.key] && `key ${data.keys[o.key]}, `) + `operation ${o.place} of the history`,
     o.end == null ? `called at ${time(o.call)}, never returned`
       : `called at ${time(o.call)}, returned at ${time(o.end)}, took ${number(o.end - o.call)}`];
-  const after = o.after == null ? '' : `; after it: ${o.after}`;
-  if (o.number != null) lines.push(`number ${o.number} of the order${after}`);
-  else lines.push(o === stuck ? 'can\'t be placed after the longest order' : 'not placed in the order');
+  const after = o.after == null ? '' : `; state afterwards: ${o.after}`;
+  if (o.number != null) lines.push(`position ${o.number} in the order${after}`);
+  else lines.push(o === stuck ? 'cannot follow the longest valid order' : 'not in the order');
   if (o.isCore) lines.push('part of the core');
   return lines;
 }
@@ -109,7 +109,7 @@ function operationAt(event) {
 
 function choose(o) {
   chosen = o;
-  get('details').textContent = o ? about(o).join(' · ') : 'Click an operation to see all about it here.';
+  get('details').textContent = o ? about(o).join(' · ') : 'Click an operation to see its details here.';
   draw();
 }
 

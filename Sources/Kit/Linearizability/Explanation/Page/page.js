@@ -109,6 +109,17 @@ function prepare(target, w, h) {
   return pen;
 }
 
+// The text that this frame has drawn, by row. A label is omitted if it would touch an earlier one.
+let written = new Map();
+function write(pen, text, left, y, hasHalo = false) {
+  const end = left + pen.measureText(text).width;
+  if (!written.has(y)) written.set(y, []);
+  if (written.get(y).some(other => left < other.end + 2 && other.left < end + 2)) return;
+  written.get(y).push({ left, end });
+  if (hasHalo) pen.strokeText(text, left, y);
+  pen.fillText(text, left, y);
+}
+
 let isDue = false;
 function draw() {
   if (isDue) return;
@@ -121,6 +132,7 @@ function drawChart() {
   rowHeight = Math.max(30, Math.min(46, Math.floor((height - axisHeight - 8) / rows.length)));
   spacer.style.height = Math.max(0, axisHeight + rows.length * rowHeight + 8 - height) + 'px';
   const pen = prepare(canvas, width, height);
+  written = new Map();
   const start = Math.max(0, Math.floor((chart.scrollTop - axisHeight) / rowHeight));
   const end = Math.min(rows.length, Math.ceil((chart.scrollTop + height) / rowHeight));
   for (let index = start; index < end; index++) {
@@ -144,7 +156,8 @@ function drawChart() {
   }
   // The paths of several keys at once could not be told apart.
   if (get('key').value !== '') for (const order of orders) drawPath(pen, order);
-  for (const o of labels) drawLabel(pen, o);
+  const importance = o => (o === stuck ? 2 : o.isCore ? 1 : 0);
+  for (const o of labels.sort((a, b) => importance(b) - importance(a))) drawLabel(pen, o);
   pen.restore();
   for (let index = start; index < end; index++) {
     pen.fillStyle = rows[index].isCore ? '#b36b00' : '#5c6b7a';
@@ -160,20 +173,20 @@ function drawAxis(pen) {
   const smallest = data.unitSize === 1 || data.origin ? 1 : 0;
   const step = Math.max([1, 2, 5, 10].find(f => f * power >= rough) * power, smallest);
   pen.fillStyle = '#fff'; pen.fillRect(0, 0, width, axisHeight);
-  pen.strokeStyle = '#e6eaee'; pen.fillStyle = '#5c6b7a'; pen.textAlign = 'center';
+  pen.strokeStyle = '#e6eaee'; pen.fillStyle = '#5c6b7a';
   for (let t = Math.ceil(Math.max(from, first) / step) * step, n = 0; t <= to && n < 500; t += step, n++) {
     pen.beginPath(); pen.moveTo(x(t), axisHeight - 6); pen.lineTo(x(t), height); pen.stroke();
-    if (x(t) > margin + 20) pen.fillText(time(t), x(t), 12);
+    const left = x(t) - pen.measureText(time(t)).width / 2;
+    if (left > margin) write(pen, time(t), left, 11);
   }
   for (const mark of data.marks) {
     if (mark.time < from || mark.time > to) continue;
     pen.strokeStyle = pen.fillStyle = '#7b3fb5';
     pen.setLineDash([4, 3]); pen.beginPath(); pen.moveTo(x(mark.time), 22); pen.lineTo(x(mark.time), height);
     pen.stroke(); pen.setLineDash([]);
-    pen.textAlign = x(mark.time) > width - 150 ? 'right' : 'left';
-    pen.fillText(mark.text, x(mark.time) + (pen.textAlign === 'left' ? 4 : -4), 26);
+    const length = pen.measureText(mark.text).width;
+    write(pen, mark.text, x(mark.time) + (x(mark.time) + length + 4 > width ? -4 - length : 4), 26);
   }
-  pen.textAlign = 'left';
 }
 
 function drawBox(pen, o) {

@@ -1,0 +1,94 @@
+// Places the text of the timeline so that no two labels overlap. Drawing code only requests labels. They are placed at the
+// end, most important first, and a label that does not fit in the remaining space is shortened or omitted.
+
+const fonts = {
+  tiny: '9px system-ui, sans-serif', small: '10px system-ui, sans-serif', normal: '11px system-ui, sans-serif',
+  smallBold: 'bold 10px system-ui, sans-serif', bold: 'bold 11px system-ui, sans-serif', mark: 'bold 12px system-ui, sans-serif',
+};
+
+/** Lower ranks are placed first. Ranks up to `axis` belong to the time axis, which covers the lanes when they scroll. */
+const ranks = { mark: 0, axis: 1, selection: 2, state: 3, detail: 4, message: 5 };
+/** The least horizontal distance between two labels, in pixels. */
+const labelGap = 3;
+/** A shortened label with fewer letters than this says nothing. */
+const fewestLetters = 5;
+
+/** The labels requested for the current frame. */
+let labels = [];
+
+function widthOf(text, font) {
+  pen.font = font;
+  return pen.measureText(text).width;
+}
+
+/**
+ * Requests a label between `left` and `right`.
+ * @param text a string, which may be cut short, or a list of alternatives from longest to shortest, which are never cut
+ * @param style.canSlide whether it may start further right, because it describes the whole span and not one instant
+ * @param style.fill the colour of a box behind it
+ * @param style.hasHalo whether an outline separates it from the lines that cross it
+ */
+function label(text, left, right, baseline, style = {}) {
+  [left, right] = [Math.max(left, gutter()) + 3, Math.min(right, canvas.clientWidth) - 2];
+  if (!text || right - left < 5) return;
+  labels.push({ text, left, right, baseline, colour: theme.ink, font: fonts.small, rank: ranks.detail, alpha: pen.globalAlpha, ...style });
+}
+
+/** The longest form of a text that fits into a width in the current font, if any. */
+function fitted(text, width) {
+  const fits = (form) => pen.measureText(form).width <= width;
+  if (Array.isArray(text)) return text.find(fits);
+  if (fits(text)) return text;
+  const letters = [...text];
+  for (let count = Math.floor(letters.length * width / pen.measureText(text).width); count >= fewestLetters; count--) {
+    const form = `${letters.slice(0, count).join('').trimEnd()}…`;
+    if (fits(form)) return form;
+  }
+  return undefined;
+}
+
+/** The parts of an area's width that no obstacle touches, from left to right. */
+function gapsIn({ left, right, top, bottom }, obstacles) {
+  const gaps = [];
+  const touching = obstacles.filter((other) => other.top < bottom && top < other.bottom
+    && other.left - labelGap < right && left < other.right + labelGap);
+  for (const other of touching.sort((one, another) => one.left - another.left)) {
+    gaps.push({ left, width: other.left - labelGap - left });
+    left = Math.max(left, other.right + labelGap);
+  }
+  return [...gaps, { left, width: right - left }];
+}
+
+function drawLabels() {
+  const axisBottom = scrolledAway() + above;
+  // Placed labels by horizontal strip, so that a long run does not compare every pair.
+  const strips = [];
+  const stripsOf = ({ top, bottom }) => [...new Set([top, bottom].map((y) => strips[Math.max(y >> 5, 0)] ??= []))];
+  for (const request of labels.sort((one, other) => one.rank - other.rank)) {
+    pen.font = request.font;
+    const extent = pen.measureText([request.text].flat().join(''));
+    const area = { ...request, top: request.baseline - extent.actualBoundingBoxAscent, bottom: request.baseline + extent.actualBoundingBoxDescent };
+    if (request.rank > ranks.axis && area.top < axisBottom) continue;
+    const gaps = gapsIn(area, stripsOf(area).flat());
+    const forms = (request.canSlide ? gaps : gaps.slice(0, 1)).filter(({ width }) => width > 0)
+      .map(({ left, width }) => ({ left, text: fitted(request.text, width) })).filter(({ text }) => text);
+    if (!forms.length) continue;
+    const { left, text } = forms.reduce((best, form) => (form.text.length > best.text.length ? form : best));
+    const placed = { ...area, text, left, right: left + pen.measureText(text).width };
+    for (const strip of stripsOf(placed)) strip.push(placed);
+    drawLabel(placed);
+  }
+  pen.globalAlpha = 1;
+}
+
+function drawLabel({ text, left, right, top, bottom, baseline, colour, fill, hasHalo, alpha, rank }) {
+  if (fill && rank === ranks.mark) box(left - 3, baseline - 13, right - left + 8, 18, fill);
+  else if (fill) box(left - 2, top - 1, right - left + 4, bottom - top + 2, fill, 0.9 * alpha);
+  pen.globalAlpha = alpha;
+  if (hasHalo) {
+    Object.assign(pen, { strokeStyle: theme.lane, lineWidth: 3, lineJoin: 'round' });
+    pen.strokeText(text, left, baseline);
+  }
+  pen.fillStyle = colour;
+  pen.fillText(text, left, baseline);
+}

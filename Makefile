@@ -51,6 +51,7 @@ help:
 	@echo "make shards                            a class graded in shares by Slurm and GNU parallel, where these are installed"
 	@echo "make cheats [CHEATS=DIR]               grade hostile submissions, none of which may get more than it deserves"
 	@echo "make poor                              labs compare, tried on Rafts that are right and slow: it must say why"
+	@echo "make docs                              build the API reference of LabKit and Harness, in .build/docs"
 	@echo "make pictures                          take the hand-out's pictures again"
 	@echo "make lint | format | clean"
 
@@ -206,6 +207,12 @@ poor:
 .PHONY: pictures
 pictures:
 	Tests/Project/pictures.sh
+
+# Compiles nothing if .build/reference is up to date.
+.PHONY: docs
+docs:
+	$(BUILD) --target Harness --scratch-path .build/reference
+	Sources/Scripts/docs.sh .build/reference/debug .build/docs
 
 .PHONY: clean
 clean:

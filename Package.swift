@@ -255,16 +255,17 @@ func kitTarget(_ name: String, imports: [String] = [], and folder: String? = nil
     guard let folder else {
         // Documents, and the parts of web pages, which CPages embeds.
         let pages = descendants(of: "Sources/Kit/\(name)").filter { file in
-            ["Pictures", "Examples", ".md", ".js", ".css", ".html"].contains { file.hasSuffix($0) }
+            ["Pictures", "Examples", ".docc", ".md", ".js", ".css", ".html"].contains { file.hasSuffix($0) }
         }
         return .target(
             name: name, dependencies: dependencies(imports), path: "Sources/Kit/\(name)", exclude: pages,
             swiftSettings: settings)
     }
     let sources = allLabs.map { "\($0.name)/\(folder)" }.filter { isDirectory("Sources/\($0)") } + ["Kit/\(name)"]
+    let catalogs = contents(of: "Sources/Kit/\(name)").filter { $0.hasSuffix(".docc") }.map { "Kit/\(name)/\($0)" }
     return .target(
         name: name, dependencies: dependencies(imports), path: "Sources",
-        exclude: everything(in: "Sources", but: sources), sources: sources, swiftSettings: settings)
+        exclude: everything(in: "Sources", but: sources) + catalogs, sources: sources, swiftSettings: settings)
 }
 
 /// The labs that have a module `<Lab>Grading`.

@@ -1,49 +1,49 @@
-/// What two solutions take for the same things, side by side.
+/// A side-by-side comparison of the measurements of two solutions.
 public struct Comparison: Codable, Sendable {
-    /// One figure, or its tail.
+    /// One metric, or its 99th percentile.
     public struct Row: Codable, Sendable {
-        /// What it is.
+        /// The name of the metric.
         public let name: String
-        /// Such as `ms`; empty for numbers of things.
+        /// The unit, such as `ms`. It is empty for counts.
         public let unit: String
-        /// The learner's and the other's; nil where nothing could be measured.
+        /// The values for the learner's solution and the other solution. A value is nil if it could not be measured.
         public let learner, other: Double?
-        /// Whether the learner's is notably worse.
+        /// Whether the learner's value is significantly worse.
         public let isWorse: Bool
-        /// Whether it tells of the slowest of the figure above it.
+        /// Whether this row is the 99th percentile of the metric above it.
         public let isTail: Bool
     }
 
-    /// Why some figures are worse.
+    /// A likely cause of worse metrics.
     public struct Finding: Codable, Sendable {
-        /// Those figures.
+        /// The metrics that the cause explains.
         public let figures: [String]
-        /// One sentence.
+        /// The cause, in one sentence.
         public let sentence: String
-        /// Where the paper says how to do it.
+        /// The relevant section of the paper.
         public let section: String
-        /// The file of the reference that shows it.
+        /// The file of the reference solution that shows the technique.
         public let file: String
     }
 
-    /// Notably worse is what takes half as much again, and by a difference that anybody would notice.
+    /// A value is significantly worse if it is larger by this factor and also by the metric's `grain`.
     public static let notable = 1.5
     /// The percentile that tells of the slowest.
     private static let tail = 0.99
 
     /// What was measured.
     public let subject: String
-    /// In the order in which people read them.
+    /// The rows, in display order.
     public let rows: [Row]
-    /// One for each likely reason.
+    /// The likely causes.
     public let findings: [Finding]
-    /// Why not all of the learner's could be measured; nil if it could.
+    /// The reason why the learner's solution could not be measured completely, if any.
     public let problem: String?
 
     /// - Parameters:
-    ///   - learner: what the learner's solution takes.
-    ///   - other: what the one takes that it is compared with.
-    ///   - problem: why not all of the learner's could be measured.
+    ///   - learner: the measurements of the learner's solution.
+    ///   - other: the measurements of the solution that it is compared with.
+    ///   - problem: the reason why the learner's solution could not be measured completely.
     public init(of learner: Measured, with other: Measured, problem: String? = nil) {
         self.problem = problem
         let yardstick = other.yardstick
@@ -58,7 +58,7 @@ public struct Comparison: Codable, Sendable {
                 // What was never achieved has no likely reason: somebody has yet to write it.
                 if isWorse, values.0 != nil { worse.insert(figure.name) }
                 return Row(
-                    name: share == 0.5 ? figure.name : "the slowest of 100", unit: figure.unit, learner: values.0,
+                    name: share == 0.5 ? figure.name : "99th percentile", unit: figure.unit, learner: values.0,
                     other: values.1, isWorse: isWorse, isTail: share != 0.5)
             }
         }

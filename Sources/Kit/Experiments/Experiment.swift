@@ -1,87 +1,87 @@
 import Simulation
 
-/// One run of a test to be made, whose choices are changed on purpose. `labs` sends it to the graders, which run it.
+/// A request to run a test with modified choices. `labs` sends it to the graders.
 public struct Experiment: Codable, Hashable, Sendable {
     /// The run's seed.
     public var seed: UInt64
-    /// Where the choices come from that are not the seed's.
+    /// The source of the choices that override the seed.
     public var plan: ChoicePlan
-    /// The virtual time, in nanoseconds, at which nobody wants to know more; nil to run to the end.
+    /// The virtual time, in nanoseconds, at which to stop. If it is nil, the test runs to its end.
     public var end: UInt64?
-    /// After how many steps nobody wants to know more; nil to run to the end.
+    /// The number of steps after which to stop. If it is nil, the test runs to its end.
     public var steps: Int?
-    /// Whether the choices are to be told.
+    /// Whether to return the run's choices.
     public var wantsScript = false
-    /// How many of the last events are to be told.
+    /// How many of the last events to return.
     public var events = 0
-    /// Whether the test is left out, and what the solution takes is measured.
+    /// Whether to measure the solution instead of running the test.
     public var isMeasured = false
 
     /// - Parameters:
     ///   - seed: the run's seed.
-    ///   - plan: where the choices come from that are not the seed's.
+    ///   - plan: the source of the choices that override the seed.
     public init(seed: UInt64, plan: ChoicePlan = ChoicePlan()) {
         (self.seed, self.plan) = (seed, plan)
     }
 }
 
-/// What came of an experiment.
+/// The result of an experiment.
 public struct Outcome: Codable, Sendable {
-    /// What was wrong with a run.
+    /// The failure of a run.
     public struct Failure: Codable, Sendable {
-        /// Which rule was broken, such as `twoLeaders`.
+        /// The kind of the failure, such as `twoLeaders`.
         public let rule: String
-        /// The servers, the term and the log index that it is about, if there are such.
+        /// The servers, the term and the log index involved, if any.
         public let place: [Int?]
-        /// What was wrong, in a tutor's words.
+        /// The failure's message.
         public let message: String
-        /// Whether the rule holds at every step, whatever a test does; else the test expected something else.
+        /// Whether an invariant was violated, as opposed to an expectation of the test.
         public let isOfRule: Bool
 
         /// - Parameters:
-        ///   - rule: which rule was broken.
-        ///   - place: the servers, the term and the log index that it is about.
+        ///   - rule: the kind of the failure.
+        ///   - place: the servers, the term and the log index involved.
         ///   - message: what was wrong.
-        ///   - isOfRule: whether the rule holds whatever a test does.
+        ///   - isOfRule: whether an invariant was violated.
         public init(rule: String, place: [Int?] = [], message: String, isOfRule: Bool = false) {
             (self.rule, self.place, self.message, self.isOfRule) = (rule, place, message, isOfRule)
         }
 
-        /// Whether it is the same failure as in another run: the same rule, broken in the same place.
+        /// Whether another failure has the same kind, servers, term and index.
         public func isSame(as other: Failure?) -> Bool { other.map { rule == $0.rule && place == $0.place } ?? false }
     }
 
-    /// Nil if nothing was wrong as far as the run went.
+    /// The failure, or nil if there was none before the run stopped.
     public var failure: Failure?
     /// How many steps the run took.
     public var steps: Int
-    /// When it was over, in nanoseconds of virtual time.
+    /// When the run ended, in nanoseconds of virtual time.
     public var end: UInt64
-    /// The fingerprint of all that happened.
+    /// The run's digest.
     public var digest: String
-    /// How many events there were that people read of.
+    /// The number of displayable events.
     public var eventCount: Int
-    /// The last of them, as people read them, if they were asked for.
+    /// The last events as text, if they were requested.
     public var events: [String]
-    /// What was chosen in the last step but one, for people.
+    /// Descriptions of the choices made in the second-to-last step.
     public var lastChoices: [String]
-    /// The choices, if they were asked for.
+    /// The run's choices, if they were requested.
     public var script: ChoiceScript?
-    /// What a smaller run might do without, by the names of their lists in a script; empty if no script was asked for.
+    /// The actions that a smaller run could omit, keyed by list name. It is empty unless the script was requested.
     public var spare: [String: Spare]
-    /// What the solution takes, if that was measured.
+    /// The measurements, if they were requested.
     public var measured: Measured?
 
     /// - Parameters:
-    ///   - failure: what was wrong; nil for nothing.
+    ///   - failure: the failure, if any.
     ///   - steps: how many steps the run took.
-    ///   - end: when it was over, in nanoseconds of virtual time.
-    ///   - digest: the fingerprint of all that happened.
-    ///   - eventCount: how many events there were that people read of.
-    ///   - events: the last of them.
-    ///   - lastChoices: what was chosen in the last step but one.
+    ///   - end: when the run ended, in nanoseconds of virtual time.
+    ///   - digest: the run's digest.
+    ///   - eventCount: the number of displayable events.
+    ///   - events: the last events.
+    ///   - lastChoices: the choices made in the second-to-last step.
     ///   - script: the choices.
-    ///   - spare: what a smaller run might do without.
+    ///   - spare: the actions that a smaller run could omit.
     public init(
         failure: Failure?, steps: Int = 0, end: UInt64 = 0, digest: String = "", eventCount: Int = 0,
         events: [String] = [], lastChoices: [String] = [], script: ChoiceScript? = nil, spare: [String: Spare] = [:]

@@ -1,28 +1,27 @@
 import Foundation
 
-/// A folder with one run for each distinct failure: a rule that was broken, and the test in which it was. Of several
-/// runs that is the shortest, which has the fewest events to read.
+/// A folder that stores the shortest failing run for each combination of test and failure kind.
 ///
-/// A run that passes now stays: a mistake that shows once in thousands of seeds may only have moved elsewhere, and what
-/// was wrong once is soon wrong again.
+/// A run is kept even after it starts to pass. A rare bug may only have moved to another seed, and a fixed bug can
+/// return.
 public struct KeptFailures: Sendable {
-    /// What makes a failure another one.
+    /// Identifies a distinct failure.
     public struct Name: Hashable, Sendable {
         /// `Target.Class/method`.
         public let test: String
-        /// Such as `twoLeaders`.
+        /// The kind of the failure, such as `twoLeaders`.
         public let rule: String
 
         /// - Parameters:
         ///   - test: `Target.Class/method`.
-        ///   - rule: which rule was broken.
+        ///   - rule: the kind of the failure.
         public init(test: String, rule: String) { (self.test, self.rule) = (test, rule) }
 
         /// The name of its file.
         var file: String { "\(test.replacingOccurrences(of: "/", with: "."))-\(rule).json" }
     }
 
-    /// A failure of which somebody has said that it still happens.
+    /// A failure that is known to occur with the current solution.
     public struct Known: Sendable {
         /// The file with the shortest run.
         public let path: String
@@ -30,19 +29,18 @@ public struct KeptFailures: Sendable {
         public let steps: Int
         /// The run's seed.
         public let seed: UInt64
-        /// What was wrong, in a tutor's words.
+        /// The failure's message.
         public let message: String
     }
 
     private let folder: String
-    /// Those that happen with the solution as it is now.
+    /// The failures that occur with the current solution.
     public private(set) var known: [Name: Known] = [:]
 
-    /// - Parameter folder: where they are kept; it is made when there is something to keep.
+    /// - Parameter folder: the folder for the runs. It is created when the first run is stored.
     public init(in folder: String) { self.folder = folder }
 
-    /// The runs that were kept earlier, by the names of their files. What can't be understood is passed over: somebody
-    /// else has put it there, or another version of this kit.
+    /// The stored runs, sorted by file name. Files that cannot be read as runs of this version are skipped.
     public var runs: [(path: String, run: RunFile)] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         return names.filter { $0.hasSuffix(".json") }.sorted().compactMap { name in
@@ -50,15 +48,15 @@ public struct KeptFailures: Sendable {
         }
     }
 
-    /// A run that was kept has failed again.
+    /// Records that a stored run has failed again.
     public mutating func stillFails(_ run: RunFile, at path: String, _ failure: Outcome.Failure, steps: Int) {
         let name = Name(test: run.test, rule: failure.rule)
         guard steps < known[name]?.steps ?? .max else { return }
         known[name] = Known(path: path, steps: steps, seed: run.seedNumber, message: failure.message)
     }
 
-    /// Keeps a seed that failed, unless a shorter run is known that failed in the same way.
-    /// - Throws: what the file system says.
+    /// Stores a failing seed, unless a shorter run with the same failure is known.
+    /// - Throws: any error from the file system.
     public mutating func keep(_ failure: Outcome.Failure, of test: String, seed: UInt64, steps: Int) throws {
         let name = Name(test: test, rule: failure.rule)
         guard steps < known[name]?.steps ?? .max else { return }

@@ -1,31 +1,31 @@
 import Simulation
 
-/// Finds out when a failure was sealed: the moment from which on nothing would have helped. And when it became likely:
-/// mostly that is where the mistake was made, if it could do no harm for a while.
+/// Finds the step at which a failure became inevitable, and the step at which it became much more likely. The latter is
+/// often where a bug first had an effect.
 ///
-/// A run is made again up to a step, and goes on with choices drawn anew, many times, over networks that lose anything
-/// from nothing to all. The share of these runs that have the same failure is a curve over the steps: the fewer
-/// messages the failure still needs, the higher it is, and where it becomes one the last thing happened that it needed.
+/// The search replays the run up to a step and then continues it many times with new random choices, at loss rates from
+/// 0 to 100 %. The fraction of these reruns that fail in the same way forms a curve over the steps. It rises as the
+/// failure gets closer, and reaches 1 when the failure is inevitable.
 ///
-/// The same numbers are drawn whatever the step: two points of the curve differ by what happened between them, and not
-/// by luck (common random numbers; Law and Kelton, "Simulation Modeling and Analysis", 11.2).
+/// Every step uses the same random numbers, so differences between two points on the curve are not due to chance
+/// (common random numbers; Law and Kelton, "Simulation Modeling and Analysis", 11.2).
 public struct MomentSearch {
-    /// What came of the runs that went another way from a step on.
+    /// The results of the reruns that diverge at one step.
     public struct Point: Sendable {
-        /// The first step whose choices were others.
+        /// The first step whose choices were redrawn.
         public let step: Int
         /// Whether each of the runs had the same failure.
         fileprivate let fails: [Bool]
 
         /// How many of the runs had the same failure.
         public var failures: Int { fails.count { $0 } }
-        /// From 0 to 1.
+        /// The fraction of the reruns that had the same failure.
         public var share: Double { fails.isEmpty ? 0 : Double(failures) / Double(fails.count) }
     }
 
-    /// One step after which more runs have the failure than before.
+    /// A step after which more reruns fail than before.
     public struct Jump: Sendable {
-        /// The runs that could still choose what happens in it, and those that couldn't.
+        /// The reruns that diverge just before the step, and those that diverge just after it.
         public let before, after: Point
 
         /// The step.
@@ -33,17 +33,18 @@ public struct MomentSearch {
         fileprivate var rise: Double { after.share - before.share }
     }
 
-    /// What was found out.
+    /// The result of the search.
     public struct Finding: Sendable {
-        /// The curve, at even distances.
+        /// The curve, sampled at regular intervals.
         public let curve: [Point]
-        /// The step that made the failure likelier than any other before it was sealed; nil if none stands out.
+        /// The step that most increased the probability of the failure before it became inevitable, if there is a clear
+        /// one.
         public let climb: Jump?
-        /// The step in which the failure was sealed.
+        /// The step at which the failure became inevitable.
         public let seal: Jump
     }
 
-    /// Runs experiments, and returns what came of each, in order.
+    /// Runs experiments and returns their outcomes in order.
     public typealias Runner = ([Experiment]) throws -> [Outcome]
 
     /// Into how many parts the run is cut first; the curve has a point in the middle of each, too.
@@ -64,7 +65,7 @@ public struct MomentSearch {
 
     /// - Parameters:
     ///   - seed: the run's seed.
-    ///   - original: what came of it; it failed.
+    ///   - original: the outcome of the failing run.
     ///   - run: runs experiments.
     public init(seed: UInt64, original: Outcome, run: @escaping Runner) {
         (self.seed, self.original, self.run) = (seed, original, run)
@@ -72,7 +73,7 @@ public struct MomentSearch {
         runs = min(Self.mostRuns, max(Self.fewestRuns, Self.steps / cost))
     }
 
-    /// Looks at the whole run, and then for the steps that mattered most.
+    /// Samples the whole run, and then searches for the steps that matter most.
     public func find() throws -> Finding {
         let end = original.steps + 1
         let parts = min(Self.parts, (end + 1) / 2)

@@ -1,26 +1,25 @@
 import Foundation
 
-/// How often something happened in some runs, and what that says of all that could have been made.
+/// The fraction of a sample of runs in which an event occurred.
 public struct Proportion: Sendable, Equatable {
-    /// In how many runs it happened.
+    /// The number of runs in which the event occurred.
     public var hits: Int
-    /// How many runs there were.
+    /// The total number of runs.
     public var runs: Int
 
     /// - Parameters:
-    ///   - hits: in how many runs it happened.
-    ///   - runs: how many runs there were.
+    ///   - hits: the number of runs in which the event occurred.
+    ///   - runs: the total number of runs.
     public init(hits: Int = 0, runs: Int = 0) { (self.hits, self.runs) = (hits, runs) }
 
     /// The 97.5 % quantile of the normal distribution: one run in forty is above, one in forty below.
     private static let quantile = 1.959964
 
-    /// Where the true share lies, from 0 to 1, with 95 % confidence; all of it if there were no runs.
+    /// The 95 % confidence interval for the true fraction. It is `0...1` if there were no runs.
     ///
-    /// It is Wilson's score interval (E. B. Wilson, "Probable Inference, the Law of Succession, and Statistical
-    /// Inference", 1927). The usual textbook interval has no width where nothing has happened, which is the case that
-    /// matters here; Wilson's holds what it promises also for rare events and few runs (Brown, Cai and DasGupta,
-    /// "Interval Estimation for a Binomial Proportion", 2001).
+    /// This is the Wilson score interval (E. B. Wilson, 1927). The normal approximation has zero width when there are
+    /// no hits, which is the case that matters most here. Wilson's interval remains accurate for rare events and small
+    /// samples (Brown, Cai and DasGupta, "Interval Estimation for a Binomial Proportion", 2001).
     public var interval: ClosedRange<Double> {
         guard runs > 0 else { return 0...1 }
         let (count, share) = (Double(runs), Double(hits) / Double(runs))
@@ -34,7 +33,7 @@ public struct Proportion: Sendable, Equatable {
         return least...most
     }
 
-    /// The interval for people, such as `0.05 to 0.44 %`.
+    /// The interval as text, such as `0.05 to 0.44 %`.
     public var words: String {
         "\(Self.percent(interval.lowerBound)) to \(Self.percent(interval.upperBound)) %"
     }

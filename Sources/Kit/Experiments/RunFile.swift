@@ -1,7 +1,7 @@
 import Foundation
 import Simulation
 
-/// A run in a file, by its choices: `LAB_REPLAY=FILE swift test` makes it again.
+/// A run that is stored as its choices. `LAB_REPLAY=FILE swift test` replays it.
 ///
 /// ```json
 /// {
@@ -12,11 +12,12 @@ import Simulation
 ///   "version" : 1
 /// }
 /// ```
-/// `choices` is a `ChoiceScript`. What it doesn't name is the least odd choice. Without `choices` the seed makes them.
+/// `choices` is a `ChoiceScript`, and any choice that it omits takes its default. If `choices` is absent, the seed
+/// makes all choices.
 public struct RunFile: Codable, Sendable {
-    /// A file that can't be used.
+    /// An error in reading a run file.
     public struct Problem: Error, CustomStringConvertible {
-        /// One sentence.
+        /// The problem, in one sentence.
         public let description: String
     }
 
@@ -25,20 +26,20 @@ public struct RunFile: Codable, Sendable {
     private let version: Int
     /// `Target.Class/method`.
     public let test: String
-    /// The rule that the run broke when the file was written.
+    /// The kind of failure that the run had when the file was written.
     public let rule: String
     private let seed: String
-    /// The run's choices; nil if they all follow from the seed.
+    /// The run's choices, or nil if the seed makes all of them.
     public let choices: ChoiceScript?
 
-    /// The seed that the run began with: what lab code draws follows from it.
+    /// The run's seed, which determines the random numbers that lab code draws.
     public var seedNumber: UInt64 { UInt64(seed.dropFirst(2), radix: 16) ?? 0 }
 
     /// - Parameters:
     ///   - test: `Target.Class/method`.
-    ///   - rule: the rule that the run breaks.
-    ///   - seed: the seed that the run began with.
-    ///   - choices: the run's choices; nil if they all follow from the seed.
+    ///   - rule: the kind of the failure.
+    ///   - seed: the run's seed.
+    ///   - choices: the run's choices, or nil if the seed makes all of them.
     public init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?) {
         version = Self.knownVersion
         (self.test, self.rule, self.choices) = (test, rule, choices)
@@ -46,7 +47,7 @@ public struct RunFile: Codable, Sendable {
     }
 
     /// Reads a file.
-    /// - Throws: `Problem` if there is none, or it holds something else.
+    /// - Throws: `Problem` if the file is missing or is not a run file.
     public init(contentsOf path: String) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw Problem(description: "\(path) can't be read: name a file that 'labs shrink' or 'labs soak' wrote.")
@@ -55,12 +56,13 @@ public struct RunFile: Codable, Sendable {
             self = try JSONDecoder().decode(RunFile.self, from: data)
         } catch DecodingError.dataCorrupted(let context) {
             throw Problem(
-                description: "\(path) is no run that 'labs shrink' or 'labs soak' wrote: \(context.debugDescription).")
+                description: "\(path) is not a run file from 'labs shrink' or 'labs soak': \(context.debugDescription)."
+            )
         } catch {
-            throw Problem(description: "\(path) is no run that 'labs shrink' or 'labs soak' wrote; write it anew.")
+            throw Problem(description: "\(path) is not a run file: create one with 'labs shrink' or 'labs soak'.")
         }
         guard version == Self.knownVersion, seed.hasPrefix("0x"), UInt64(seed.dropFirst(2), radix: 16) != nil else {
-            throw Problem(description: "\(path) is of another version of this kit: write it anew.")
+            throw Problem(description: "\(path) was written by another version of the kit: create it again.")
         }
     }
 

@@ -1,19 +1,19 @@
 import Simulation
 
-/// Makes a run that breaks a rule smaller: fewer events, and fewer odd choices.
+/// Shrinks a failing run, so that it has fewer events and fewer non-default choices.
 ///
-/// It knows nothing of tests or labs. It changes only the numbers that the run's choices are, runs the test again, and
-/// keeps what still breaks the same rule (MacIver and Donaldson, "Test-Case Reduction via Test-Case Generation", 2020).
-/// If that is a rule that holds whatever a test does, it leaves out what the test does, too: servers, commands, faults
-/// and waiting.
+/// The shrinker knows nothing about tests or labs. It changes the run's choices, runs the test again, and keeps each
+/// change that produces the same kind of failure (MacIver and Donaldson, "Test-Case Reduction via Test-Case
+/// Generation", 2020). If an invariant was violated, it also omits parts of the test: servers, commands, faults and
+/// waits.
 public struct Shrinker {
-    /// A run that breaks the rule.
+    /// A run that has the failure.
     public struct Run: Sendable {
-        /// The seed that lab code draws from.
+        /// The seed for the random numbers that lab code draws.
         public let seed: UInt64
         /// Its choices.
         public let script: ChoiceScript
-        /// What came of it.
+        /// Its outcome.
         public let outcome: Outcome
 
         /// What is to become smaller.
@@ -54,9 +54,9 @@ public struct Shrinker {
     private var tried: Set<Experiment> = []
 
     /// - Parameters:
-    ///   - seed: the seed of the run to be made smaller.
-    ///   - original: what came of it, with its script; it failed.
-    ///   - steps: how many steps all runs may take together.
+    ///   - seed: the seed of the run to shrink.
+    ///   - original: the outcome of the failing run, including its script.
+    ///   - steps: the budget of steps for all runs together.
     ///   - run: runs experiments.
     public init(seed: UInt64, original: Outcome, steps: Int = 1_200_000, run: @escaping MomentSearch.Runner) {
         failure = original.failure
@@ -65,7 +65,7 @@ public struct Shrinker {
         self.run = run
     }
 
-    /// Makes the run smaller until nothing helps any more, or the steps are used up.
+    /// Shrinks the run until no change helps or the budget is used up.
     /// - Returns: the smallest run that was found.
     public mutating func shrink() throws -> Run {
         try tryOtherSeeds()

@@ -1,46 +1,45 @@
-/// What can be measured of solutions in one kind of cluster, and what it likely means if one takes more than another.
-/// The grading of a lab says it.
+/// The metrics for one kind of cluster, and the likely causes of poor values. Each lab's grading module defines them.
 public struct Yardstick: Codable, Sendable, Equatable {
-    /// One thing that is measured; less is better.
+    /// One metric. Lower values are better.
     public struct Figure: Codable, Sendable, Equatable {
-        /// What it is, such as `a command is committed`.
+        /// The name of the metric, such as `a command is committed`.
         public let name: String
-        /// Such as `ms`; empty for numbers of things.
+        /// The unit, such as `ms`. It is empty for counts.
         public let unit: String
-        /// A difference that anybody would notice, in that unit.
+        /// The smallest difference that matters, in that unit.
         public let grain: Double
-        /// Whether the slowest of a hundred count, too.
+        /// Whether the 99th percentile is also compared.
         public let hasTail: Bool
 
         /// - Parameters:
-        ///   - name: what it is.
-        ///   - unit: such as `ms`; empty for numbers of things.
-        ///   - grain: a difference that anybody would notice, in that unit.
-        ///   - hasTail: whether the slowest of a hundred count, too.
+        ///   - name: the name of the metric.
+        ///   - unit: the unit, such as `ms`. It is empty for counts.
+        ///   - grain: the smallest difference that matters, in that unit.
+        ///   - hasTail: whether the 99th percentile is also compared.
         public init(_ name: String, _ unit: String, grain: Double, hasTail: Bool = false) {
             (self.name, self.unit, self.grain, self.hasTail) = (name, unit, grain, hasTail)
         }
     }
 
-    /// Why a solution may take more than another.
+    /// A possible cause of poor values.
     public struct Reason: Codable, Sendable, Equatable {
-        /// The figures that must all be notably worse.
+        /// The metrics that must all be significantly worse for this cause to apply.
         public let signs: [String]
-        /// The other figures that are worse for the same reason, if they are.
+        /// Other metrics that this cause can also make worse.
         public let effects: [String]
-        /// One sentence.
+        /// The cause, in one sentence.
         public let sentence: String
-        /// Where the paper says how to do it.
+        /// The relevant section of the paper.
         public let section: String
-        /// The file of the reference that shows it.
+        /// The file of the reference solution that shows the technique.
         public let file: String
 
         /// - Parameters:
-        ///   - signs: the figures that must all be notably worse.
-        ///   - effects: the other figures that are worse for the same reason, if they are.
-        ///   - sentence: the reason, one sentence.
-        ///   - section: where the paper says how to do it.
-        ///   - file: the file of the reference that shows it.
+        ///   - signs: the metrics that must all be significantly worse.
+        ///   - effects: other metrics that this cause can also make worse.
+        ///   - sentence: the cause, in one sentence.
+        ///   - section: the relevant section of the paper.
+        ///   - file: the file of the reference solution that shows the technique.
         public init(_ signs: [String], and effects: [String] = [], _ sentence: String, section: String, file: String) {
             (self.signs, self.effects, self.sentence) = (signs, effects, sentence)
             (self.section, self.file) = (section, file)
@@ -49,37 +48,37 @@ public struct Yardstick: Codable, Sendable, Equatable {
 
     /// What is measured, such as `Raft, 5 servers`.
     public let subject: String
-    /// In the order in which people read them.
+    /// The metrics, in display order.
     public let figures: [Figure]
-    /// The first that fits is the one to tell.
+    /// The possible causes. The first one that applies is reported.
     public let reasons: [Reason]
 
     /// - Parameters:
     ///   - subject: what is measured.
-    ///   - figures: in the order in which people read them.
-    ///   - reasons: the first that fits is the one to tell.
+    ///   - figures: the metrics, in display order.
+    ///   - reasons: the possible causes. The first one that applies is reported.
     public init(subject: String, figures: [Figure], reasons: [Reason]) {
         (self.subject, self.figures, self.reasons) = (subject, figures, reasons)
     }
 }
 
-/// What was measured of one solution.
+/// The measurements of one solution.
 public struct Measured: Codable, Sendable {
-    /// The figure that no cluster can measure: the most that its process held, in MB.
+    /// The name of the metric for the process's peak memory, in MB. It is measured outside the cluster.
     public static let memory = "memory that the process takes"
 
-    /// What was to be measured.
+    /// The metrics that were measured.
     public let yardstick: Yardstick
-    /// What came of each figure, of all runs together.
+    /// The samples of each metric, from all runs.
     public var samples: [String: [Double]]
 
     /// - Parameters:
-    ///   - yardstick: what was to be measured.
-    ///   - samples: what came of each figure.
+    ///   - yardstick: the metrics that were measured.
+    ///   - samples: the samples of each metric.
     public init(by yardstick: Yardstick, samples: [String: [Double]]) {
         (self.yardstick, self.samples) = (yardstick, samples)
     }
 
-    /// Adds what another run of the same solution came to.
+    /// Adds the samples from another run of the same solution.
     public mutating func merge(_ other: Measured) { samples.merge(other.samples, uniquingKeysWith: +) }
 }

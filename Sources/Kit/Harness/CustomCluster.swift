@@ -27,8 +27,8 @@ public final class CustomCluster: @unchecked Sendable {
     /// Starts a group of servers.
     /// - Parameters:
     ///   - names: the names that reports use, such as `S0`.
-    ///   - make: creates a server, also after each crash. It gets the server's node, all servers of the group, and
-    ///     its own index among them.
+    ///   - make: creates a server, at the start and after each crash. It receives the server's node, all servers of the
+    ///     group, and the server's index among them.
     /// - Returns: the group, through which the test crashes, restarts and pauses its servers.
     @discardableResult
     public func addServers<Server: LabActor>(
@@ -75,8 +75,8 @@ extension LabTestCase {
     ///   - isUnreliable: whether the network loses and delays messages from the start.
     ///   - points: what the test is worth if all its seeds pass.
     ///   - timeLimit: the virtual time in which the scenario must end.
-    ///   - file: where a failure is reported; leave it out.
-    ///   - line: where a failure is reported; leave it out.
+    ///   - file: the file in which a failure is reported. Omit this argument.
+    ///   - line: the line at which a failure is reported. Omit this argument.
     ///   - body: the scenario. It throws a `LabFailure` when something is wrong.
     public func simulate(
         isUnreliable: Bool = false, points: Int = 1, timeLimit: Duration = .seconds(120),

@@ -84,7 +84,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
             if let look { lastLook = look }
             pipe.send()
         } catch {
-            fatalError("the host said something that no guest understands")
+            fatalError("the host sent an invalid message")
         }
     }
 

@@ -18,7 +18,7 @@ package final class GuestProgram: @unchecked Sendable {
         do {
             guard let path = ProcessInfo.processInfo.environment["LAB_SERVERS"], !path.isEmpty else {
                 throw Problem(
-                    "LAB_SERVERS is not set: these graders hold no servers. 'labs grade --isolate' names the "
+                    "LAB_SERVERS is not set: these graders contain no server code. 'labs grade --isolate' names the "
                         + "program that does."
                 )
             }
@@ -43,9 +43,9 @@ package final class GuestProgram: @unchecked Sendable {
     private init(_ path: String) throws {
         // What is in this process is nobody else's to read, whichever user they are.
         quorum_hide_memory()
-        guard let control = Self.sockets(SOCK_SEQPACKET) else { throw Problem("no sockets are to be had") }
+        guard let control = Self.sockets(SOCK_SEQPACKET) else { throw Problem("a socket pair could not be created") }
         var ends: [Int32] = [-1, -1]
-        guard pipe(&ends) == 0 else { throw Problem("no pipe is to be had") }
+        guard pipe(&ends) == 0 else { throw Problem("a pipe could not be created") }
         let nothing = open("/dev/null", O_RDWR)
         // Who says more than anybody reads isn't held up.
         for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
@@ -97,12 +97,12 @@ package final class GuestProgram: @unchecked Sendable {
 
     /// How a process came to its end that should live: the end of a sentence about it.
     func ending(of process: Process) -> String {
-        guard let status = ask(process.pid), status >= 0 else { return "ended, and nobody knows how" }
+        guard let status = ask(process.pid), status >= 0 else { return "ended for an unknown reason" }
         // As <sys/wait.h> takes a status apart.
         let signal = status & 0x7f
         let how = signal == 0 ? "ended with status \((status >> 8) & 0xff)" : "crashed with signal \(signal)"
         let words = lastWords()
-        return words.isEmpty ? how : "\(how) and said: \(words)"
+        return words.isEmpty ? how : "\(how) and printed: \(words)"
     }
 
     /// The last that was said on a standard error stream.

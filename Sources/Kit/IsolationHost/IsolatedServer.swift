@@ -64,7 +64,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         super.init()
         (machine.process, platform.process) = (self, self)
         guard process != nil, machine.bind(self) else {
-            fail(.testError, "no process can be had for \(platform.name) on this machine.")
+            fail(.testError, "a process for \(platform.name) could not be started on this machine.")
             return
         }
         let disk = platform.disk.storage
@@ -115,7 +115,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
                 return ByteReader(try values.block())
             }
         } catch {
-            fail(.misuse, "\(platform.name)'s process said something that no server says.")
+            fail(.misuse, "\(platform.name)'s process sent an invalid message to the grader.")
         }
         return nil
     }
@@ -145,7 +145,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             fail(
                 .blocked,
                 """
-                \(platform.name) has blocked its process for \(seconds) real seconds: look for a semaphore, a lock, \
+                \(platform.name) has blocked its process for \(seconds) real seconds. Check for a semaphore, a lock, \
                 sleep() or an endless loop without an await.
                 """)
         } else {
@@ -330,7 +330,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     ) -> Value? {
         guard var answer = tell(.visit, question) else { return nil }
         do { return try read(&answer) } catch {
-            fail(.misuse, "\(platform.name)'s process gave an answer that no server gives.")
+            fail(.misuse, "\(platform.name)'s process sent an invalid reply to the grader.")
             return nil
         }
     }

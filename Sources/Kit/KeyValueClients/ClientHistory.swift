@@ -62,8 +62,8 @@ extension ClientHistory {
                 return LabFailure(
                     .undecided,
                     message: """
-                        whether the \(operations.count) operations of the clients are linearizable was not decided \
-                        in \(Self.budget) steps; that is no pass.
+                        the checker could not decide within \(Self.budget) steps whether the clients' \
+                        \(operations.count) operations are linearizable. An undecided history does not pass.
                         """)
             }
         } catch {

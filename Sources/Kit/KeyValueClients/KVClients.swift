@@ -3,13 +3,13 @@ import LabKit
 import Linearizability
 import RunRecord
 
-/// One client of a key/value store: it does one thing after the other, and what it asks and hears is recorded.
+/// A client of a key/value store. It performs one operation at a time, and its history is recorded.
 public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// Its number: `C0` is the first client.
+    /// The client's number. `C0` is the first client.
     public let number: Int
-    /// The number of its machine.
+    /// The number of the client's machine.
     public let machineNumber: Int
     /// Its number in the recorded history, which a client that restarts doesn't share with its earlier life.
     private let historyNumber: Int
@@ -29,7 +29,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
         self.clients = clients
     }
 
-    /// Asks for a key's value.
+    /// Returns the value of a key.
     @discardableResult
     public func get(_ key: String) async throws -> String {
         if clients.world.leavesOut("operations") { return "" }
@@ -47,7 +47,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
         clients.end(operation, .done)
     }
 
-    /// Adds to a key's value.
+    /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         if clients.world.leavesOut("operations") { return }
         let operation = clients.begin(.append(key: key, value: value), of: machineNumber, by: historyNumber)
@@ -55,7 +55,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
         clients.end(operation, .done)
     }
 
-    /// A key must have this value.
+    /// Reads a key and checks that it has the expected value.
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String, at key: String) async throws {
         let value = try await get(key)
@@ -64,23 +64,24 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
         throw LabFailure(
             .wrongValue, nodes: [machineNumber],
             message: """
-                C\(number)'s get of '\(key)' returned \(oneLine(bytes: Array(value.utf8))), but what it and the others \
-                had written there came to \(oneLine(bytes: Array(expected.utf8))). \(difference(value, expected))
+                C\(number)'s get of '\(key)' returned \(oneLine(bytes: Array(value.utf8))), but the completed writes \
+                to that key produce \(oneLine(bytes: Array(expected.utf8))). \(difference(value, expected))
                 """,
             question: clients.questionOfValues)
     }
 
     private func difference(_ value: String, _ expected: String) -> String {
-        if value == expected { return "They look the same, but their bytes differ." }
+        if value == expected { return "The two values print the same, but their bytes differ." }
         let common = zip(value, expected).prefix { $0 == $1 }.count
-        guard common > 0 else { return value.isEmpty ? "Nothing of that is there." : "It begins differently." }
+        guard common > 0 else { return value.isEmpty ? "The result is empty." : "The first character differs." }
         let rest = { (text: String) in
-            text.count == common ? "it ends" : "'\(text.dropFirst(common).prefix(24))' stands"
+            text.count == common ? "ends" : "continues with '\(text.dropFirst(common).prefix(24))'"
         }
-        return "After \(common) letters that are right, \(rest(value)) where \(rest(expected))."
+        return
+            "At offset \(common), the result \(rest(value)), but the expected value \(rest(expected))."
     }
 
-    /// Takes the client away: what it was doing is never answered.
+    /// Removes the client. Its pending operation never returns.
     public func leave() {
         clients.world.crash(platform)
         clients.forget(machineNumber)
@@ -94,14 +95,13 @@ package final class KVClients<Clerk: KeyValueOperations> {
     package private(set) var history = ClientHistory()
     /// What a tutor asks when a client reads a wrong value.
     package var questionOfValues = """
-        Each command takes effect once, in the log's order, before its client hears of it: was one executed twice, \
-        taken for a copy of another command and not executed, answered with another's result, or answered before it \
-        was committed?
+        Can a command be executed twice, or be mistaken for a duplicate and skipped? Can a client receive another \
+        command's result? Does a server reply only after the command is committed?
         """
     /// What a tutor asks when no order explains what the clients saw.
     package var questionOfOrder = """
-        Was a read answered from a state that lacked a finished write (a deposed leader, a get that didn't go through \
-        the log), or a write executed twice or lost (duplicate table, snapshot)?
+        Can a get miss a completed write, because a deposed leader answers it or because it bypasses the log? Can a \
+        write be executed twice or lost? Check the duplicate table and the snapshot.
         """
     /// Where the lab's paper says what clients may see; nil if it doesn't.
     package var sectionOfOrder: String? = "8"

@@ -1,12 +1,12 @@
 import Harness
 
 extension LabFailure.Kind {
-    /// A client waits for ever.
+    /// A client's operation did not return.
     public static let unanswered = Self(rawValue: "unanswered")
-    /// A client read something that can't be there.
+    /// A client read a value that the key cannot have.
     public static let wrongValue = Self(rawValue: "wrongValue", severity: .safety)
-    /// What clients saw could not have come from one store.
+    /// The clients' history is not linearizable.
     public static let notLinearizable = Self(rawValue: "notLinearizable", severity: .safety)
-    /// Whether a history is linearizable was not found out.
+    /// The checker could not decide whether the history is linearizable.
     public static let undecided = Self(rawValue: "undecided")
 }

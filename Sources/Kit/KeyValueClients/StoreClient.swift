@@ -30,8 +30,8 @@ extension StoreClient {
         }
         if isDone { return }
         let silence = """
-            all faults of the scenario have ended, all servers run and are connected, but a new client had no answer \
-            to a put and a get in 10 seconds.
+            all faults have ended and all servers are running and connected, but a new client could not complete a put \
+            and a get in 10 seconds.
             """
         throw LabFailure(
             .notRecovered, nodes: servers, section: section,

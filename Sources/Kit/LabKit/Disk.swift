@@ -1,9 +1,9 @@
 import Wire
 
-/// A node's disk: blocks of bytes that survive a crash, Raft's state, a snapshot, and what a service keeps beside them.
+/// A node's disk. It holds three values that survive a crash: Raft's state, a snapshot, and the service's own state.
 ///
-/// A save is atomic and durable when the call returns; it takes no virtual time. Saving two blocks in one call changes
-/// both or neither. After the node's crash a save does nothing.
+/// A save is atomic, is durable when the call returns, and takes no virtual time. A call that saves two values changes
+/// both or neither. A save does nothing once the node has crashed.
 ///
 /// ```swift
 /// node.disk.save(PersistentState(term: term, vote: vote, log: log))
@@ -12,9 +12,9 @@ import Wire
 public struct Disk: Sendable {
     let platform: any Platform
 
-    /// Raft's state as last saved; empty on a new disk.
+    /// The Raft state that was saved last. It is empty on a new disk.
     public var raftState: [UInt8] { bytes(of: platform.storage.raftState) }
-    /// The snapshot as last saved; empty on a new disk.
+    /// The snapshot that was saved last. It is empty on a new disk.
     public var snapshot: [UInt8] { bytes(of: platform.storage.snapshot) }
 
     /// Replaces Raft's state and keeps the snapshot.
@@ -22,42 +22,42 @@ public struct Disk: Sendable {
         change { $0.raftState = Block(bytes: raftState) }
     }
 
-    /// Replaces Raft's state and the snapshot together.
+    /// Replaces Raft's state and the snapshot atomically.
     public func save(raftState: [UInt8], snapshot: [UInt8]) {
         change { ($0.raftState, $0.snapshot) = (Block(bytes: raftState), Block(bytes: snapshot)) }
     }
 
-    /// Saves a value as Raft's state, and keeps the snapshot. What is saved is the value at the time of the call.
+    /// Saves a value as Raft's state and keeps the snapshot. Later changes to the value do not affect the disk.
     ///
-    /// A value that can't be encoded fails the test, when somebody reads the disk.
+    /// If the value cannot be encoded, the test fails when the disk is read.
     public func save(_ state: some Encodable & Sendable) {
         change { $0.raftState = Block(encoding: state, of: platform.life) }
     }
 
-    /// Saves a value as Raft's state, and a snapshot with it: both or neither survive a crash.
+    /// Saves a value as Raft's state, together with a snapshot. After a crash, the disk holds both or neither.
     ///
-    /// A value that can't be encoded fails the test, when somebody reads the disk.
+    /// If the value cannot be encoded, the test fails when the disk is read.
     public func save(_ state: some Encodable & Sendable, snapshot: [UInt8]) {
         change { ($0.raftState, $0.snapshot) = (Block(encoding: state, of: platform.life), Block(bytes: snapshot)) }
     }
 
-    /// Saves what a service must not forget although it stands in no log, such as a witness's records (Lab 8). Raft's
-    /// state and the snapshot stay as they are.
+    /// Saves service state that must survive a crash but is not in the log, such as a witness's records in Lab 8.
+    /// Raft's state and the snapshot do not change.
     ///
-    /// A value that can't be encoded fails the test, when somebody reads the disk.
+    /// If the value cannot be encoded, the test fails when the disk is read.
     public func save(serviceState: some Encodable & Sendable) {
         change { $0.serviceState = Block(encoding: serviceState, of: platform.life) }
     }
 
     /// Decodes Raft's state.
     ///
-    /// Bytes of another type fail the test.
+    /// The test fails if the saved bytes cannot be decoded as this type.
     /// - Returns: nil if nothing was saved yet.
     public func load<State: Decodable>(_ type: State.Type) -> State? { decode(type, from: raftState) }
 
-    /// Decodes what the service has saved for itself.
+    /// Decodes the state that was saved with `save(serviceState:)`.
     ///
-    /// Bytes of another type fail the test.
+    /// The test fails if the saved bytes cannot be decoded as this type.
     /// - Returns: nil if nothing was saved yet.
     public func load<State: Decodable>(serviceState type: State.Type) -> State? {
         decode(type, from: bytes(of: platform.storage.serviceState))

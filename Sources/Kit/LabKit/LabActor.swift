@@ -1,7 +1,7 @@
-/// An actor that lives on a node: the protocol puts it on the node's executor, so all that it does happens there.
-/// Actors of one node take turns; none runs at the same time as another.
+/// An actor that runs on a node's executor. The actors of one node never run in parallel, but they can interleave at
+/// every `await`.
 public protocol NodeActor: Actor {
-    /// The machine it lives on.
+    /// The node that the actor runs on.
     nonisolated var node: Node { get }
 }
 
@@ -10,9 +10,9 @@ extension NodeActor {
     public nonisolated var unownedExecutor: UnownedSerialExecutor { node.unownedExecutor }
 }
 
-/// An actor that is a server of a lab: it lives on a node and has one life.
+/// An actor that implements a server. Each instance lasts from one start of the server until its next crash.
 ///
-/// The harness creates the actor, calls `run()` at once, and cancels it when the node crashes.
+/// The test creates the actor and calls `run()` immediately. A crash of the node cancels `run()`.
 ///
 /// ```swift
 /// actor Metronome: LabActor {
@@ -28,8 +28,8 @@ extension NodeActor {
 /// }
 /// ```
 public protocol LabActor: NodeActor {
-    /// The server's life: register handlers, then loop. It ends when it throws, when it returns, or when its node
-    /// crashes: then it is cancelled, and every sleep in it throws `CancellationError`.
+    /// The server's main function: register the RPC handlers, then run the server's loop. When the node crashes, the
+    /// task is cancelled and every sleep in it throws `CancellationError`.
     /// - Throws: `CancellationError` is expected; any other error fails the test.
     func run() async throws
 }

@@ -1,8 +1,8 @@
-/// The machine that a server runs on: its clock, its randomness, its disk and its end of the network.
+/// The machine that a server runs on. It provides the clock, random numbers, the disk and the network.
 ///
-/// Everything that lab code needs from the outside world it gets here, and nowhere else. A crash takes the node away
-/// for good: its sleeps throw `CancellationError`, its calls return nil, and nothing it does any more has an effect. A
-/// restarted server is a new actor on a new node with the old disk.
+/// Lab code must use only its node to reach the outside world. A crash is permanent for a node: its sleeps throw
+/// `CancellationError`, its calls return nil, and nothing else that it does has an effect. A restarted server is a new
+/// actor on a new node with the same disk.
 ///
 /// ```swift
 /// public actor Raft: RaftPeer {
@@ -12,7 +12,7 @@
 ///         node.serve(RequestVote.self) { await self.handle($0) }
 ///         while true {
 ///             try await node.clock.sleep(for: node.random.duration(in: .milliseconds(300) ... .milliseconds(600)))
-///             node.log("nobody has called for a while")
+///             node.log("the election timer expired")
 ///         }
 ///     }
 /// }
@@ -20,7 +20,7 @@
 public final class Node: Sendable {
     package let platform: any Platform
 
-    /// The executor that this node's actors run on; `LabActor` hands it to Swift.
+    /// The executor that this node's actors run on. `NodeActor` passes it to Swift for you.
     public let unownedExecutor: UnownedSerialExecutor
 
     /// A node that stands on this platform.
@@ -29,13 +29,13 @@ public final class Node: Sendable {
         unownedExecutor = platform.unownedExecutor
     }
 
-    /// The name people read, for example `S2`.
+    /// The name that reports use, such as `S2`.
     public var name: String { platform.name }
 
-    /// The node's clock. It measures how much time has passed here; clocks of two nodes need not agree.
+    /// The node's clock. The clocks of two nodes can show different times and run at slightly different rates.
     public var clock: NodeClock { NodeClock(platform: platform) }
 
-    /// The node's random numbers: a different sequence on every node, the same in every run of one seed.
+    /// The node's random number generator. Each node has its own sequence, which the run's seed determines.
     ///
     /// ```swift
     /// let winner = Int.random(in: 0..<5, using: &node.random)
@@ -46,12 +46,13 @@ public final class Node: Sendable {
         set {}
     }
 
-    /// The node's disk: the one thing that survives a crash.
+    /// The node's disk. Nothing else survives a crash.
     public var disk: Disk { Disk(platform: platform) }
 
-    /// Adds a line to the trace that a failed test prints. The servers go on as if it weren't there: it takes no
-    /// virtual time, and nothing that a server can see depends on it. Its text is part of the run's digest, so it must
-    /// not say what differs from run to run, such as a date or an address in memory.
+    /// Adds a line to the events that a failure report and the timeline show.
+    ///
+    /// Logging takes no virtual time and does not change what the servers do. The text is part of the run's digest, so
+    /// it must not contain anything that differs between runs, such as a date or a memory address.
     public func log(_ line: String) {
         platform.log(line)
     }

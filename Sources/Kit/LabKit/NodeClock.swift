@@ -5,12 +5,13 @@
 /// try await node.clock.sleep(until: deadline)
 /// ```
 public struct NodeClock: Clock {
-    /// A point in time on one node's clock. Never send it to another node: there it means nothing.
+    /// A point in time on one node's clock. Do not send it to another node, whose clock shows a different time.
     public struct Instant: InstantProtocol {
         /// Nanoseconds since an arbitrary start.
         var nanoseconds: UInt64
 
-        /// The instant `duration` later, or earlier if negative; stops at the ends of time.
+        /// Returns the instant `duration` later, or earlier if `duration` is negative. The result saturates on
+        /// overflow.
         public func advanced(by duration: Duration) -> Instant {
             let (seconds, attoseconds) = duration.components
             let (whole, overflow) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
@@ -28,7 +29,7 @@ public struct NodeClock: Clock {
                 : .zero - .nanoseconds(Int64(clamping: nanoseconds - other.nanoseconds))
         }
 
-        /// Whether the left instant is earlier; both must be of one node's clock.
+        /// Whether the left instant is earlier. Both instants must come from the same node's clock.
         public static func < (left: Instant, right: Instant) -> Bool { left.nanoseconds < right.nanoseconds }
 
         // What the standard clocks' instants offer too; `InstantProtocol` itself has no operators.
@@ -49,19 +50,19 @@ public struct NodeClock: Clock {
 
     let platform: any Platform
 
-    /// What the clock shows.
+    /// The current time on this node.
     public var now: Instant { Instant(nanoseconds: platform.nanoseconds) }
 
     /// One nanosecond.
     public var minimumResolution: Duration { .nanoseconds(1) }
 
-    /// Suspends until the clock shows `deadline`. Other tasks of the node run meanwhile, so anything may have changed.
+    /// Suspends until the clock reaches `deadline`. Other tasks run in the meantime and can change the actor's state.
     /// - Throws: `CancellationError` when the task is cancelled or the node crashes.
     public func sleep(until deadline: Instant, tolerance: Duration? = nil) async throws {
         try await platform.sleep(untilNanoseconds: deadline.nanoseconds, isolation: #isolation)
     }
 
-    /// Suspends for `duration`. Other tasks of the node run meanwhile, so anything may have changed.
+    /// Suspends for `duration`. Other tasks run in the meantime and can change the actor's state.
     /// - Throws: `CancellationError` when the task is cancelled or the node crashes.
     public func sleep(for duration: Duration) async throws {
         try await sleep(until: now.advanced(by: duration))

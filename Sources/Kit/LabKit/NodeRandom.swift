@@ -1,4 +1,4 @@
-/// A node's random numbers. They follow from the run's seed, so a failed run can be repeated.
+/// A node's random number generator. The run's seed determines the numbers, so a failed run can be replayed.
 ///
 /// ```swift
 /// let pause = node.random.duration(in: .milliseconds(300) ... .milliseconds(600))
@@ -6,10 +6,10 @@
 public struct NodeRandom: RandomNumberGenerator {
     let platform: any Platform
 
-    /// The next random number, evenly distributed.
+    /// Returns a uniformly distributed random number.
     public func next() -> UInt64 { platform.nextRandom() }
 
-    /// A duration from the range, evenly distributed.
+    /// Returns a duration drawn uniformly from the range.
     public func duration(in range: ClosedRange<Duration>) -> Duration {
         let steps = UInt64(1) << 32
         let step = next() % (steps + 1)

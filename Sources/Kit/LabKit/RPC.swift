@@ -1,9 +1,10 @@
 import Wire
 
-/// A request that one server makes of another, with its reply.
+/// A remote procedure call: a request type together with its reply type.
 ///
-/// `Peer.call` sends it, and the handler that the other server has given `Node.serve` answers it. Both cross the
-/// network as bytes, so the two sides never share memory. Synthesised `Codable` is all it takes.
+/// `Peer.call` sends the request, and the handler that the receiver registered with `Node.serve` answers it. Requests
+/// and replies cross the network as bytes, so the two sides never share memory. The `Codable` conformance that Swift
+/// synthesizes is sufficient.
 ///
 /// ```swift
 /// public struct RequestVote: RPC {
@@ -17,20 +18,20 @@ import Wire
 /// }
 /// ```
 public protocol RPC: Codable, Sendable {
-    /// What the other side answers.
+    /// The type of the reply.
     associatedtype Reply: Codable & Sendable
 }
 
-/// One server as another sees it: something to call.
+/// A handle for sending RPCs to one server.
 ///
 /// ```swift
-/// guard let reply = await peers[2].call(request) else { return }   // lost, dead, cut off, or too late
+/// guard let reply = await peers[2].call(request) else { return }   // lost, down, unreachable, or timed out
 /// ```
 public struct Peer: Sendable {
     let platform: any Platform
     package let address: Int
 
-    /// The name people read, for example `S2`.
+    /// The name that reports use, such as `S2`.
     public let name: String
 
     /// - Parameters:
@@ -43,15 +44,16 @@ public struct Peer: Sendable {
         self.name = name
     }
 
-    /// Sends a request and waits for its reply. Other tasks of the node run meanwhile, so anything may have changed
-    /// when it returns: check that the reply still matters.
+    /// Sends a request and waits for the reply. Other tasks run in the meantime and can change the actor's state, so
+    /// check that the reply is still relevant.
     ///
-    /// It always returns, though for an unreachable server that can take seconds. Nothing is sent again by itself.
+    /// The call always returns, but this can take seconds if the server is unreachable. It never retries.
     /// - Parameters:
-    ///   - request: the arguments.
-    ///   - timeout: how long to wait at most; nil to wait as long as it takes.
-    /// - Returns: the reply; nil if the request or the reply was lost, the server is dead or cut off, time is out, or
-    ///   the calling task was cancelled. You can't tell which: the server may or may not have handled the request.
+    ///   - request: the request to send.
+    ///   - timeout: the longest time to wait, or nil to wait until the network returns a reply or a failure.
+    /// - Returns: the reply, or nil if the request or the reply was lost, the server is down or unreachable, the
+    ///   timeout expired, or the calling task was cancelled. The caller cannot distinguish these cases: the server may
+    ///   or may not have handled the request.
     public func call<R: RPC>(_ request: R, timeout: Duration? = nil) async -> R.Reply? {
         do {
             let arguments = try WireEncoder().encode(constant: request, of: platform.life)
@@ -69,13 +71,13 @@ public struct Peer: Sendable {
 }
 
 extension Node {
-    /// Answers requests of one type from now on; replaces the handler registered before.
+    /// Registers the handler for one type of request. It replaces any earlier handler for that type.
     ///
-    /// Every request runs in a task of its own, so handlers run interleaved, in any order, at every `await`.
+    /// Each request runs in its own task, so handlers can interleave in any order at every `await`.
     /// - Parameters:
-    ///   - type: the request.
-    ///   - isolation: the actor that registers the handler, and on which it runs; leave it out.
-    ///   - handler: returns the reply, or nil to stay silent; the caller then sees a lost reply.
+    ///   - type: the type of the request.
+    ///   - isolation: the actor that the handler runs on. Omit this argument.
+    ///   - handler: returns the reply, or nil to send no reply. To the caller, nil looks like a lost reply.
     public func serve<R: RPC>(
         _ type: R.Type, isolation: isolated (any Actor)? = #isolation,
         _ handler: @escaping @Sendable (R) async -> R.Reply?

@@ -2,26 +2,26 @@
 // disks, the seed. `Mirror` and `dump` see stored properties whatever their access level, so these types show none.
 
 extension Node: CustomReflectable {
-    /// Shows nothing: what a node stands on is not the server's to see.
+    /// An empty mirror, so that lab code cannot reach the simulator through reflection.
     public var customMirror: Mirror { Mirror(self, children: []) }
 }
 
 extension Peer: CustomReflectable {
-    /// Shows nothing: the way to another server is a call.
+    /// An empty mirror, so that lab code can reach another server only through RPCs.
     public var customMirror: Mirror { Mirror(self, children: []) }
 }
 
 extension Disk: CustomReflectable {
-    /// Shows nothing: what is on a disk, `load` tells.
+    /// An empty mirror. Use `load` to read the disk.
     public var customMirror: Mirror { Mirror(self, children: []) }
 }
 
 extension NodeClock: CustomReflectable {
-    /// Shows nothing: a server knows no time but its own.
+    /// An empty mirror, so that a server can read only its own clock.
     public var customMirror: Mirror { Mirror(self, children: []) }
 }
 
 extension NodeRandom: CustomReflectable {
-    /// Shows nothing: the numbers to come are not the server's to see.
+    /// An empty mirror, so that a server cannot predict its random numbers.
     public var customMirror: Mirror { Mirror(self, children: []) }
 }

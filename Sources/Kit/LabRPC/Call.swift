@@ -1,16 +1,16 @@
 import Simulation
 
 extension Network {
-    /// Calls a procedure at another machine.
+    /// Calls a procedure on another machine.
     /// - Parameters:
     ///   - caller: the machine that calls.
-    ///   - server: the number of the machine that is asked.
+    ///   - server: the number of the machine that is called.
     ///   - method: the procedure.
     ///   - arguments: its encoded arguments.
-    ///   - timeout: how long to wait at most, by the caller's clock; nil to wait as long as it takes.
-    ///   - isolation: the caller's actor, on which all of this stays.
-    /// - Returns: the encoded reply; nil if the request or the reply was lost, the server is dead or unreachable, time
-    ///   is out, or the calling task was cancelled. The caller can't tell which.
+    ///   - timeout: the longest time to wait on the caller's clock, or nil for no timeout.
+    ///   - isolation: the caller's actor, on which the call runs.
+    /// - Returns: the encoded reply, or nil if the request or the reply was lost, the server is down or unreachable,
+    ///   the timeout expired, or the calling task was cancelled. The caller cannot distinguish these cases.
     public func call(
         from caller: Machine, to server: Int, method: any Method.Type, arguments: [UInt8], timeout: Duration? = nil,
         isolation: isolated (any Actor)? = #isolation
@@ -38,13 +38,13 @@ extension Network {
         }
     }
 
-    /// Calls a procedure for code that runs in the process of its machine, and waits there.
+    /// Calls a procedure on behalf of a machine whose code runs in a separate process.
     /// - Parameters:
     ///   - caller: the machine that calls.
-    ///   - server: the number of the machine that is asked.
+    ///   - server: the number of the machine that is called.
     ///   - method: the procedure.
     ///   - arguments: its encoded arguments.
-    ///   - timeout: how long to wait at most, by the caller's clock; nil to wait as long as it takes.
+    ///   - timeout: the longest time to wait on the caller's clock, or nil for no timeout.
     ///   - didEnd: called once with the encoded reply, or nil if there is none.
     /// - Returns: the call; nil if the caller's machine has crashed.
     public func callFromElsewhere(
@@ -154,10 +154,10 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
     override func machineDidCrash() { end(nil) }
 }
 
-/// A call that code in another process has made.
+/// A call made by code in a separate process.
 public struct CallElsewhere {
     let call: Call
 
-    /// The caller waits no longer, and isn't told of the end.
+    /// Cancels the call. Its completion handler is not called.
     public func cancel() { call.cancel() }
 }

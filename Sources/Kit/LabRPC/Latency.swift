@@ -1,15 +1,15 @@
 import Foundation
 import Simulation
 
-/// How long a message travels: a distribution from which each message draws its own time.
+/// The distribution from which each message's latency is drawn.
 public enum Latency: Sendable, Equatable {
-    /// Always the same.
+    /// A fixed latency.
     case constant(Duration)
-    /// Evenly between two bounds.
+    /// A latency that is uniformly distributed between two bounds.
     case uniform(ClosedRange<Duration>)
-    /// At least `minimum`, and beyond it exponentially distributed: most messages are quick, a few are late.
+    /// At least `minimum`, with an exponential tail: most messages are fast, and a few are slow.
     case exponential(minimum: Duration, mean: Duration)
-    /// Log-normal around a median, as measured on wide-area links; `sigma` 0.3 is calm, 1 is wild.
+    /// A log-normal latency, as on wide-area links. A `sigma` of 0.3 gives little variation, and 1 gives a lot.
     case logNormal(median: Duration, sigma: Double)
 
     /// The travel time of one message, in nanoseconds.

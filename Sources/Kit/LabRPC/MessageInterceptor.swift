@@ -1,40 +1,38 @@
 import Simulation
 
-/// Who decides what becomes of single messages, whatever the network's conditions are.
+/// Decides what happens to individual messages, independently of the network's conditions.
 ///
-/// Its answers are part of the run: they must follow from the run alone. Where no network has one, nothing is asked and
-/// nothing is drawn otherwise.
+/// Its decisions are part of the run, so they must be deterministic.
 public protocol MessageInterceptor: AnyObject {
-    /// A message leaves its sender; each copy of a request that is sent twice is a message of its own. Asked also of
-    /// messages that the network is going to lose.
-    /// - Parameter message: the message. Keep it if it is to be held, for nobody else knows it.
-    /// - Returns: what becomes of it.
+    /// Called when a message is sent, even if the network will lose it. Each copy of a duplicated request is a separate
+    /// message.
+    /// - Parameter message: the message. If you hold it, keep a reference to it, because the network does not.
+    /// - Returns: what happens to the message.
     func fate(of message: Message) -> MessageFate
 
-    /// A message reaches whom it is for: a server, or a caller that still waits for the reply.
+    /// Called when a request reaches its server, or a reply reaches a caller that is still waiting.
     func messageDidArrive(_ message: Message)
 }
 
-/// What becomes of a message.
+/// What happens to a message.
 public enum MessageFate: Sendable, Equatable {
-    /// It goes its way, as the network's conditions will have it.
+    /// The message is sent as usual, subject to the network's conditions.
     case delivered
-    /// It is lost.
+    /// The message is lost.
     case lost
-    /// It waits until somebody releases it or loses it.
+    /// The message is held until it is released or dropped.
     case held
-    /// It takes so much longer.
+    /// The message is delayed by this duration.
     case delayed(Duration)
-    /// It arrives, and then so many times more, each copy in a time of its own. Of a reply only the first is ever
-    /// noticed: a caller that has an answer waits no longer.
+    /// This many extra copies arrive, each with its own delay. A caller sees only the first copy of a reply.
     case repeated(Int)
 }
 
-/// A request or a reply on its way.
+/// A request or a reply in transit.
 public final class Message: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// Whether it is a reply, and not a request.
+    /// Whether the message is a reply.
     public let isReply: Bool
     private let delivery: Delivery
 
@@ -45,11 +43,11 @@ public final class Message: @unchecked Sendable {
 
     /// The number of the machine that sent it.
     public var sender: Int { isReply ? delivery.call.server : delivery.call.caller.number }
-    /// The number of the machine that it is for.
+    /// The number of the machine that the message is addressed to.
     public var receiver: Int { isReply ? delivery.call.caller.number : delivery.call.server }
-    /// The procedure that is called, or was.
+    /// The procedure that the message belongs to.
     public var method: any Method.Type { delivery.call.method }
-    /// The request's encoded arguments; of a reply those of the request that it answers.
+    /// The encoded arguments of the request. For a reply, these belong to the request that it answers.
     public var arguments: [UInt8] { delivery.call.arguments }
     /// A reply's bytes; nil for a request.
     public var reply: [UInt8]? { isReply ? delivery.reply : nil }
@@ -59,11 +57,11 @@ public final class Message: @unchecked Sendable {
     /// The number of the request that a reply answers; nil for a request.
     package var requestNumber: Int? { isReply ? delivery.call.number : nil }
 
-    /// Lets it go on if it is held: it arrives now. It may come too late: its server may be down, its caller may wait
-    /// no longer.
+    /// Delivers the message now, if it is held. It has no effect if the server is down or the caller has stopped
+    /// waiting.
     public func release() { delivery.letGo(isLost: false) }
 
-    /// Loses it if it is held.
+    /// Drops the message, if it is held.
     public func lose() { delivery.letGo(isLost: true) }
 }
 

@@ -1,7 +1,7 @@
 import Simulation
 
-/// An in-process network between simulated machines, with all the ways in which MIT's labrpc lets a message down, and
-/// some more. Requests may overtake each other; no link has an order.
+/// An in-process network between simulated machines. It has all the faults of MIT's labrpc, and several more. Messages
+/// can be reordered on every link.
 ///
 /// ```swift
 /// let network = Network(simulator: simulator)
@@ -29,22 +29,20 @@ public final class Network: @unchecked Sendable {
         override func machineDidCrash() { network.detach(machine) }
     }
 
-    /// What the network does to messages from now on.
+    /// The current latency and faults.
     public var conditions: Conditions {
         didSet {
             guard simulator.trace.isHeard, conditions != oldValue else { return }
             simulator.trace.tell(.conditionsChanged, subject: nil, text: conditions.faults)
         }
     }
-    /// What crossed it so far.
+    /// The traffic so far.
     public internal(set) var traffic = Traffic()
 
-    /// Who is told of every message, for checks; it must not change anything. Whoever sets it takes it away again when
-    /// the run is over, for it may hold the network.
+    /// Observes every message and must not affect the run. Set it to nil after the run to break reference cycles.
     public var observer: (any NetworkObserver)?
 
-    /// Who decides what becomes of single messages; nil for nobody. Whoever sets it takes it away again when the run is
-    /// over.
+    /// Decides what happens to individual messages. Set it to nil after the run.
     public var interceptor: (any MessageInterceptor)?
 
     let simulator: Simulator
@@ -57,8 +55,8 @@ public final class Network: @unchecked Sendable {
     private var messageCount = 0
 
     /// - Parameters:
-    ///   - simulator: the run it belongs to; its randomness follows from that seed.
-    ///   - conditions: what it does to messages at first.
+    ///   - simulator: the simulator, whose seed determines the network's choices.
+    ///   - conditions: the initial latency and faults.
     public init(simulator: Simulator, conditions: Conditions = .reliable()) {
         self.simulator = simulator
         self.conditions = conditions
@@ -68,8 +66,8 @@ public final class Network: @unchecked Sendable {
 
     // MARK: - Servers
 
-    /// Makes a machine reachable under its number, until it crashes; replaces the machine that had it before. A machine
-    /// with a negative number can call others, but nobody reaches it.
+    /// Makes a machine reachable under its number until it crashes, replacing any earlier machine with that number. A
+    /// machine with a negative number can make calls but cannot receive them.
     public func attach(_ machine: Machine, handler: any RequestHandler) {
         guard machine.number >= 0 else { return }
         if machine.number >= hosts.count {
@@ -80,7 +78,7 @@ public final class Network: @unchecked Sendable {
         traffic.startCounting(for: machine.number)
     }
 
-    /// Removes a machine; requests to it go unanswered.
+    /// Removes a machine. Requests to it get no reply.
     public func detach(_ machine: Machine) {
         guard let host = host(machine.number), host.machine === machine else { return }
         machine.release(host)
@@ -93,7 +91,7 @@ public final class Network: @unchecked Sendable {
 
     // MARK: - Links
 
-    /// Cuts or mends the link in one direction.
+    /// Cuts or heals a link in one direction.
     public func setLink(from: Int, to: Int, isUp: Bool) {
         if simulator.trace.isHeard, from != to, canReach(from: from, to: to) != isUp {
             simulator.trace.tell(isUp ? .linkMended : .linkCut, subject: from, object: to)
@@ -106,7 +104,7 @@ public final class Network: @unchecked Sendable {
         !links.isCut(from: from, to: to)
     }
 
-    /// Gives a link a latency of its own; nil for the network's.
+    /// Sets the latency of one link. Pass nil to use the network's latency again.
     public func setLatency(_ latency: Latency?, from: Int, to: Int) {
         if simulator.trace.isHeard {
             simulator.trace.tell(.conditionsChanged, subject: from, object: to, text: latency?.words ?? "")
@@ -114,7 +112,7 @@ public final class Network: @unchecked Sendable {
         links.setLatency(latency, from: from, to: to)
     }
 
-    /// Makes every message from and to a machine take `factor` times as long; 1 ends it.
+    /// Multiplies the latency of all messages to and from a machine by `factor`. Pass 1 to restore it.
     public func setSlowdown(_ factor: Double, of machine: Int) {
         if simulator.trace.isHeard {
             let text = factor == 1 ? "" : "messages take \(factor) times as long"
@@ -156,49 +154,48 @@ public final class Network: @unchecked Sendable {
     }
 }
 
-/// A remote procedure as the network sees it: something with a name whose arguments and results are bytes that it can
-/// explain to people.
+/// A remote procedure as the network sees it: a name, and functions that describe its encoded arguments and reply.
 public protocol Method {
-    /// The name people read, for example `RequestVote`.
+    /// The name that reports use, such as `RequestVote`.
     static var name: String { get }
-    /// The arguments in words; must cope with any bytes.
+    /// Describes the arguments. It must accept any bytes.
     static func describe(arguments: [UInt8]) -> String
-    /// The reply in words; must cope with any bytes.
+    /// Describes the reply. It must accept any bytes.
     static func describe(reply: [UInt8]) -> String
 }
 
-/// What answers requests at a server.
+/// Handles the requests that arrive at a server.
 public protocol RequestHandler: AnyObject, Sendable {
-    /// The actor on which requests of this kind are answered, if there is one: their tasks start there.
+    /// Returns the actor on which handlers of this method start, if any.
     func actor(for method: any Method.Type) -> (any Actor)?
 
-    /// Answers one request, in a task of its own on the server's machine.
+    /// Handles one request, in its own task on the server's machine.
     /// - Parameters:
     ///   - method: the procedure that is called.
     ///   - arguments: its encoded arguments.
-    /// - Returns: the encoded reply, or nil to stay silent: then the caller's call fails as if the reply were lost.
+    /// - Returns: the encoded reply, or nil to send no reply. To the caller, nil looks like a lost reply.
     func answer(_ method: any Method.Type, arguments: [UInt8]) async -> [UInt8]?
 
-    /// Who answers in place of this, in a process of its own; nil for nobody.
+    /// The handler in a separate process that takes this handler's requests, if any.
     var elsewhere: (any RequestHandlerElsewhere)? { get }
 }
 
 extension RequestHandler {
-    /// No actor: handlers start on none.
+    /// By default, handlers do not start on an actor.
     public func actor(for method: any Method.Type) -> (any Actor)? { nil }
 
-    /// Nobody: it answers itself.
+    /// By default, requests are handled in this process.
     public var elsewhere: (any RequestHandlerElsewhere)? { nil }
 }
 
-/// What answers requests in the process of its machine. The task that does so is there.
+/// Handles requests for a machine whose code runs in a separate process.
 public protocol RequestHandlerElsewhere: AnyObject {
-    /// Begins to answer a request.
+    /// Starts to handle a request.
     /// - Parameters:
     ///   - method: the procedure that is called.
     ///   - arguments: its encoded arguments.
     ///   - willBegin: called in the step in which the handler begins.
-    ///   - didAnswer: called in the step in which it returns, if the machine still runs.
+    ///   - didAnswer: called in the step in which the handler returns, unless the machine has crashed.
     func answer(
         _ method: any Method.Type, arguments: [UInt8], willBegin: @escaping () -> Void,
         didAnswer: @escaping ([UInt8]?) -> Void)

@@ -5,26 +5,26 @@ extension TraceKind {
     /// A request leaves its caller.
     package static let requestSent = TraceKind(code: 10, verb: "asks", isKept: false)
     /// A request reaches its server.
-    package static let requestArrived = TraceKind(code: 11, verb: "hears from")
+    package static let requestArrived = TraceKind(code: 11, verb: "receives from")
     /// A request got lost, and its caller knows that something did.
-    package static let requestLost = TraceKind(code: 12, verb: "asks in vain (request lost)")
+    package static let requestLost = TraceKind(code: 12, verb: "gets no reply (request lost) from")
     /// A reply leaves its server.
     package static let replySent = TraceKind(code: 13, verb: "answers", isKept: false)
     /// A reply reaches the caller.
-    package static let replyArrived = TraceKind(code: 14, verb: "gets an answer from")
+    package static let replyArrived = TraceKind(code: 14, verb: "gets a reply from")
     /// A reply got lost, and the caller knows that something did.
-    package static let replyLost = TraceKind(code: 15, verb: "asks in vain (reply lost)")
+    package static let replyLost = TraceKind(code: 15, verb: "gets no reply (reply lost) from")
     /// Nobody was there to answer, and the caller noticed.
-    package static let unanswered = TraceKind(code: 16, verb: "asks in vain (nobody there)")
+    package static let unanswered = TraceKind(code: 16, verb: "gets no reply (down or unreachable) from")
     /// The test holds a request up.
-    package static let requestHeld = TraceKind(code: 17, verb: "asks, and is held up on the way to")
+    package static let requestHeld = TraceKind(code: 17, verb: "sends a request (held by the test) to")
     /// The test holds a reply up.
-    package static let replyHeld = TraceKind(code: 18, verb: "answers, and is held up on the way to")
+    package static let replyHeld = TraceKind(code: 18, verb: "sends a reply (held by the test) to")
 
     // What only a record of the whole run tells.
 
     /// A reply reaches a caller that waits no longer.
-    package static let replyIgnored = TraceKind(code: 19, verb: "waits no longer for an answer from")
+    package static let replyIgnored = TraceKind(code: 19, verb: "ignores a late reply from")
     /// The link from one machine to another is cut.
     package static let linkCut = TraceKind(code: 20, verb: "can't send to")
     /// The link from one machine to another is up again.

@@ -1,6 +1,6 @@
-/// What crossed the network, counted as MIT's labrpc counts.
+/// Counters of network traffic, defined as in MIT's labrpc.
 public struct Traffic: Sendable, Equatable {
-    /// Every call made, also those to dead or unreachable servers.
+    /// The number of calls, including calls to servers that are down or unreachable.
     public internal(set) var calls = 0
     /// The bytes of all arguments sent and of all replies delivered.
     public internal(set) var bytes = 0
@@ -22,7 +22,7 @@ public struct Traffic: Sendable, Equatable {
         var count: Int
     }
 
-    /// Nothing yet.
+    /// Creates counters that are all zero.
     public init() {}
 
     mutating func startCounting(for machine: Int) {
@@ -69,7 +69,7 @@ public struct Traffic: Sendable, Equatable {
     /// The numbers of the machines that ever made a call.
     public var callers: [Int] { tallies.indices.filter { !tallies[$0].isEmpty }.map { $0 - 1 } }
 
-    /// How often a machine called each method, by its name.
+    /// Returns a machine's number of calls for each method name.
     public func calls(by machine: Int) -> [String: Int] {
         let place = max(0, machine + 1)
         guard place < tallies.count else { return [:] }

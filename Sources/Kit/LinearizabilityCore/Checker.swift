@@ -1,40 +1,41 @@
-/// What a history is.
+/// The result of checking a history.
 public enum Verdict: Sendable, Equatable {
-    /// It could have come from the object: the operations of each partition in an order that explains it, by their
-    /// places in the history. Operations that never returned may be left out.
+    /// The history is linearizable. The value holds a valid order for each partition, as indexes into the history.
+    /// Operations that never returned may be omitted.
     case linearizable([String: [Int]])
-    /// It could not, and why.
+    /// The history is not linearizable.
     case notLinearizable(Evidence)
-    /// The budget ran out before either was known. That is no pass.
+    /// The budget ran out before the checker could decide. This does not count as a pass.
     case undecided
 }
 
-/// Why a history is not linearizable. Operations are named by their places in the history.
+/// Evidence that a history is not linearizable. Operations are identified by their indexes in the history.
 public struct Evidence: Sendable, Equatable {
-    /// The partition that can't be explained.
+    /// The partition that is not linearizable.
     public let partition: String
-    /// The longest beginning of an order that explains it.
+    /// The longest prefix of a valid order that was found.
     public let longestPrefix: [Int]
-    /// The operation that can't be placed after it: the first to return of those that are left.
+    /// The operation that cannot follow that prefix. Of the remaining operations, it is the first to return.
     public let stuck: Int
-    /// Operations that can't be explained by themselves, and no longer if one of them is left out: a read that is
-    /// dropped, or an update of which it is not known any more whether and when it took effect.
+    /// A minimal set of operations that is not linearizable. Removing any one of them makes the rest linearizable. To
+    /// remove an update means to treat it as an operation that never returned.
     public let core: [Int]
 }
 
-/// Whether a history is linearizable: whether each operation can have taken effect at one moment between its call and
-/// its return (Herlihy and Wing 1990).
+/// Checks whether a history is linearizable: whether each operation can have taken effect at one instant between its
+/// call and its return (Herlihy and Wing 1990).
 ///
 /// ```swift
 /// let verdict = try check(history, KeyValueModel(), budget: 10_000_000)
 /// ```
 /// - Parameters:
 ///   - history: the operations, in any order.
-///   - model: the object.
-///   - budget: how often the model may be asked; a step takes well under a microsecond. Partitions that are texts with
-///     unique tokens (`Model.textOperation`) need none: they are sorted (Gibbons and Korach 1997), not searched.
-/// - Returns: the verdict; the same for the same history on any machine, because no clock is read.
-/// - Throws: `MalformedHistory` if an operation returns before its call, or a client asks two things at once.
+///   - model: the model of the object.
+///   - budget: the maximum number of model steps, each of which takes well under a microsecond. Partitions of strings
+///     with unique tokens (`Model.textOperation`) need no budget, because they are decided by sorting (Gibbons and
+///     Korach 1997).
+/// - Returns: the verdict. It is the same on every machine, because the checker reads no clock.
+/// - Throws: `MalformedHistory` if an operation returns before its call, or if two operations of one client overlap.
 @specialized(where Object == KeyValueModel)
 @specialized(where Object == CompareAndSetRegister)
 public func check<Object: Model>(
@@ -44,13 +45,14 @@ public func check<Object: Model>(
     return try check(history, model, steps: &steps)
 }
 
-/// The same, for those who want to know how much of the budget it took.
+/// Checks whether a history is linearizable, and reports how much of the budget remains.
 /// - Parameters:
 ///   - history: the operations, in any order.
-///   - model: the object.
-///   - steps: how often the model may be asked; what is left comes back in it. Making the core smaller is not counted.
+///   - model: the model of the object.
+///   - steps: the maximum number of model steps. On return, it holds the unused steps. Minimizing the core is not
+///     counted.
 /// - Returns: the verdict.
-/// - Throws: `MalformedHistory` if an operation returns before its call, or a client asks two things at once.
+/// - Throws: `MalformedHistory` if an operation returns before its call, or if two operations of one client overlap.
 @specialized(where Object == KeyValueModel)
 @specialized(where Object == CompareAndSetRegister)
 public func check<Object: Model>(

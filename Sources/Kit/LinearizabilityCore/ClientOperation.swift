@@ -1,27 +1,27 @@
-/// What one client asked for, what it heard, and when.
+/// One operation of a client: its input, its output, and the times of its call and its return.
 ///
 /// ```swift
 /// ClientOperation(client: 3, input: .append(key: "x", value: "a"), output: .done, call: 10, end: 25)
 /// ```
 public struct ClientOperation<Input: Sendable, Output: Sendable>: Sendable {
-    /// Who asked. A client asks one thing after the other.
+    /// The client. A client performs one operation at a time.
     public var client: Int
-    /// What it asked for.
+    /// The request.
     public var input: Input
-    /// What it heard; nil if it never heard anything, so that the operation may have taken effect at any time since the
-    /// call, or not at all.
+    /// The response, or nil if there was none. An operation without a response may have taken effect at any time after
+    /// its call, or not at all.
     public var output: Output?
-    /// When it asked, on a clock that all clients share.
+    /// The time of the call, on a clock that all clients share.
     public var call: Int
-    /// When it heard; nil if it never did.
+    /// The time of the return, or nil if the operation never returned.
     public var end: Int?
 
     /// - Parameters:
-    ///   - client: who asked.
-    ///   - input: what it asked for.
-    ///   - output: what it heard; nil if nothing.
-    ///   - call: when it asked.
-    ///   - end: when it heard; nil if it never did.
+    ///   - client: the client.
+    ///   - input: the request.
+    ///   - output: the response, if any.
+    ///   - call: the time of the call.
+    ///   - end: the time of the return, if any.
     public init(client: Int, input: Input, output: Output?, call: Int, end: Int?) {
         self.client = client
         self.input = input
@@ -31,10 +31,10 @@ public struct ClientOperation<Input: Sendable, Output: Sendable>: Sendable {
     }
 }
 
-/// What is wrong with a history, so that nothing can be said about it.
+/// An error that prevents a history from being checked.
 public struct MalformedHistory: Error, Equatable, CustomStringConvertible {
-    /// The operation's place in the history.
+    /// The index of the operation in the history.
     public let place: Int
-    /// One sentence: which operation, and what is wrong with it.
+    /// Identifies the operation and its problem.
     public let description: String
 }

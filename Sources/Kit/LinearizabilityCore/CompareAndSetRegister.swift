@@ -1,20 +1,20 @@
-/// One register with read, write and compare-and-set, nil at first, as in Jepsen's histories of etcd.
+/// A register with read, write and compare-and-set, as in Jepsen's histories of etcd. Its initial value is nil.
 public struct CompareAndSetRegister: Model {
-    /// What a client asks.
+    /// A request to the register.
     public enum Input: Hashable, Sendable {
-        /// Its value.
+        /// Reads the value.
         case read
-        /// Replace its value.
+        /// Replaces the value.
         case write(Int)
-        /// Replace its value if it is the first one.
+        /// Sets the value to `new` if it is `old`.
         case compareAndSet(old: Int, new: Int)
     }
 
-    /// What it hears.
+    /// A response.
     public enum Output: Hashable, Sendable {
         /// The value that `read` found.
         case value(Int?)
-        /// `write` has been done.
+        /// The write has completed.
         case done
         /// Whether `compareAndSet` found what it expected.
         case matched(Bool)
@@ -23,10 +23,10 @@ public struct CompareAndSetRegister: Model {
     /// Creates the model.
     public init() {}
 
-    /// Nothing was written yet.
+    /// The register is initially nil.
     public var initialState: Int? { nil }
 
-    /// One operation. A compare-and-set whose answer is unknown may have matched or not; whatever it did is possible.
+    /// Applies one operation. A compare-and-set with an unknown response may have succeeded or failed.
     public func step(_ state: Int?, _ input: Input, _ output: Output?) -> Int?? {
         switch (input, output) {
         case (.read, nil): state
@@ -39,7 +39,7 @@ public struct CompareAndSetRegister: Model {
         }
     }
 
-    /// Reads are, and comparisons that failed.
+    /// Reads and failed compare-and-set operations are read-only.
     public func isReadOnly(_ input: Input, _ output: Output?) -> Bool {
         switch input {
         case .read: true
@@ -48,7 +48,7 @@ public struct CompareAndSetRegister: Model {
         }
     }
 
-    /// Reads and writes are operations on the digits of the value; before the first write there are none.
+    /// Treats reads and writes as operations on the digits of the value. The initial value is the empty string.
     public func textOperation(_ input: Input, _ output: Output?) -> TextOperation? {
         switch (input, output) {
         case (.read, .value(let value)): .read(value.map(String.init) ?? "")

@@ -1,23 +1,23 @@
-/// A map from strings to strings, empty at first: the object of Lab 3. Keys don't touch each other.
-/// Keys and values are compared as UTF-8 bytes.
+/// A map from strings to strings, as in Lab 3. It is initially empty, and its keys are independent. Keys and values are
+/// compared as UTF-8 bytes.
 public struct KeyValueModel: Model {
-    /// What a client asks of one key.
+    /// A request for one key.
     public enum Input: Hashable, Sendable {
-        /// Its value.
+        /// Reads the value.
         case get(key: String)
-        /// Replace its value.
+        /// Replaces the value.
         case put(key: String, value: String)
-        /// Add to the end of its value.
+        /// Appends to the value.
         case append(key: String, value: String)
 
-        /// Which key is meant.
+        /// The key of the request.
         public var key: String {
             switch self {
             case .get(let key), .append(let key, _), .put(let key, _): key
             }
         }
 
-        /// Whether both ask the same with the same bytes.
+        /// Whether both are the same case with the same UTF-8 bytes.
         public static func == (a: Self, b: Self) -> Bool {
             guard ByteString(a.key) == ByteString(b.key) else { return false }
             return switch (a, b) {
@@ -29,14 +29,14 @@ public struct KeyValueModel: Model {
         }
     }
 
-    /// What it hears.
+    /// A response.
     public enum Output: Hashable, Sendable {
         /// The value that `get` found; empty if there is none.
         case value(String)
-        /// `put` and `append` have been done.
+        /// The put or append has completed.
         case done
 
-        /// Whether both are the same answer with the same bytes.
+        /// Whether both are the same case with the same UTF-8 bytes.
         public static func == (a: Self, b: Self) -> Bool {
             switch (a, b) {
             case (.value(let x), .value(let y)): ByteString(x) == ByteString(y)
@@ -49,7 +49,7 @@ public struct KeyValueModel: Model {
     /// Creates the model.
     public init() {}
 
-    /// The value of the one key that a partition is about.
+    /// The initial value of a partition's key.
     public var initialState: String { "" }
 
     /// One operation on the key.
@@ -63,7 +63,7 @@ public struct KeyValueModel: Model {
         }
     }
 
-    /// Tells states apart by their bytes, which the default, with `String` equality, would not.
+    /// Distinguishes states by their bytes. The default implementation would use `String` equality.
     public func numberedStep(_ effects: [(input: Input, output: Output?)]) -> (_ state: Int, _ effect: Int) -> Int? {
         ByteStates().numberedStep(effects)
     }
@@ -71,12 +71,12 @@ public struct KeyValueModel: Model {
     /// Each key is a partition.
     public func partition(of input: Input) -> String { ByteString(input.key).distinctName }
 
-    /// Gets are.
+    /// Only gets are read-only.
     public func isReadOnly(_ input: Input, _ output: Output?) -> Bool {
         if case .get = input { true } else { false }
     }
 
-    /// Each key holds a text.
+    /// Each key holds a string.
     public func textOperation(_ input: Input, _ output: Output?) -> TextOperation? {
         switch (input, output) {
         case (.get, .value(let value)): .read(value)
@@ -96,7 +96,7 @@ public struct KeyValueModel: Model {
         }
     }
 
-    /// For example `x is "ab"`; of long values where they begin to differ.
+    /// For example `x is "ab"`. For long values, it shows where they start to differ.
     public func objection(in state: String, to input: Input, _ output: Output?) -> String {
         if case .value(let answer) = output, answer == state, ByteString(answer) != ByteString(state) {
             return "\(input.key) is \(spelledOut(state)) (the answer, \(spelledOut(answer)), has different bytes)"
@@ -117,7 +117,7 @@ public struct KeyValueModel: Model {
 
     private func rest(of value: String, _ start: Int) -> String {
         let rest = value.dropFirst(start)
-        return rest.isEmpty ? "ends" : "goes on with \(shortened(String(rest.prefix(40)).debugDescription, to: 30))"
+        return rest.isEmpty ? "ends" : "continues with \(shortened(String(rest.prefix(40)).debugDescription, to: 30))"
     }
 
     /// The value in quotes.

@@ -1,54 +1,54 @@
-/// A sequential object: what it answers when it is asked one thing at a time. A history of clients that ask at the same
-/// time is linearizable if it could have come from it.
+/// The sequential specification of an object: how it responds to one request at a time. Concurrent histories are
+/// checked against it.
 ///
-/// Only `initialState` and `step` decide; the rest are hints that make the search faster, and words.
+/// Only `initialState` and `step` affect the verdict. The other members speed up the search or format the explanation.
 public protocol Model: Sendable {
-    /// All that the object remembers.
+    /// The state of the object.
     associatedtype State: Hashable & Sendable
-    /// What it is asked.
+    /// A request to the object.
     associatedtype Input: Hashable & Sendable
-    /// What it answers.
+    /// A response from the object.
     associatedtype Output: Hashable & Sendable
 
-    /// What it remembers at first.
+    /// The state before the first operation.
     var initialState: State { get }
 
-    /// One operation.
+    /// Applies one operation.
     /// - Parameters:
-    ///   - state: before it.
-    ///   - input: what is asked.
-    ///   - output: what was heard; nil if nothing was, so that any answer will do.
-    /// - Returns: the state after it; nil if the object would have answered otherwise.
+    ///   - state: the state before the operation.
+    ///   - input: the request.
+    ///   - output: the observed response, or nil if any response is acceptable.
+    /// - Returns: the new state, or nil if the object would have responded differently.
     func step(_ state: State, _ input: Input, _ output: Output?) -> State?
 
-    /// Operations of different partitions don't touch each other, so each can be checked by itself. By default all are
-    /// in one.
+    /// Returns the operation's partition. Partitions must be independent, because each is checked separately. By
+    /// default, there is one partition.
     func partition(of input: Input) -> String
 
-    /// Whether the operation, answered so, leaves every state as it is. By default it isn't known to.
+    /// Whether the operation, with this response, leaves every state unchanged. The default is false.
     func isReadOnly(_ input: Input, _ output: Output?) -> Bool
 
-    /// What the operation, answered so, does to a text that is empty at first, if the object is no more than one in
-    /// each partition: `step` must agree. Nil, as by default, if it does anything else.
+    /// If each partition is just a string that starts empty, returns the operation's effect on that string, which must
+    /// agree with `step`. Otherwise it returns nil, which is the default.
     func textOperation(_ input: Input, _ output: Output?) -> TextOperation?
 
-    /// An operation for people, for example `get("x") → "ab"`.
+    /// Describes an operation, for example as `get("x") → "ab"`.
     func describe(_ input: Input, _ output: Output?) -> String
 
-    /// What the object remembers while it would have answered otherwise, for people, for example `the value is 3`. Long
-    /// states should be cut to what differs.
+    /// Describes the state that contradicts a response, for example as `the value is 3`. Shorten a long state to the
+    /// part that differs.
     /// - Parameters:
-    ///   - state: what it remembers.
-    ///   - input: what is asked.
-    ///   - output: what was heard, and is wrong in this state.
+    ///   - state: the state of the object.
+    ///   - input: the request.
+    ///   - output: the observed response, which is wrong in this state.
     func objection(in state: State, to input: Input, _ output: Output?) -> String
 
-    /// A state for people.
+    /// Describes a state.
     func describe(state: State) -> String
 
-    /// `step` for the search, which knows states and effects by numbers; the first state is 0. No model need write it.
-    /// It stands here so that it is compiled with each model, for that model's types, which halves its time.
-    /// - Parameter effects: each input that there is, with its answer.
+    /// A form of `step` for the search, which numbers states and effects. The initial state is 0. You do not need to
+    /// implement it. It is a protocol requirement so that it is specialized for each model, which doubles its speed.
+    /// - Parameter effects: every distinct request, with its response.
     func numberedStep(_ effects: [(input: Input, output: Output?)]) -> (_ state: Int, _ effect: Int) -> Int?
 }
 
@@ -56,10 +56,10 @@ extension Model {
     /// All operations are in one partition.
     public func partition(of input: Input) -> String { "" }
 
-    /// Nothing is known to be read-only.
+    /// By default, no operation is read-only.
     public func isReadOnly(_ input: Input, _ output: Output?) -> Bool { false }
 
-    /// Nothing is known to be an operation on a text.
+    /// By default, no operation is a string operation.
     public func textOperation(_ input: Input, _ output: Output?) -> TextOperation? { nil }
 
     /// The values as Swift prints them.
@@ -67,7 +67,7 @@ extension Model {
         "\(input) → \(output.map { "\($0)" } ?? "?")"
     }
 
-    /// The state, and nothing else.
+    /// Describes the state.
     public func objection(in state: State, to input: Input, _ output: Output?) -> String {
         "the state is \(shortened(describe(state: state)))"
     }

@@ -1,37 +1,41 @@
-/// A part of a lab in which nothing is written yet.
+/// A part of a lab that the student has not started.
 ///
-/// The skeleton says so itself, in a note that begins with "begin here". If nothing happened in a run that could not
-/// happen without that part, all tests fail for this one reason, and saying it once is enough.
-package struct Beginning: Hashable, Sendable {
-    /// The part, as the hand-out calls it, such as "Lab 2A".
+/// The skeleton logs a note that starts with "begin here". If a run also shows no effect of that part, every test
+/// fails for the same reason, so reports explain it only once.
+package struct Beginning: Codable, Hashable, Sendable {
+    /// The part, such as "Lab 2A".
     package let part: String
     /// What has not happened.
     package let fact: String
-    /// Where to begin.
+    /// Where to start.
     package let place: String
     /// What to write there first.
     package let advice: String
+    /// The section of the lab's page that lists the steps.
+    package let page: String
 
     /// - Parameters:
-    ///   - part: the part, as the hand-out calls it, such as "Lab 2A".
+    ///   - part: the part, such as "Lab 2A".
     ///   - fact: what has not happened.
-    ///   - place: where to begin.
+    ///   - place: where to start.
     ///   - advice: what to write there first.
-    package init(part: String, fact: String, place: String, advice: String) {
+    ///   - file: a file of the module `<Lab>Grading`, which identifies the lab. Omit this argument.
+    package init(part: String, fact: String, place: String, advice: String, file: String = #fileID) {
         self.part = part
         self.fact = fact
         self.place = place
         self.advice = advice
+        page = "Sources/\(file.prefix { $0 != "/" }.dropLast("Grading".count))/HANDOUT.md#steps"
     }
 
-    /// The part that a note of a skeleton speaks of; nil for all other notes.
+    /// The part that a skeleton's note names, or nil for any other note.
     package static func part(of note: String) -> String? {
         let start = "begin here ("
         return note.hasPrefix(start) ? String(note.dropFirst(start.count).prefix(6)) : nil
     }
 
-    /// All of that, for the first report.
+    /// The full explanation, for the first report.
     package var sentence: String {
-        "\(fact.prefix(1).uppercased())\(fact.dropFirst()): \(place), \(advice) (HANDOUT.md, \(part))."
+        "\(fact.prefix(1).uppercased())\(fact.dropFirst()): \(place), \(advice). See \(page)."
     }
 }

@@ -1,9 +1,9 @@
 import Foundation
 
 extension Duration {
-    /// The seconds, as people read them in a report: at most one digit after the point.
+    /// The duration in seconds, formatted with at most one decimal place.
     public var inSeconds: String { (self / .seconds(1)).formatted(.number.precision(.fractionLength(0...1))) }
 
-    /// The whole milliseconds, as people read them.
+    /// The duration in milliseconds, rounded to an integer.
     public var inMilliseconds: String { "\(Int((self / .milliseconds(1)).rounded()))" }
 }

@@ -47,7 +47,7 @@ extension Faults: CustomStringConvertible {
         return [
             isUnreliable ? "unreliable network" : "reliable network",
             "messages take \(fastest == slowest ? "\(fastest)" : "\(fastest) to \(slowest)") ms",
-            clockDrift == 0 ? "true clocks" : "clocks within ±\(clockDrift * 100) %",
+            clockDrift == 0 ? "no clock drift" : "clock drift up to ±\(clockDrift * 100) %",
             applyPause.map { "a service that takes up to \(Int($0.milliseconds)) ms for an entry" },
             weather?.name,
         ].compactMap(\.self).joined(separator: ", ")

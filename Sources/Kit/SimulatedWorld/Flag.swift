@@ -1,17 +1,17 @@
-/// Whether something has happened. Tasks of a scenario share it; all of them run on the run's thread.
+/// A Boolean that the tasks of a scenario can share. It needs no lock, because a run has one thread.
 public final class Flag: @unchecked Sendable {
-    /// Whether it has.
+    /// Whether the flag is set.
     public var isSet = false
 
-    /// It has not.
+    /// Creates a flag that is not set.
     public init() {}
 }
 
-/// How often something has happened. Tasks of a scenario share it; all of them run on the run's thread.
+/// A counter that the tasks of a scenario can share. It needs no lock, because a run has one thread.
 public final class Counter: @unchecked Sendable {
-    /// How often it has.
+    /// The current count.
     public var count = 0
 
-    /// Never so far.
+    /// Creates a counter that starts at zero.
     public init() {}
 }

@@ -1,26 +1,26 @@
 import GradePolicy
 import Simulation
 
-/// Something that was wrong with a run: which rule was broken, by whom, where and when.
+/// A failure of a run: what went wrong, on which servers, and when.
 ///
 /// ```swift
 /// throw LabFailure(.twoLeaders, nodes: [0, 3], term: 4, message: "S0 and S3 both lead term 4. …")
 /// ```
 public struct LabFailure: Error, Sendable, Equatable {
-    /// Which rule was broken. Tools tell failures apart by it, so a name never changes its meaning.
+    /// The kind of a failure. Tools identify failures by kind, so the meaning of a name never changes.
     public struct Kind: RawRepresentable, Sendable, Hashable {
         /// The name in reports and in the results file, such as `twoLeaders`.
         public let rawValue: String
-        /// How much harm it does.
+        /// How serious the failure is.
         public let severity: Severity
 
-        /// A kind that counts as a failure of liveness.
-        /// - Parameter rawValue: the name; a hidden test may have kinds of its own.
+        /// Creates a kind with the severity `liveness`.
+        /// - Parameter rawValue: the name. A hidden test can define its own kinds.
         public init(rawValue: String) { self.init(rawValue: rawValue, severity: .liveness) }
 
         /// - Parameters:
-        ///   - rawValue: the name; a hidden test may have kinds of its own.
-        ///   - severity: how much harm it does. A safety violation caps the points of its lab.
+        ///   - rawValue: the name. A hidden test can define its own kinds.
+        ///   - severity: how serious the failure is. A safety violation caps the score of its lab.
         public init(rawValue: String, severity: Severity) {
             self.rawValue = rawValue
             self.severity = severity
@@ -33,47 +33,47 @@ public struct LabFailure: Error, Sendable, Equatable {
         public func hash(into hasher: inout Hasher) { hasher.combine(rawValue) }
     }
 
-    /// Which rule was broken.
+    /// The kind of the failure.
     public let kind: Kind
-    /// How much harm it does.
+    /// How serious the failure is.
     public var severity: Severity { kind.severity }
     /// The number of the requirement that was broken, if the check names one. Otherwise the rubric finds it.
     package var requirement: String?
-    /// The numbers of the servers involved.
+    /// The machine numbers of the servers involved.
     public package(set) var nodes: [Int]
-    /// The term in question, where there is one.
+    /// The term involved, if any.
     public let term: Int?
-    /// The log index in question, where there is one.
+    /// The log index involved, if any.
     public let index: Int?
-    /// When it was noticed, in seconds of virtual time; filled in by the run.
+    /// When the failure was detected, in seconds of virtual time. The run sets this value.
     public package(set) var virtualTime: Double = 0
     /// Whether it is a rule that holds at every step, whatever a test does; else the test expected something else.
     package var isOfRule = false
     /// When the last event happened that has to do with it; nil if that is when it was noticed.
     package var lastEvent: VirtualTime?
-    /// Since when it was wrong, if that was noticed much later: a wait that was in vain began, or a term that nobody
-    /// should have begun. Nil if it was noticed at once.
+    /// When the problem began, if it was detected much later: for example, the start of a wait that timed out. It is
+    /// nil if the problem was detected immediately.
     public package(set) var since: VirtualTime?
-    /// Where the lab's paper has the rule, for example "5.4.1"; nil if it has none.
+    /// The relevant section of the lab's paper, such as "5.4.1", if any.
     public let section: String?
-    /// What was wrong, in a tutor's words.
+    /// What happened. The report prints it under "Problem".
     public package(set) var message: String
-    /// What a tutor would ask next; nil if the message says all.
+    /// What the student should check, if anything. The report prints it under "Check".
     public package(set) var question: String?
-    /// A picture of it, line by line, for example a timeline.
+    /// The lines of a text diagram that illustrates the failure, such as a timeline.
     public let picture: [String]
 
     /// - Parameters:
-    ///   - kind: which rule was broken.
-    ///   - nodes: the numbers of the servers involved.
-    ///   - term: the term in question.
-    ///   - index: the log index in question.
-    ///   - since: since when it was wrong, if that was noticed much later. A failure that is thrown when
-    ///     `World.wait` has waited in vain for a second or more needn't say it.
-    ///   - section: where the lab's paper has the rule.
-    ///   - message: what was wrong, in a tutor's words.
-    ///   - question: what a tutor would ask next.
-    ///   - picture: lines that show it, as they are to be printed.
+    ///   - kind: the kind of the failure.
+    ///   - nodes: the machine numbers of the servers involved.
+    ///   - term: the term involved.
+    ///   - index: the log index involved.
+    ///   - since: when the problem began, if it was detected much later. You can omit it for a failure that is thrown
+    ///     right after a `World.wait` of a second or more has timed out.
+    ///   - section: the relevant section of the lab's paper.
+    ///   - message: what happened.
+    ///   - question: what the student should check.
+    ///   - picture: the lines of a text diagram, which are printed unchanged.
     public init(
         _ kind: Kind, nodes: [Int] = [], term: Int? = nil, index: Int? = nil, since: VirtualTime? = nil,
         section: String? = nil, message: String, question: String? = nil, picture: [String] = []

@@ -2,16 +2,16 @@ import LabKit
 import LabRPC
 import Wire
 
-/// Single messages of a run in the hands of a test: it picks them by sender, receiver, type and contents, and holds,
-/// releases, drops, delays or repeats them.
+/// Lets a test control individual messages. A rule selects messages by sender, receiver, type and contents, and holds,
+/// drops, delays, duplicates or counts them.
 ///
 /// ```swift
 /// let late = world.messages.hold(.requests(Accept.self, from: [0], to: [1]) { $0.ballot.number == 1 })
 /// …                                           // S0's Accept of ballot 1 does not reach S1
 /// late.release()                              // now it does
-/// late.end()                                  // the next goes its way
+/// late.end()                                  // later messages are not affected
 /// ```
-/// Of several rules that meet a message, the newest decides. A run without rules goes as if there were none of this.
+/// If several rules match a message, the newest rule decides. A run without rules is not affected.
 public final class MessageControl: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -23,28 +23,28 @@ public final class MessageControl: @unchecked Sendable {
         self.network = network
     }
 
-    /// Holds messages until the rule releases or loses them.
+    /// Holds matching messages until the rule releases or drops them.
     @discardableResult
     public func hold(_ match: MessageMatch) -> MessageRule { add(match, .held) }
 
-    /// Loses messages.
+    /// Drops matching messages.
     @discardableResult
     public func drop(_ match: MessageMatch) -> MessageRule { add(match, .lost) }
 
-    /// Makes messages take longer.
+    /// Delays matching messages by `duration`.
     @discardableResult
     public func delay(_ match: MessageMatch, by duration: Duration) -> MessageRule { add(match, .delayed(duration)) }
 
-    /// Lets each message arrive so many times more, each copy in a time of its own. A caller never notices a second
-    /// reply to one call.
+    /// Delivers `times` extra copies of each matching message, each with its own delay. A caller sees only the first
+    /// reply to a call.
     @discardableResult
     public func `repeat`(_ match: MessageMatch, times: Int) -> MessageRule { add(match, .repeated(times)) }
 
-    /// Only counts messages, which go their way.
+    /// Counts matching messages without affecting them.
     @discardableResult
     public func count(_ match: MessageMatch) -> MessageRule { add(match, nil) }
 
-    /// Ends all rules, and releases what they hold.
+    /// Ends all rules and releases the messages that they hold.
     public func endAll() {
         for rule in rules { rule.end() }
     }
@@ -78,7 +78,7 @@ package protocol MessageWatcher: AnyObject {
 }
 
 extension MessageControl: MessageInterceptor {
-    /// What the newest rule says that meets the message; each that meets it counts it.
+    /// Returns the decision of the newest rule that matches the message. Every matching rule counts the message.
     public func fate(of message: Message) -> MessageFate {
         for watcher in watchers { watcher.messageDidLeave(message) }
         rules.removeAll { $0.isOver }
@@ -87,7 +87,7 @@ extension MessageControl: MessageInterceptor {
         return fate ?? .delivered
     }
 
-    /// Tells who watches.
+    /// Notifies observers that a message has arrived.
     public func messageDidArrive(_ message: Message) {
         for watcher in watchers { watcher.messageDidArrive(message) }
     }

@@ -2,18 +2,18 @@ import LabKit
 import LabRPC
 import Wire
 
-/// Which messages a rule is about.
+/// Selects the messages that a rule applies to.
 public struct MessageMatch: Sendable {
     let isMet: @Sendable (Message) -> Bool
 
     func isMet(by message: Message) -> Bool { isMet(message) }
 
-    /// Requests of one type.
+    /// Matches requests of one type.
     /// - Parameters:
     ///   - type: the request.
-    ///   - senders: the numbers of the machines that send it; nil for all.
-    ///   - receivers: the numbers of the machines that it is for; nil for all.
-    ///   - condition: looks at the decoded request; by default all will do.
+    ///   - senders: the machine numbers of the senders, or nil for all.
+    ///   - receivers: the machine numbers of the receivers, or nil for all.
+    ///   - condition: tests the decoded request. By default, every request matches.
     public static func requests<R: RPC>(
         _ type: R.Type, from senders: Set<Int>? = nil, to receivers: Set<Int>? = nil,
         where condition: @escaping @Sendable (R) -> Bool = { _ in true }
@@ -24,28 +24,28 @@ public struct MessageMatch: Sendable {
         }
     }
 
-    /// Requests of any type, for tests that know whom a solution's messages are for, and not what they are.
+    /// Matches requests of any type. Use it when the solution defines its own message types.
     /// - Parameters:
-    ///   - senders: the numbers of the machines that send them.
-    ///   - receivers: the numbers of the machines that they are for.
+    ///   - senders: the machine numbers of the senders.
+    ///   - receivers: the machine numbers of the receivers.
     public static func requests(from senders: Set<Int>, to receivers: Set<Int>) -> MessageMatch {
         MessageMatch { !$0.isReply && $0.isBetween(senders, receivers) }
     }
 
-    /// Replies to requests of any type.
+    /// Matches replies to requests of any type.
     /// - Parameters:
-    ///   - senders: the numbers of the machines that answer.
-    ///   - receivers: the numbers of the machines that asked.
+    ///   - senders: the numbers of the machines that reply.
+    ///   - receivers: the numbers of the machines that sent the requests.
     public static func replies(from senders: Set<Int>, to receivers: Set<Int>) -> MessageMatch {
         MessageMatch { $0.isReply && $0.isBetween(senders, receivers) }
     }
 
-    /// Replies to requests of one type.
+    /// Matches replies to requests of one type.
     /// - Parameters:
     ///   - type: the request.
-    ///   - senders: the numbers of the machines that answer; nil for all.
-    ///   - receivers: the numbers of the machines that asked; nil for all.
-    ///   - condition: looks at the decoded request and its reply; by default all will do.
+    ///   - senders: the numbers of the machines that reply, or nil for all.
+    ///   - receivers: the numbers of the machines that sent the requests, or nil for all.
+    ///   - condition: tests the decoded request and its reply. By default, every reply matches.
     public static func replies<R: RPC>(
         to type: R.Type, from senders: Set<Int>? = nil, to receivers: Set<Int>? = nil,
         where condition: @escaping @Sendable (R, R.Reply) -> Bool = { _, _ in true }

@@ -1,6 +1,6 @@
 import LabRPC
 
-/// What is done with the messages that a test has picked, until `end()`.
+/// A rule that applies to matching messages until `end()` is called.
 public final class MessageRule: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -9,9 +9,9 @@ public final class MessageRule: @unchecked Sendable {
     private(set) var isOver = false
     private var held: [Message] = []
 
-    /// How many messages it has met.
+    /// The number of messages that have matched.
     public private(set) var count = 0
-    /// How many of them it holds now.
+    /// The number of messages that the rule currently holds.
     public var heldCount: Int { held.count }
 
     /// - Parameters:
@@ -31,14 +31,14 @@ public final class MessageRule: @unchecked Sendable {
         if own == .held { held.append(message) }
     }
 
-    /// Lets held messages arrive now, in the order in which they were sent.
-    /// - Parameter most: how many; all by default.
+    /// Delivers held messages now, in the order in which they were sent.
+    /// - Parameter most: the maximum number of messages. The default is all of them.
     public func release(_ most: Int = .max) {
         take(most) { $0.release() }
     }
 
-    /// Loses held messages, in the order in which they were sent.
-    /// - Parameter most: how many; all by default.
+    /// Drops held messages, in the order in which they were sent.
+    /// - Parameter most: the maximum number of messages. The default is all of them.
     public func lose(_ most: Int = .max) {
         take(most) { $0.lose() }
     }
@@ -50,7 +50,7 @@ public final class MessageRule: @unchecked Sendable {
         return held
     }
 
-    /// Lets further messages go their way, and releases those that are held.
+    /// Ends the rule and releases the messages that it holds.
     public func end() {
         isOver = true
         release()

@@ -1,7 +1,7 @@
 import Simulation
 
-/// Crashes servers at the moments that hurt most: right after a reply has left, or a leader has committed, or between
-/// two saves. They restart from their disks soon after.
+/// Crashes servers at critical moments: right after a reply, right after a commit, or between two saves. Each server
+/// restarts from its disk shortly afterwards.
 ///
 /// ```swift
 /// cluster.conditions.repliesOutliveServers = true
@@ -10,12 +10,12 @@ import Simulation
 public final class Nemesis: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// The probability that a server crashes right after a reply has left it.
+    /// The probability that a server crashes right after it sends a reply.
     public var crashAfterReply = 0.0
-    /// The probability that a leader crashes right after it has committed something.
+    /// The probability that a leader crashes right after it commits an entry.
     public var crashAfterCommit = 0.0
-    /// The probability that a server loses its power right after a save: nothing that it does later in the same step
-    /// leaves the machine, no message and no save.
+    /// The probability that a server loses power right after a save. Later messages and saves of the same step are
+    /// lost.
     public var crashAfterSave = 0.0
     /// The longest time that a server stays down.
     public var longestOutage = Duration.milliseconds(100)

@@ -2,10 +2,9 @@ import LabRPC
 import RunRecord
 import Simulation
 
-/// Writes down a whole run: it hears every event of the trace, and is told what changes in servers and what clients
-/// ask.
+/// Records a whole run: every trace event, every change of a server's state, and every client operation.
 ///
-/// It looks and listens, and changes nothing: a run goes the same way with it and without it.
+/// Recording does not affect the run.
 public final class Recorder: TraceListener, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -133,7 +132,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     // MARK: - Events
 
-    /// Writes an event down.
+    /// Records an event.
     public func traceDidRecord(_ event: TraceEvent) {
         if let message = event.message { return tell(message, event) }
         let machine = name(event.subject)

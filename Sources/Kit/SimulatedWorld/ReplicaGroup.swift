@@ -3,7 +3,7 @@ import LabRPC
 import Simulation
 import Wire
 
-/// The servers that replicate one thing: which of them run, and their disks.
+/// A group of replicated servers. It starts and crashes them, and keeps their disks.
 ///
 /// ```swift
 /// let group = ReplicaGroup(names: ["S0", "S1", "S2"], world: world, life: { $0 }) { node, peers, me, _ in
@@ -12,7 +12,7 @@ import Wire
 /// group.startAll()
 /// group.crash(0)
 /// ```
-/// What the servers do is seen by observers, and no rule is built in.
+/// The group checks no invariants itself. Observers do that.
 public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -25,9 +25,9 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     /// How a server is created on its node.
     package typealias Maker = (Node, [Peer], _ me: Int, SimulatedPlatform) -> Replica
 
-    /// The servers' names, as people read them.
+    /// The names of the servers, as reports show them.
     public let names: [String]
-    /// The numbers of the servers' machines, one after the other.
+    /// The machine numbers of the servers, which are consecutive.
     public let numbers: [Int]
     package let disks: [SimulatedDisk]
     package let world: World
@@ -62,7 +62,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         world.directory.add(machines, of: numbers)
     }
 
-    /// How many servers it has, running or not.
+    /// The number of servers, including those that are down.
     public var size: Int { numbers.count }
 
     /// Lets somebody see when servers start and crash from now on. Who came first is told first.
@@ -73,7 +73,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     // MARK: - Lives
 
-    /// Starts a server from its disk, if it isn't running.
+    /// Starts a server from its disk, unless it is already running.
     public func start(_ server: Int) {
         guard running[server] == nil else { return }
         for observer in machines.lifeObservers { observer.serverWillStart(server) }
@@ -106,7 +106,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         return try look(create(server, on: platform), platform)
     }
 
-    /// Crashes a server: what it was doing stops, what it had saved stays. Does nothing if it isn't running.
+    /// Crashes a server, if it is running. Its tasks stop, and its disk is kept.
     public func crash(_ server: Int) {
         guard let victim = running[server] else { return }
         running[server] = nil
@@ -121,7 +121,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         world.after(outage) { [weak self] in self?.start(server) }
     }
 
-    /// Gives a server a new disk, with which it starts as if it had never lived. Crashes it before, if it runs.
+    /// Gives a server an empty disk. If the server is running, it is crashed first.
     public func replaceDisk(of server: Int) {
         crash(server)
         disks[server].replace()
@@ -147,21 +147,20 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         for server in 0..<size { crash(server) }
     }
 
-    /// Whether a server runs.
+    /// Whether a server is running.
     public func isRunning(_ server: Int) -> Bool { machines.running[server] != nil }
 
-    /// The servers that run.
+    /// The indexes of the running servers.
     public var runningServers: [Int] { (0..<size).filter { isRunning($0) } }
 
     // MARK: - Time
 
-    /// Lets a server stand still for a while, in the middle of whatever it does: none of its code runs, its clock does,
-    /// and what is sent to it is there when it goes on. Collecting garbage does that to servers, and moving them to
-    /// another host.
+    /// Pauses a server, as a long garbage collection would. None of its code runs, but its clock advances. Messages
+    /// that arrive during the pause are handled when the server resumes.
     public func pause(_ server: Int, for duration: Duration) { world.pause(numbers[server], for: duration) }
 
-    /// Makes a server's clock run at another rate from now on, also after a restart, until the scenario is over.
-    /// - Parameter rate: 1 is true time, 1.01 gains 1 %.
+    /// Changes the rate of a server's clock. The rate also applies after a restart, until the scenario ends.
+    /// - Parameter rate: 1 is accurate, and 1.01 is 1 % fast.
     public func setClockRate(_ rate: Double, of server: Int) { world.setClockRate(rate, of: numbers[server]) }
 }
 
@@ -171,7 +170,7 @@ extension ReplicaGroup where Replica: LabActor {
         self.init(names: names, world: world, life: { $0 }, make: make)
     }
 
-    /// Looks at a server between two of its steps; nil if it isn't running.
+    /// Inspects a server between two of its steps. Returns nil if the server is down.
     public func look<Value: Sendable>(at server: Int, _ body: (isolated Replica) -> Value) -> Value? {
         running[server].map { world.visit($0.replica, on: $0.platform, body) }
     }

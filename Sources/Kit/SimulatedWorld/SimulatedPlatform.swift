@@ -97,8 +97,8 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         log("no handler for \(method)")
         world.hint(
             """
-            a server was sent \(method) and has no handler for it, so the caller hears nothing: call \
-            node.serve(\(method).self) { … } at the beginning of run().
+            a server received \(method) but has no handler for it, so the caller gets no reply. Call \
+            node.serve(\(method).self) { … } at the start of run().
             """)
     }
 

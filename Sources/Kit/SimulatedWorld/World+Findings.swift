@@ -22,7 +22,7 @@ package struct Findings {
 package struct ScenarioEnded: Error {}
 
 extension World {
-    /// Ends the run: a rule is broken that holds at every step, whatever a test does.
+    /// Ends the run because an invariant was violated.
     public func fail(_ failure: LabFailure) {
         var failure = failure
         failure.isOfRule = true

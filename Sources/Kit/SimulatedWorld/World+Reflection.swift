@@ -1,4 +1,4 @@
 extension World: CustomReflectable {
-    /// Shows nothing: lab code that came by a world would find the seed in it, and every server's disk.
+    /// An empty mirror, so that lab code cannot reach the seed or the servers' disks through reflection.
     public var customMirror: Mirror { Mirror(self, children: []) }
 }

@@ -1,9 +1,9 @@
 import LabRPC
 
 extension World {
-    /// What was sent since a moment, in words: "Of the calls 412 were AppendEntries and 12 RequestVote; S1 made 300, S0
+    /// Summarizes recent traffic, for example "The RPCs were 412 AppendEntries, 12 RequestVote; S1 sent 300, S0 sent
     /// 124."
-    /// - Parameter before: the traffic at that moment.
+    /// - Parameter before: the traffic counters at the start of the period.
     public func traffic(since before: Traffic) -> String {
         let traffic = network.traffic
         var methods: [String: Int] = [:]
@@ -19,7 +19,7 @@ extension World {
         guard !methods.isEmpty else { return "" }
         let kinds = methods.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
         let senders = callers.filter { $0.count > 0 }.sorted { ($1.count, $0.name) < ($0.count, $1.name) }
-        return "Of the calls \(kinds.map { "\($0.value) were \($0.key)" }.joined(separator: ", ")); "
-            + "\(senders.prefix(5).map { "\($0.name) made \($0.count)" }.joined(separator: ", "))."
+        return "The RPCs were \(kinds.map { "\($0.value) \($0.key)" }.joined(separator: ", ")); "
+            + "\(senders.prefix(5).map { "\($0.name) sent \($0.count)" }.joined(separator: ", "))."
     }
 }

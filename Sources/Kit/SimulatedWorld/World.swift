@@ -2,23 +2,22 @@ import LabKit
 import LabRPC
 import Simulation
 
-/// Everything of one run that is not the lab's: the simulation, the network, the machine the test runs on, and the
-/// servers' disks.
+/// The environment of one run: the simulator, the network, the test's own machine, and the servers' disks.
 public final class World: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// The seed from which the run follows.
+    /// The seed that determines every random choice in the run.
     public let seed: UInt64
     /// What the seed chose for this run.
     package internal(set) var faults: Faults
     package let simulator: Simulator
     /// The network between the servers.
     public let network: Network
-    /// Single messages, for a test that picks them.
+    /// The rules for individual messages.
     public let messages: MessageControl
-    /// The test's own randomness.
+    /// The test's own random number generator.
     public var random: ChoiceStream
-    /// Crashes servers at the worst moments, if a scenario wants it.
+    /// Crashes servers at critical moments. It is off by default.
     public let nemesis: Nemesis
 
     /// What else was odd and may explain a failure, in the order in which it was noticed.
@@ -140,10 +139,10 @@ public final class World: @unchecked Sendable {
 
     // MARK: - Randomness
 
-    /// A number from 0 up to, but not including, `bound`, from the test's own sequence.
+    /// Returns a random number in `0..<bound` from the test's own generator.
     public func random(below bound: Int) -> Int { Int(random.next(below: UInt64(bound))) }
 
-    /// A random word of so many letters and digits.
+    /// Returns a random string of `length` letters and digits.
     public func randomWord(length: Int) -> String {
         let letters = Array("abcdefghijklmnopqrstuvwxyz0123456789".utf8)
         let bytes = (0..<length).map { _ in letters[random(below: letters.count)] }
@@ -152,10 +151,10 @@ public final class World: @unchecked Sendable {
 
     // MARK: - Time
 
-    /// The virtual time, which begins with the run.
+    /// The virtual time since the start of the run.
     public var now: VirtualTime { simulator.now }
 
-    /// Lets virtual time pass.
+    /// Suspends the scenario for a duration of virtual time.
     public func sleep(for duration: Duration) async throws {
         try await pause(for: shortened(duration))
     }
@@ -164,12 +163,12 @@ public final class World: @unchecked Sendable {
         try await tester.sleep(until: tester.localTime + duration)
     }
 
-    /// Waits until something is so, looking often.
+    /// Polls a condition until it holds or the time limit expires.
     /// - Parameters:
     ///   - limit: the longest time to wait.
-    ///   - pause: the time between two looks.
-    ///   - isSo: looks.
-    /// - Returns: whether it was so in time.
+    ///   - pause: the time between two polls.
+    ///   - isSo: the condition.
+    /// - Returns: whether the condition held within the limit.
     @discardableResult
     public func wait(
         within limit: Duration, lookingEvery pause: Duration = .milliseconds(20), until isSo: () throws -> Bool
@@ -183,8 +182,8 @@ public final class World: @unchecked Sendable {
         return false
     }
 
-    /// Whether something ends in time; if not, it is cancelled.
-    /// - Throws: what it throws.
+    /// Runs `body` and returns whether it finished within the limit. If it did not, it is cancelled.
+    /// - Throws: any error that `body` throws.
     public func ends(within limit: Duration, _ body: @escaping @Sendable () async throws -> Void) async throws -> Bool {
         let hasEnded = Flag()
         let work = Task {
@@ -222,7 +221,7 @@ public final class World: @unchecked Sendable {
     /// Whether the test leaves out what it would do now.
     package func leavesOut(_ thing: String) -> Bool { omission(of: thing, atMost: 1) == 1 }
 
-    /// Lets something happen later, while the test goes on; it is forgotten if the test ends before.
+    /// Schedules `body` to run after a delay while the scenario continues. It does not run if the test ends first.
     public func after(_ duration: Duration, _ body: @escaping @Sendable () -> Void) {
         tester.spawn {
             guard (try? await self.pause(for: duration)) != nil else { return }
@@ -252,7 +251,7 @@ public final class World: @unchecked Sendable {
 
     // MARK: - Network
 
-    /// How long every message takes from now on, whatever the seed chose.
+    /// Sets the latency of all later messages, overriding the latency that the seed chose.
     public func setLatency(_ range: ClosedRange<Duration>) {
         faults.latency = range
         network.conditions.latency = faults.reliable.latency
@@ -324,8 +323,8 @@ public final class World: @unchecked Sendable {
             LabFailure(
                 .runThrew, nodes: [platform.machine.number],
                 message: """
-                    \(platform.name)'s run() threw an error: \(error). Only the CancellationError of a crash may leave \
-                    run(); deal with any other where it happens.
+                    \(platform.name)'s run() threw an error: \(error). run() may throw only the CancellationError that \
+                    a crash causes. Catch other errors where they occur.
                     """))
     }
 

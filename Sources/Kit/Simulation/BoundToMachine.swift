@@ -1,21 +1,20 @@
-/// Something that lives and dies with a machine: a task it runs, a sleep or a call one of its tasks waits for.
+/// Something that ends when its machine crashes, such as a task, a sleep or a pending call.
 ///
-/// A machine keeps what is bound to it in a doubly linked list in order of arrival, so that joining and leaving cost
-/// the same however many there are, and a crash always ends them in the same order.
+/// A machine keeps these items in a doubly linked list, in the order in which they were bound. Binding and releasing
+/// take constant time, and a crash always ends the items in the same order.
 open class BoundToMachine {
     // Unowned: the one before holds this one, and takes itself out before it goes.
     fileprivate unowned(unsafe) var previous: BoundToMachine?
     fileprivate var next: BoundToMachine?
     fileprivate var isListed = false
 
-    /// Bound to no machine yet; `Machine.bind` does that.
+    /// Creates an unbound item. `Machine.bind` binds it.
     public init() {}
 
-    /// Called once if the machine crashes while this is bound to it. Whoever waits must be released here.
+    /// Called once if the machine crashes while the item is bound. An override must resume any task that is waiting.
     open func machineDidCrash() {}
 
-    /// Called when the machine's clock runs at another rate from now on: whoever waits for what it shows must look
-    /// again when that will be.
+    /// Called when the rate of the machine's clock changes. An item that waits for a deadline must reschedule it.
     open func clockDidChange() {}
 }
 

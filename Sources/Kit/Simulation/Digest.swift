@@ -1,10 +1,10 @@
-/// A running fingerprint of everything that happens in a run. Two runs with equal digests did the same things in the
-/// same order. It finds accidents, it does not resist attacks.
+/// A running hash of everything that happens in a run. Two runs with equal digests did the same things in the same
+/// order. The hash detects accidental differences and is not cryptographic.
 public struct Digest: Hashable, Sendable {
-    /// The fingerprint so far.
+    /// The current hash.
     public private(set) var value: UInt64 = 0xcbf2_9ce4_8422_2325
 
-    /// The fingerprint of nothing.
+    /// Creates the digest of an empty run.
     public init() {}
 
     /// Adds one number.
@@ -14,12 +14,12 @@ public struct Digest: Hashable, Sendable {
         value = product.low ^ product.high &+ 0x9e37_79b9_7f4a_7c15
     }
 
-    /// Adds bytes, with their number.
+    /// Adds bytes and their count.
     public mutating func mix(_ bytes: [UInt8]) {
         bytes.withUnsafeBytes { mix($0) }
     }
 
-    /// Adds a text's UTF-8 bytes.
+    /// Adds the UTF-8 bytes of a string.
     public mutating func mix(_ text: String) {
         var text = text
         text.withUTF8 { mix(UnsafeRawBufferPointer($0)) }

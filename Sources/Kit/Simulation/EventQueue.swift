@@ -1,15 +1,15 @@
 /// Something that happens at a point in virtual time: a timer that fires, a message that arrives.
 public protocol Event: AnyObject {
-    /// The machine on whose behalf it happens; nil for the simulation's own.
+    /// The machine that the event belongs to, or nil for an event of the simulator itself.
     var machine: Machine? { get }
-    /// Whether it is the end of a sleep.
+    /// Whether the event ends a sleep.
     var isTimer: Bool { get }
     /// Called once, at the event's time.
     func happen()
 }
 
 extension Event {
-    /// Most are not.
+    /// By default, an event is not a timer.
     public var isTimer: Bool { false }
 }
 

@@ -1,14 +1,14 @@
-/// How much a run may do. The limits only ever end runs that went astray.
+/// The limits that stop a run which would otherwise not end.
 public struct Limits: Sendable {
-    /// Jobs at one virtual instant.
+    /// The maximum number of jobs at one virtual instant.
     public var stepsAtOneInstant = 100_000
-    /// Jobs in the whole run.
+    /// The maximum number of jobs in the whole run.
     public var steps = 10_000_000
-    /// Jobs that a machine's tasks may take after its crash to end themselves; what goes on is parked for good.
+    /// The number of jobs in which a crashed machine's tasks can finish. Any task that remains is never resumed.
     public var stepsAfterCrash = 10_000
-    /// Virtual time at which the run must be over.
+    /// The virtual time by which the run must end.
     public var time = VirtualTime(nanoseconds: 3_600_000_000_000)
 
-    /// Limits that no sensible run reaches; change what you need.
+    /// Creates limits that a correct run does not reach.
     public init() {}
 }

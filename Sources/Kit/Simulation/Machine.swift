@@ -1,6 +1,6 @@
-/// One boot of one simulated machine: the executor its code runs on, its clock, and all that ends when it crashes.
+/// One incarnation of a simulated machine: its executor, its clock, and everything that ends when it crashes.
 ///
-/// A machine that restarts is a new `Machine` with the same number; what survives a crash is kept elsewhere.
+/// A restart creates a new `Machine` with the same number. State that survives a crash is stored elsewhere.
 ///
 /// ```swift
 /// let machine = simulator.boot(number: 0, name: "S0")
@@ -10,14 +10,14 @@
 public final class Machine: @unchecked Sendable {
     // @unchecked: a run has one thread. Work from any other is turned away by the executor.
 
-    /// The number by which traces and other machines know it; the same after a restart.
+    /// The number that identifies the machine in traces and on the network. A restart does not change it.
     public let number: Int
-    /// The name people read, for example `S2`.
+    /// The name that reports use, such as `S2`.
     public let name: String
-    /// How fast its clock runs: 1 is true time, 1.01 gains 1 %.
+    /// The rate of the machine's clock: 1 is accurate, and 1.01 is 1 % fast.
     public private(set) var clockRate: Double
 
-    /// The simulation it belongs to; nil once the run is over.
+    /// The machine's simulator, or nil once the run has ended.
     public internal(set) var simulator: Simulator?
     /// False after a crash.
     public private(set) var isRunning = true
@@ -72,14 +72,13 @@ public final class Machine: @unchecked Sendable {
 
     // MARK: - Tasks
 
-    /// The executor that actors of this machine run on; valid as long as the machine.
+    /// The executor that the machine's actors run on. It is valid for as long as the machine exists.
     public var unownedExecutor: UnownedSerialExecutor { actorExecutor.asUnownedSerialExecutor() }
 
-    /// Starts a task that ends with the machine: a crash cancels it. Its children and whatever it calls stay on
-    /// this machine.
+    /// Starts a task that is cancelled when the machine crashes. Its child tasks also run on this machine.
     /// - Parameters:
-    ///   - actor: an actor of this machine to start on, which saves the way there and back; nil for none.
-    ///   - body: what to do.
+    ///   - actor: the actor to start on, if any. Passing it saves two executor hops.
+    ///   - body: the task's code.
     public func spawn(on actor: (any Actor)? = nil, _ body: @escaping @Sendable () async -> Void) {
         guard isRunning else { return }
         let root = RootTask()
@@ -106,26 +105,27 @@ public final class Machine: @unchecked Sendable {
         }
     }
 
-    /// Binds something to this machine's life.
-    /// - Returns: false if the machine has crashed already; then it isn't bound and `machineDidCrash` won't come.
+    /// Binds an item to this machine, so that a crash notifies it.
+    /// - Returns: false if the machine has already crashed. The item is then not bound, and `machineDidCrash` is not
+    ///   called.
     public func bind(_ item: BoundToMachine) -> Bool {
         guard isRunning else { return false }
         bound.append(item)
         return true
     }
 
-    /// Releases something that is over; harmless if it is not bound.
+    /// Unbinds an item. It does nothing if the item is not bound.
     public func release(_ item: BoundToMachine) {
         bound.remove(item)
     }
 
-    /// Whether the caller is on the run's thread. If not, the run is told to fail, and the caller must do nothing.
+    /// Whether the caller is on the run's thread. If it is not, the run fails, and the caller must do nothing.
     public func isOnRunThread() -> Bool { actorExecutor.isOnRunThread() }
 
     // MARK: - Crash
 
-    /// Pulls the plug: from now on nothing this machine does has an effect, its tasks are cancelled, its sleeps throw
-    /// `CancellationError`, and whatever its tasks wait for is released so that they end and free their memory.
+    /// Crashes the machine. Nothing that it does afterwards has an effect. Its tasks are cancelled, its sleeps throw
+    /// `CancellationError`, and its waiting tasks are resumed so that they can end and free their memory.
     public func crash() {
         guard isRunning else { return }
         isRunning = false
@@ -136,14 +136,14 @@ public final class Machine: @unchecked Sendable {
         }
     }
 
-    /// Lets a task of this machine go on, by resuming its continuation in `body`.
-    /// - Parameter isActorWaiting: whether code isolated to one of its actors waits.
+    /// Resumes a task of this machine. `body` must resume the task's continuation.
+    /// - Parameter isActorWaiting: whether the waiting code is isolated to one of the machine's actors.
     public func resume(isActorWaiting: Bool, _ body: () -> Void) {
         guard let simulator else { return body() }
         simulator.resume(on: self, isActorWaiting: isActorWaiting, body)
     }
 
-    /// Runs `body` as if this machine did it: the jobs that it makes ready belong to this machine.
+    /// Runs `body` on behalf of this machine. Any jobs that it enqueues belong to this machine.
     public func perform<Value>(_ body: () throws -> Value) rethrows -> Value {
         guard let simulator else { return try body() }
         return try simulator.perform(as: self, body)
@@ -151,7 +151,7 @@ public final class Machine: @unchecked Sendable {
 
     // MARK: - Time
 
-    /// What this machine's clock shows.
+    /// The current time on this machine's clock.
     public var localTime: VirtualTime {
         localTime(at: simulator?.now ?? .zero)
     }
@@ -162,16 +162,16 @@ public final class Machine: @unchecked Sendable {
         return clockChange.local.advanced(byNanoseconds: UInt64(passed))
     }
 
-    /// Makes its clock run at another rate from now on. A sleep ends when the clock shows its deadline; the time-out of
-    /// a call that has begun stays as it is.
-    /// - Parameter rate: 1 is true time; above 0.
+    /// Changes the rate of the machine's clock. A sleep still ends when the clock reaches its deadline. The timeouts of
+    /// pending calls do not change.
+    /// - Parameter rate: a positive number, where 1 is accurate.
     public func setClockRate(_ rate: Double) {
         clockChange = (simulator?.now ?? .zero, localTime)
         (clockRate, isClockTrue) = (rate, false)
         bound.forEach { $0.clockDidChange() }
     }
 
-    /// The true time at which this machine's clock shows `local`.
+    /// Returns the simulator's time at which this machine's clock shows `local`.
     public func trueTime(ofLocal local: VirtualTime) -> VirtualTime {
         if isClockTrue { return local }
         guard local > clockChange.local else { return clockChange.time }
@@ -183,11 +183,10 @@ public final class Machine: @unchecked Sendable {
         return time
     }
 
-    /// Suspends the task until this machine's clock shows `deadline`; lets others run even if that is past.
+    /// Suspends the task until this machine's clock reaches `deadline`. It yields even if the deadline has passed.
     /// - Parameters:
-    ///   - deadline: when to go on.
-    ///   - isolation: the caller's actor. Taking it here keeps the closures below on that actor; otherwise each would
-    ///     hop off it and back, at the cost of a job a time.
+    ///   - deadline: when to resume.
+    ///   - isolation: the caller's actor. Staying on it avoids executor hops, each of which costs a job.
     /// - Throws: `CancellationError` when the task is cancelled or the machine crashes.
     public func sleep(until deadline: VirtualTime, isolation: isolated (any Actor)? = #isolation) async throws {
         guard isOnRunThread() else { throw CancellationError() }
@@ -210,16 +209,15 @@ public final class Machine: @unchecked Sendable {
 
     // MARK: - Pauses
 
-    /// Lets it stand still, in the middle of whatever it does, as a machine does whose memory is being cleaned up or
-    /// that is moved to another host. None of its code runs; its clock does, and what is sent to it meanwhile is there
-    /// when it goes on.
+    /// Pauses the machine, as a long garbage collection would. None of its code runs, but its clock advances. Messages
+    /// that arrive during the pause are handled when the machine resumes.
     public func pause(for duration: Duration) {
         guard isRunning, let simulator else { return }
         pauseEnd = max(pauseEnd ?? .zero, simulator.now + duration)
         simulator.schedule(PauseEnd(of: self), at: simulator.now + duration)
     }
 
-    /// Ends a pause, if there is one.
+    /// Resumes the machine if it is paused.
     public func goOn() {
         guard pauseEnd != nil else { return }
         pauseEnd = nil

@@ -1,5 +1,5 @@
-/// A small, fast generator whose whole future follows from its seed: SplitMix64 (Steele, Lea and Flood, "Fast
-/// Splittable Pseudorandom Number Generators", 2014).
+/// A small, fast, deterministic random number generator: SplitMix64 (Steele, Lea and Flood, "Fast Splittable
+/// Pseudorandom Number Generators", 2014).
 ///
 /// ```swift
 /// var generator = SeededGenerator(seed: 0x2a)
@@ -14,11 +14,11 @@ public struct SeededGenerator: RandomNumberGenerator, Sendable {
         state = seed
     }
 
-    /// A generator for one purpose of a run. Each purpose draws from a stream of its own, so that, say, one more
-    /// random message delay does not shift every election time-out.
+    /// Creates a generator for one purpose in a run. Each purpose has its own stream, so that an extra message delay,
+    /// for example, does not change every later election timeout.
     /// - Parameters:
     ///   - seed: the run's seed.
-    ///   - purpose: any text that names the stream.
+    ///   - purpose: the name of the stream. Each name has its own sequence.
     public init(seed: UInt64, purpose: String) {
         var digest = Digest()
         digest.mix(seed)
@@ -26,7 +26,7 @@ public struct SeededGenerator: RandomNumberGenerator, Sendable {
         state = digest.value
     }
 
-    /// The next number, evenly distributed over all 64-bit numbers.
+    /// Returns a uniformly distributed 64-bit number.
     @inlinable
     public mutating func next() -> UInt64 {
         state &+= 0x9e37_79b9_7f4a_7c15
@@ -36,7 +36,7 @@ public struct SeededGenerator: RandomNumberGenerator, Sendable {
         return mixed ^ (mixed >> 31)
     }
 
-    /// A number from 0 up to, but not including, `bound`; 0 if `bound` is 0.
+    /// Returns a number in `0..<bound`, or 0 if `bound` is 0.
     @inlinable
     public mutating func next(below bound: UInt64) -> UInt64 {
         next().multipliedFullWidth(by: bound).high
@@ -50,12 +50,12 @@ public struct SeededGenerator: RandomNumberGenerator, Sendable {
         return Double(next() >> 11) * 0x1p-53 < probability
     }
 
-    /// A duration drawn evenly from the range, in steps of a nanosecond.
+    /// Returns a duration drawn uniformly from the range, with nanosecond resolution.
     public mutating func duration(in range: ClosedRange<Duration>) -> Duration {
         .nanoseconds(Int64(clamping: nanoseconds(in: range)))
     }
 
-    /// A duration drawn evenly from the range, in nanoseconds; `Duration`'s own arithmetic takes longer.
+    /// Returns a duration drawn uniformly from the range, in nanoseconds. This avoids `Duration`'s slower arithmetic.
     public mutating func nanoseconds(in range: ClosedRange<Duration>) -> UInt64 {
         let low = range.lowerBound.wholeNanoseconds
         let width = range.upperBound.wholeNanoseconds - low

@@ -1,16 +1,16 @@
-/// Why a run could not go on: something the simulation does not allow, or a limit it ran into.
+/// The reason why the simulator stopped a run: the code did something that is not allowed, or it reached a limit.
 public struct SimulationFailure: Error, Equatable, Sendable {
-    /// The ways in which a run can go astray.
+    /// The kinds of simulation failure.
     public enum Kind: String, Sendable {
-        /// Code ran on and on at one instant without ever sleeping.
+        /// Code kept running at one virtual instant without sleeping.
         case livelock
-        /// The run took more steps than any sensible run does.
+        /// The run exceeded its limit on steps.
         case tooManySteps
-        /// The run was not over within its virtual time.
+        /// The run exceeded its limit on virtual time.
         case timeLimit
-        /// Nothing is left to run and nothing will ever happen.
+        /// The run deadlocked: no job is ready and no event is scheduled.
         case asleep
-        /// Work arrived from a real thread.
+        /// Work arrived from another thread.
         case foreignThread
         /// Code slept on a real clock.
         case realSleep
@@ -22,11 +22,11 @@ public struct SimulationFailure: Error, Equatable, Sendable {
 
     /// What went wrong.
     public let kind: Kind
-    /// The number of the machine that caused it, where one did.
+    /// The number of the machine that caused the failure, if any.
     public let machine: Int?
     /// When it happened.
     public let time: VirtualTime
-    /// One sentence for people: what was wrong, where, what to do.
+    /// A description of the problem and how to fix it.
     public let message: String
 }
 
@@ -36,36 +36,36 @@ extension SimulationFailure.Kind {
         switch self {
         case .livelock:
             """
-            \(machine) ran \(limits.stepsAtOneInstant) steps at \(time) without sleeping once: look for a loop that \
+            \(machine) ran \(limits.stepsAtOneInstant) steps at \(time) without sleeping once. Check for a loop that \
             yields or retries without 'try await node.clock.sleep(for:)'.
             """
         case .tooManySteps:
             """
-            the run took \(limits.steps) steps by \(time) and was stopped; \(machine) was busiest last: look for \
-            messages or timers that multiply.
+            the run took \(limits.steps) steps by \(time) and was stopped. \(machine) was the busiest machine at the \
+            end. Check for messages or timers that multiply.
             """
         case .timeLimit:
-            "the test was not over after \(limits.time.nanoseconds / 1_000_000_000) seconds of virtual time."
+            "the test did not finish within \(limits.time.nanoseconds / 1_000_000_000) seconds of virtual time."
         case .asleep:
             """
-            everything is asleep for ever at \(time): no timer is set, no message is under way, and the test still \
-            waits. Look for a continuation that is never resumed, a stream that never ends, or code on the main actor, \
-            which belongs to no node.
+            the run deadlocked at \(time): the test is still waiting, but no timer is set and no message is in \
+            transit. Check for a continuation that is never resumed, a stream that never ends, or code on the main \
+            actor, which belongs to no node.
             """
         case .foreignThread:
             """
-            work for \(machine) arrived from another thread at about \(time): lab code must not use DispatchQueue, \
-            Thread, real timers or real I/O, because no seed can repeat them. Use Task and node.clock instead.
+            work for \(machine) arrived from another thread at about \(time). Lab code must not use DispatchQueue, \
+            Thread, real timers or real I/O, because a seed cannot replay them. Use Task and node.clock instead.
             """
         case .realSleep:
             """
-            \(machine) slept on a real clock at \(time) (Task.sleep or ContinuousClock): sleep in virtual time, with \
-            'try await node.clock.sleep(for:)'.
+            \(machine) slept on a real clock at \(time) (Task.sleep or ContinuousClock). Sleep in virtual time \
+            instead, with 'try await node.clock.sleep(for:)'.
             """
         case .nestedRun:
-            "a simulation is running already: one process runs one simulation at a time."
+            "a simulation is already running. A process can run only one simulation at a time."
         case .noHook:
-            "this Swift runtime has no swift_task_enqueueGlobal_hook, so runs could not be deterministic."
+            "this Swift runtime has no swift_task_enqueueGlobal_hook, so runs cannot be deterministic."
         }
     }
 }

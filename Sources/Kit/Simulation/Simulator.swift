@@ -1,7 +1,7 @@
-/// A deterministic simulation in virtual time.
+/// A deterministic simulator with virtual time.
 ///
-/// One thread runs everything. Jobs that are ready wait in a list from which a seeded generator draws the next; when
-/// none is ready, the clock jumps to the next event. A run is a pure function of the seed and of the code it runs.
+/// Everything runs on one thread. A seeded generator picks the next job from those that are ready. When no job is
+/// ready, the clock jumps to the next event. A run is a pure function of the seed and the code.
 ///
 /// ```swift
 /// let simulator = Simulator(seed: 0x2a)
@@ -13,15 +13,15 @@
 public final class Simulator: @unchecked Sendable {
     // @unchecked: a run has one thread, see RunThread.
 
-    /// The seed from which everything random in the run follows.
+    /// The seed that determines every random choice in the run.
     public let seed: UInt64
-    /// Who knows better than the seed what to choose; nil in an ordinary run.
+    /// Overrides the seed's choices. It is nil in an ordinary run.
     public let choices: ChoiceBook?
-    /// How much the run may do before it is stopped.
+    /// The limits at which the run is stopped.
     public let limits: Limits
-    /// What happened.
+    /// The events of the run.
     public let trace: Trace
-    /// The time of the event that is happening.
+    /// The current virtual time.
     public internal(set) var now = VirtualTime.zero
     /// The machine whose code is running.
     public var currentMachine: Machine? { running?.takeUnretainedValue() }
@@ -29,16 +29,16 @@ public final class Simulator: @unchecked Sendable {
     private var running: Unmanaged<Machine>? {
         didSet { if statics != nil { loadStatics() } }
     }
-    /// Called after each step of a running machine that was isolated to one of its actors, when nobody's code is
-    /// running: the place to look at what it did. Other steps can't have changed an actor's state, and are followed by
-    /// a call only if somebody asks for it, see `lookAfterThisStep`. It is called, too, after a step in which the
-    /// machine crashed: nothing that the step did after the crash counts, but a look may tell what it was about. It is
-    /// told whether the step was isolated.
+    /// Called between steps, so that invariants can be checked while no lab code is running.
+    ///
+    /// It is called after each step that was isolated to an actor of a running machine, and after a step in which the
+    /// machine crashed. Other steps cannot change an actor's state, so it is called after them only if
+    /// `lookAfterThisStep()` requested that. The second argument says whether the step was isolated.
     public var didStep: ((Machine, _ isIsolated: Bool) -> Void)?
-    /// Called when the time is up, while all machines still run: the place to see who waits, and to stop the run for
-    /// it.
+    /// Called when the run reaches its limit, while the machines are still running. The callback can find out what is
+    /// still pending and stop the run with a more specific failure.
     public var didRunOut: (() -> Void)?
-    /// Jobs run so far.
+    /// The number of jobs that have run.
     public private(set) var steps = 0
 
     private var events = EventQueue()
@@ -46,7 +46,7 @@ public final class Simulator: @unchecked Sendable {
     private var order: ChoiceStream
     private var machines: [Machine] = []
     private var trials: [Machine] = []
-    /// What came of the run; nil as long as it goes on.
+    /// The result of the run, or nil while it is in progress.
     public private(set) var ending: Result<Void, any Error>?
     private var stepsAtInstant = 0
     /// Whether somebody wants to look when the step that runs is over.
@@ -64,9 +64,9 @@ public final class Simulator: @unchecked Sendable {
 
     /// - Parameters:
     ///   - seed: equal seeds give equal runs.
-    ///   - limits: how much the run may do.
+    ///   - limits: the limits at which the run is stopped.
     ///   - traceCapacity: how many of the latest events are kept in full.
-    ///   - choices: who knows better than the seed what to choose; nil in an ordinary run.
+    ///   - choices: overrides the seed's choices. It is nil in an ordinary run.
     public convenience init(
         seed: UInt64, limits: Limits = Limits(), traceCapacity: Int = 1024, choices: ChoiceBook? = nil
     ) {
@@ -91,10 +91,10 @@ public final class Simulator: @unchecked Sendable {
 
     /// Starts a machine.
     /// - Parameters:
-    ///   - number: by which traces and other machines know it; a restarted machine keeps its number.
-    ///   - name: what people read.
-    ///   - clockRate: how fast its clock runs; 1 is true time.
-    ///   - isServer: whether it has static variables of its own. All others share theirs.
+    ///   - number: identifies the machine in traces and on the network. A restarted machine keeps its number.
+    ///   - name: the name that reports use.
+    ///   - clockRate: the rate of its clock, where 1 is accurate.
+    ///   - isServer: whether it has its own copy of the static variables. All other machines share one copy.
     public func boot(number: Int, name: String, clockRate: Double = 1, isServer: Bool = false) -> Machine {
         let machine = Machine(number: number, name: name, clockRate: clockRate, simulator: self)
         if isServer { machine.staticValues = statics?.makeValues() }
@@ -105,8 +105,8 @@ public final class Simulator: @unchecked Sendable {
         return machine
     }
 
-    /// A machine for a trial, such as what a restart would find on a disk. The trace doesn't tell of it, and no network
-    /// knows it; crash it when the trial is over.
+    /// Starts a temporary machine, for example to check what a restart would recover from a disk. The machine is not in
+    /// the trace or on the network. Crash it when you have finished.
     public func bootForTrial(number: Int, name: String) -> Machine {
         let machine = Machine(number: number, name: name, clockRate: 1, isTrial: true, simulator: self)
         machine.staticValues = statics?.makeValues()
@@ -115,14 +115,13 @@ public final class Simulator: @unchecked Sendable {
         return machine
     }
 
-    /// Lets an event happen at `time`, or now if that is past.
+    /// Schedules an event for `time`, or for now if that time has passed.
     public func schedule(_ event: any Event, at time: VirtualTime) {
         if let conductor { return conductor.eventIsScheduled(event, at: time) }
         events.insert(event, at: max(time, now))
     }
 
-    /// When a machine next wakes from a sleep, within bounds; nil if it doesn't. It looks at all events that are
-    /// scheduled.
+    /// Returns the time of a machine's next timer within the bounds, if any. It scans all scheduled events.
     public func nextTimer(of machine: Machine, from start: VirtualTime, to end: VirtualTime) -> VirtualTime? {
         events.firstTime(in: start.nanoseconds...max(start, end).nanoseconds) { $0.isTimer && $0.machine === machine }
     }
@@ -153,8 +152,8 @@ public final class Simulator: @unchecked Sendable {
 
     // MARK: - The run
 
-    /// Runs `body` as a task on `machine` and lets virtual time pass until it ends. Afterwards every machine is
-    /// crashed, so that all tasks end and free what they hold; a simulator runs once.
+    /// Runs `body` as a task on `machine` and advances virtual time until the task ends. All machines are then crashed,
+    /// so that their tasks end and free their memory. A simulator can run only once.
     /// - Throws: what `body` throws, the error given to `stop(with:)`, or a `SimulationFailure`.
     public func run(on machine: Machine, _ body: @escaping @Sendable () async throws -> Void) throws {
         try run(on: machine, hasHook: GlobalExecutorHook.isInstalled, body)
@@ -297,12 +296,12 @@ public final class Simulator: @unchecked Sendable {
         }
     }
 
-    /// Lets `didStep` follow the step that runs, whether it is isolated to an actor or not: something has left the
-    /// machine.
+    /// Requests a call to `didStep` after the current step, even if the step is not isolated to an actor. Call it when
+    /// a message leaves the machine.
     public func lookAfterThisStep() { isLookAsked = true }
 
-    /// Something has returned that the step asked of another machine, so the thread isn't blocked, however long many
-    /// such calls take together. They count like steps of this instant: an endless loop of them is blocked after all.
+    /// Reports that a synchronous call to another machine has returned, so the watchdog does not treat the thread as
+    /// blocked. These calls count as steps of the current instant, so an endless loop of them is still detected.
     public func callDidReturn() {
         stepsAtInstant += 1
         if stepsAtInstant <= limits.stepsAtOneInstant { Watchdog.beat(machine: currentMachine?.number ?? -1) }

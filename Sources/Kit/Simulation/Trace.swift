@@ -1,16 +1,16 @@
-/// What kind of thing happened. The module that causes events declares its own kinds.
+/// The kind of a trace event. Each module declares the kinds that it records.
 public struct TraceKind: Sendable {
-    /// Tells kinds apart in the digest; unique among all kinds.
+    /// The unique number that identifies the kind in the digest.
     public let code: UInt64
-    /// What people read, between subject and object: `S1 crashes`, `S1 asks S2`.
+    /// The words between the subject and the object, as in `S1 crashes`.
     public let verb: StaticString
-    /// Whether people want to read of it. What they don't is in the digest only.
+    /// Whether reports show events of this kind. Other events affect only the digest.
     public let isKept: Bool
 
     /// - Parameters:
     ///   - code: unique among all kinds.
-    ///   - verb: what people read, between subject and object.
-    ///   - isKept: whether people want to read of it.
+    ///   - verb: the words between the subject and the object.
+    ///   - isKept: whether reports show events of this kind.
     public init(code: UInt64, verb: StaticString, isKept: Bool = true) {
         self.code = code
         self.verb = verb
@@ -21,53 +21,53 @@ public struct TraceKind: Sendable {
     public static let started = TraceKind(code: 1, verb: "starts")
     /// A machine crashes.
     public static let crashed = TraceKind(code: 2, verb: "crashes")
-    /// Code on a machine says something; the event carries its text.
+    /// Code on a machine logs a line. The event holds the text.
     public static let note = TraceKind(code: 3, verb: "notes:")
 }
 
-/// What an event was about, described only if someone reads it.
+/// The details of an event, which are formatted only when they are displayed.
 public protocol TraceDetail: AnyObject {
-    /// One line for people.
+    /// Returns a one-line description.
     func describe(_ kind: TraceKind) -> String
 }
 
-/// One thing that happened.
+/// One event in a trace.
 public struct TraceEvent {
     /// When it happened.
     public let time: VirtualTime
-    /// What kind of thing it was.
+    /// The kind of the event.
     public let kind: TraceKind
     /// The number of the machine that did it; nil for the test.
     public let subject: Int?
     /// The number of the other machine involved, if any.
     public let object: Int?
-    /// What was said, for a note.
+    /// The text of a note.
     public let text: String?
-    /// What it was about.
+    /// The details of the event.
     public let detail: (any TraceDetail)?
 }
 
-/// Who is told of each event as it happens.
+/// Receives each event as it is recorded.
 public protocol TraceListener: AnyObject {
-    /// Something has happened. It must change nothing.
+    /// Called for each event. It must not affect the run.
     func traceDidRecord(_ event: TraceEvent)
 }
 
-/// What happened in a run: a digest of everything, and the latest events in full.
+/// The trace of a run: a digest of all events, and the most recent events in full.
 public final class Trace {
-    /// The fingerprint of the whole run so far.
+    /// The digest of the run so far.
     public private(set) var digest = Digest()
-    /// How many events to be kept were recorded; the oldest may be gone.
+    /// The number of displayable events recorded so far, including those that have been discarded.
     public private(set) var count = 0
 
-    /// After this time no events are kept, only digested; nil to keep the latest of all.
+    /// If set, events after this time affect the digest but are not stored.
     public var end: VirtualTime?
 
-    /// Who is told of every event, also of those that are not kept; nil for nobody.
+    /// Receives every event, including those that are not stored.
     public weak var listener: (any TraceListener)? {
         didSet { isHeard = listener != nil }
     }
-    /// Whether there is a listener: to look at a weak reference at every event would take longer.
+    /// Whether there is a listener. Reading this is faster than loading the weak reference for each event.
     public private(set) var isHeard = false
 
     /// The run's clock.
@@ -88,9 +88,9 @@ public final class Trace {
     ///   - kind: what happened.
     ///   - subject: the machine that did it.
     ///   - object: the other machine involved.
-    ///   - fingerprint: a number that follows from all that matters of the event, for the digest.
-    ///   - text: what was said, for a note.
-    ///   - detail: what it was about, described when the trace is read.
+    ///   - fingerprint: a hash of the event's contents, for the digest.
+    ///   - text: the text of a note.
+    ///   - detail: the details, which are formatted when the trace is displayed.
     public func record(
         _ kind: TraceKind, subject: Int?, object: Int? = nil, fingerprint: UInt64 = 0, text: String? = nil,
         detail: (any TraceDetail)? = nil
@@ -107,8 +107,8 @@ public final class Trace {
         if let text { digest.mix(text) }
     }
 
-    /// Tells the listener of an event that is neither kept nor digested: what only who records a run whole wants to
-    /// know. Ask `isHeard` before you describe it.
+    /// Sends an event to the listener without storing it or adding it to the digest. Check `isHeard` before you do any
+    /// work to describe the event.
     public func tell(
         _ kind: TraceKind, subject: Int?, object: Int? = nil, text: String? = nil, detail: (any TraceDetail)? = nil
     ) {
@@ -132,7 +132,7 @@ public final class Trace {
         digest.mix(now.nanoseconds ^ UInt64(truncatingIfNeeded: machine) << 48)
     }
 
-    /// The events that are kept, oldest first.
+    /// The stored events, oldest first.
     public var events: [TraceEvent] {
         guard count > capacity, capacity > 0 else { return ring }
         let oldest = count % capacity

@@ -1,7 +1,7 @@
-/// A point on the simulation's own clock, counted in nanoseconds from the start of the run.
+/// A point on the simulator's clock, in nanoseconds since the start of the run.
 ///
-/// Nothing in a run reads a real clock: time stands still while code runs and jumps to the next event when
-/// nothing is left to run.
+/// A run never reads a real clock. Time does not advance while code runs, and it jumps to the next event when no job is
+/// ready.
 ///
 /// ```swift
 /// let deadline = simulator.now + .milliseconds(50)
@@ -19,25 +19,25 @@ public struct VirtualTime: Hashable, Comparable, Sendable {
         self.nanoseconds = nanoseconds
     }
 
-    /// Seconds since the start of the run, for people to read.
+    /// Seconds since the start of the run.
     public var seconds: Double { Double(nanoseconds) / 1e9 }
 
     /// Whether the left time is earlier.
     @inlinable
     public static func < (left: VirtualTime, right: VirtualTime) -> Bool { left.nanoseconds < right.nanoseconds }
 
-    /// The time `duration` later. A negative duration counts as zero; the far end of time is never passed.
+    /// Returns the time `duration` later. A negative duration counts as zero, and the result saturates on overflow.
     public static func + (time: VirtualTime, duration: Duration) -> VirtualTime {
         time.advanced(byNanoseconds: duration.wholeNanoseconds)
     }
 
-    /// The time so many nanoseconds later; the far end of time is never passed.
+    /// Returns the time `count` nanoseconds later. The result saturates on overflow.
     public func advanced(byNanoseconds count: UInt64) -> VirtualTime {
         let (sum, overflow) = nanoseconds.addingReportingOverflow(count)
         return VirtualTime(nanoseconds: overflow ? .max : sum)
     }
 
-    /// Moves a time `duration` later. A negative duration counts as zero; the far end of time is never passed.
+    /// Advances a time by `duration`. A negative duration counts as zero, and the result saturates on overflow.
     public static func += (time: inout VirtualTime, duration: Duration) { time = time + duration }
 
     /// The time that passed from `earlier` to `later`; zero if `later` is not later.

@@ -1,13 +1,13 @@
 import Foundation
 import Synchronization
 
-/// Notices, in real time, that a run's thread is blocked: a semaphore, a lock, a real sleep or an endless loop without
-/// an `await`. Such a thread can't be freed, so the process ends after saying why. The watchdog decides nothing else.
+/// Detects, in real time, that the run's thread is blocked by a semaphore, a lock, a real sleep or an endless loop. The
+/// thread cannot be recovered, so the process reports the problem and exits.
 public enum Watchdog {
-    /// Real seconds that a single step may take, unless somebody sets `patience`.
+    /// The default value of `patience`.
     public static let defaultPatience = 10
 
-    /// Real seconds that a single step may take.
+    /// The number of real seconds that a single step may take.
     public static var patience: Int {
         get { seconds.load(ordering: .relaxed) }
         set { seconds.store(newValue, ordering: .relaxed) }
@@ -19,9 +19,9 @@ public enum Watchdog {
     private static let isWatching = Atomic<Bool>(false)
     private static let alarm = Mutex<(@Sendable (_ machine: Int?) -> Void)?>(nil)
 
-    /// Sets what is called, on the watchdog's thread, when a step has taken longer than `patience`. It should report;
-    /// the process ends with status 70 when it returns.
-    /// - Parameter report: receives the number of the machine whose code is blocked; nil for the test's own.
+    /// Sets the function that is called, on the watchdog's thread, when a step takes longer than `patience`. The
+    /// process exits with status 70 when the function returns.
+    /// - Parameter report: receives the number of the blocked machine, or nil if the test's own code is blocked.
     public static func onAlarm(_ report: @escaping @Sendable (_ machine: Int?) -> Void) {
         alarm.withLock { $0 = report }
     }

@@ -1,24 +1,24 @@
-/// Turns the bytes of a ``WireEncoder`` back into a value.
+/// Decodes a value from the bytes that a ``WireEncoder`` produced.
 ///
 ///     let bytes = try WireEncoder().encode(["a": 1, "b": 2])
 ///     let counts = try WireDecoder().decode([String: Int].self, from: bytes)
 ///
-/// No bytes, however broken, can trap, overflow the stack or make it allocate out of proportion to their number: they
-/// give a value or an error.
+/// Malformed input produces an error. It cannot cause a trap, a stack overflow, or an allocation that is out of
+/// proportion to its size.
 public struct WireDecoder: Sendable {
     /// Makes a decoder. It has no state, so one decoder may serve any number of tasks.
     public init() {}
 
-    /// The value that the bytes stand for.
+    /// Decodes a value.
     ///
     /// - Parameters:
     ///   - type: The type of the value.
     ///   - bytes: Exactly one encoded value.
     /// - Returns: The value.
-    /// - Throws: `DecodingError` if the bytes are broken, do not fit the type, hold a key of a dictionary or an
-    ///   element of a set twice, have more than 128 values inside one another or go on behind the value. Its
-    ///   `debugDescription` says what was expected where, for instance "expected 8 bytes for Double at log[3].term
-    ///   (byte 41), found 2". And whatever an `init(from:)` throws.
+    /// - Throws: `DecodingError` if the bytes are malformed, do not match the type, repeat a dictionary key or a set
+    ///   element, nest more than 128 levels deep, or continue after the value. Its `debugDescription` locates the
+    ///   problem, as in "expected 8 bytes for Double at log[3].term (byte 41), found 2". Errors from an `init(from:)`
+    ///   are rethrown.
     public func decode<T: Decodable>(_ type: T.Type, from bytes: [UInt8]) throws -> T {
         let input = WireInput.take()
         defer { input.giveBack() }

@@ -1,4 +1,4 @@
-/// Turns any `Encodable` value into bytes, compactly and always the same way.
+/// Encodes any `Encodable` value as compact, deterministic bytes.
 ///
 ///     struct Vote: Codable {
 ///         var term: Int
@@ -7,22 +7,21 @@
 ///     let bytes = try WireEncoder().encode(Vote(term: 3, granted: true))
 ///     let vote = try WireDecoder().decode(Vote.self, from: bytes)
 ///
-/// Equal values give equal bytes, in this process or another: dictionaries and sets are written in the order of their
-/// elements' bytes, whatever their hash order. Three things differ although Swift calls them equal, because they are
-/// written bit by bit to come back as they were: `-0.0` and `0.0`; strings that compose the same character
-/// differently; and a set, or a dictionary with keys other than strings and integers, whose order is lost on us when a
-/// hand-written `encode(to:)` calls `set.encode(to: encoder)` in place of `singleValueContainer().encode(set)`.
-/// Every NaN comes back with its bits.
+/// Equal values give equal bytes in every process, because dictionaries and sets are sorted by the bytes of their
+/// elements. There are three exceptions. The numbers `-0.0` and `0.0` differ, and so do strings with different Unicode
+/// normalization. A set, or a dictionary whose keys are not strings or integers, is not sorted if a custom
+/// `encode(to:)` calls `set.encode(to: encoder)` instead of `singleValueContainer().encode(set)`. A NaN keeps its bit
+/// pattern.
 public struct WireEncoder: Sendable {
     /// Makes an encoder. It has no state, so one encoder may serve any number of tasks.
     public init() {}
 
-    /// The bytes of a value.
+    /// Encodes a value.
     ///
     /// - Parameter value: What to encode, a value of any `Encodable` type.
     /// - Returns: The encoded bytes, never empty. ``WireDecoder`` reads them.
-    /// - Throws: `EncodingError.invalidValue` if more than 128 values lie inside one another or an `encode(to:)` asks
-    ///   for two containers of different kinds; and whatever an `encode(to:)` throws.
+    /// - Throws: `EncodingError.invalidValue` if values nest more than 128 levels deep, or if an `encode(to:)` requests
+    ///   two containers of different kinds. Errors from an `encode(to:)` are rethrown.
     public func encode<T: Encodable>(_ value: T) throws -> [UInt8] {
         try encode(value, owner: nil)
     }

@@ -141,7 +141,7 @@ extension WireInput {
     @inline(__always)
     private func requireDepth(at position: Int) throws {
         guard depth < WireLimit.depth else {
-            throw corrupted("at most \(WireLimit.depth) values inside one another", at: position, found: "more")
+            throw corrupted("at most \(WireLimit.depth) levels of nesting", at: position, found: "more")
         }
     }
 

@@ -316,7 +316,7 @@ extension WireOutput {
 
 extension WireOutput {
     private var tooDeep: EncodingError {
-        error("more than \(WireLimit.depth) values inside one another", value: "…")
+        error("more than \(WireLimit.depth) levels of nesting", value: "…")
     }
 
     func fail(_ problem: String) {

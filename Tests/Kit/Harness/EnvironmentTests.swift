@@ -66,8 +66,8 @@ final class EnvironmentTests: XCTestCase {
         XCTAssertEqual(try LabEnvironment(["LAB_JOBS": "3"], order: order).jobs, 1)
         assertProblem(
             ["LAB_JOBS": "0"],
-            "LAB_JOBS=\"0\" is not a number of processes: write a number from 1 to 1000, such as LAB_JOBS=1 for this "
-                + "process alone.")
+            "LAB_JOBS=\"0\" is not a number of processes: write a number from 1 to 1000, such as LAB_JOBS=1 for a "
+                + "single process.")
     }
 
     func testEvents() throws {
@@ -78,8 +78,8 @@ final class EnvironmentTests: XCTestCase {
         for text in ["0", "1001", "all"] {
             assertProblem(
                 ["LAB_EVENTS": text],
-                "LAB_EVENTS=\"\(text)\" is not a number of events: write a number from 1 to 1000: 1 for as many as a "
-                    + "failure shows, or how many.")
+                "LAB_EVENTS=\"\(text)\" is not a number of events: write a number from 1 to 1000, such as "
+                    + "LAB_EVENTS=50 (1 means the default).")
         }
     }
 
@@ -169,7 +169,7 @@ final class EnvironmentTests: XCTestCase {
         for path in ["/nowhere/results.jsonl", "/tmp"] {
             XCTAssertThrowsError(try ResultsFile.prepare(path)) { error in
                 XCTAssert("\(error)".hasPrefix("LAB_RESULTS=\(path) can't be written ("), "\(error)")
-                XCTAssert("\(error)".hasSuffix("name a file in a directory that exists and that you may write to."))
+                XCTAssert("\(error)".hasSuffix("name a file in an existing, writable directory."))
             }
         }
         XCTAssertNoThrow(try ResultsFile.prepare(nil))

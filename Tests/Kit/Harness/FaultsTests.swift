@@ -43,7 +43,7 @@ final class FaultsTests: XCTestCase {
         faults.applyPause = .milliseconds(2)
         faults.isUnreliable = true
         XCTAssertEqual(
-            "\(faults)".replacing(/true clocks|clocks within ±[0-9.]+ %/, with: "clocks"),
+            "\(faults)".replacing(/no clock drift|clock drift up to ±[0-9.]+ %/, with: "clocks"),
             """
             unreliable network, messages take 5.0 ms, clocks, a service that takes up to 2 ms for an entry, servers \
             crash right after a save

@@ -36,22 +36,22 @@ final class ReportTests: XCTestCase {
         let lines = """
             Lab2ATests.ElectionTests/testReElection failed: applyMismatch (safety)
 
-              what   S2 applied 'b' at index 7, where S0 had applied 'a'. How could that be?
-              who    S0, S2
-              term   4
-              index  7
-              when   3.250000 s of virtual time
-              run    seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, true clocks
-              seeds  2 of 3 failed: 0x2a 0x2b
+              Problem:     S2 applied 'b' at index 7, where S0 had applied 'a'. How could that be?
+              Machines:    S0, S2
+              Term:        4
+              Index:       7
+              Time:        3.250000 s of virtual time
+              Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift
+              Seeds:       2 of 3 failed: 0x2a 0x2b
 
               The last events of these servers:
                 3.200000 s  S0 crashes
                 3.250000 s  S2 asks S0
 
-              See all that happened:
+              Show the whole run:
             \(TestCommand.show(test, seed: 0x2a).line)
 
-              See when it went wrong:
+              Find the step at which it went wrong:
             \(TestCommand.explain(test, seed: 0x2a).line)
 
               Replay it with:
@@ -65,16 +65,16 @@ final class ReportTests: XCTestCase {
         let lines = """
             T.C/m failed: testError (liveness)
 
-              what   oops
-              rule   Requirement Kit.4: The code uses the kit as documented, and `run()` throws only when it is
-                     cancelled.
-              when   0.000000 s of virtual time
-              run    seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, true clocks
+              Problem:     oops
+              Requirement: Kit.4: The code uses the kit as documented, and `run()` throws only when it is
+                           cancelled.
+              Time:        0.000000 s of virtual time
+              Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift
 
               The last events:
                 0.000000 s  S0 starts
 
-              See all that happened:
+              Show the whole run:
             \(TestCommand.show("T.C/m", seed: 0x2a).line)
 
               Replay it with:
@@ -88,25 +88,31 @@ final class ReportTests: XCTestCase {
         let first = sampleResult(failure: LabFailure(.testError, message: message))
         let lines = Report.failed([first], first: first, test: "T.C/m").split(separator: "\n")
         XCTAssert(lines.dropLast().allSatisfy { $0.count <= 102 })
-        XCTAssertEqual(lines.filter { $0.hasPrefix("         word") }.count, 3)
+        XCTAssertEqual(lines.filter { $0.hasPrefix("               word") }.count, 3)
     }
 
     func testManyFailedSeedsAreCutShort() {
         let results = (1...20).map { sampleResult(seed: $0, failure: sampleFailure) }
         let text = Report.failed(results, first: results[0], test: "T.C/m")
-        XCTAssert(text.contains("  seeds  20 of 20 failed: 0x1 0x2 0x3 0x4 0x5 0x6 0x7 0x8 ...\n"), text)
+        XCTAssert(text.contains("  Seeds:       20 of 20 failed: 0x1 0x2 0x3 0x4 0x5 0x6 0x7 0x8 ...\n"), text)
+    }
+
+    func testTheProblemTheRequirementAndTheCheckComeFirst() {
+        let first = sampleResult(failure: LabFailure(.crashed, message: "oops", question: "Why?"))
+        let labels = Report.failed([first], first: first, test: "T.C/m").split(separator: "\n").dropFirst()
+        XCTAssertEqual(labels.prefix(3).map { $0.split(separator: " ")[0] }, ["Problem:", "Requirement:", "Check:"])
     }
 
     func testHintsFollowTheMessage() {
         let first = sampleResult(failure: LabFailure(.noLeader, message: "oops"), hints: ["a", "b"])
         let text = Report.failed([first], first: first, test: "T.C/m")
-        XCTAssert(text.contains("  what   oops\n  hint   a\n  hint   b\n  when"), text)
+        XCTAssert(text.contains("  Problem:     oops\n  Hint:        a\n  Hint:        b\n  Time:"), text)
     }
 
     func testSeedsThatWereNotRunAreMentioned() {
         let results = (1...3).map { sampleResult(seed: $0, failure: sampleFailure) }
         let text = Report.failed(results, first: results[0], leftOut: 7, test: "T.C/m")
-        XCTAssert(text.contains("  rest   7 more seeds were not run: those that failed are enough\n"), text)
+        XCTAssert(text.contains("  Skipped:     7 more seeds were not run, because enough seeds had failed\n"), text)
     }
 
     // MARK: - The replay command

@@ -12,7 +12,7 @@ func sampleResult(seed: UInt64 = 0x2a, failure: LabFailure? = nil, hints: [Strin
     return RunResult(
         seed: seed, failure: failure, virtualSeconds: 12.5, servers: 3, rpcs: 1200, bytes: 45_678, commits: 7,
         digest: "00000000000000ff", steps: 1, wallMilliseconds: 3.25,
-        options: "3 servers, reliable network, messages take 0.1 to 1.0 ms, true clocks", names: names, hints: hints,
+        options: "3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift", names: names, hints: hints,
         paper: "the Raft paper",
         beginning: nil,
         events: events)
@@ -42,7 +42,9 @@ extension Rubric {
 }
 
 extension Beginning {
-    static let election = Beginning(part: "Lab 2A", fact: "no votes", place: "begin in run()", advice: "with a timer")
+    static let election = Beginning(
+        part: "Lab 2A", fact: "no votes", place: "begin in run()", advice: "with a timer",
+        file: "Lab2RaftGrading/A.swift")
     static let log = Beginning(part: "Lab 2B", fact: "no entries", place: "begin in start()", advice: "with an entry")
 }
 

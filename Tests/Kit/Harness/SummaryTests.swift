@@ -40,6 +40,18 @@ final class SummaryTests: XCTestCase {
             """)
     }
 
+    func testPartsThatAreNotStartedQuoteNoRequirements() throws {
+        record("Lab9ATests.A/testTimers", points: 1, failed: Array(1...10), kind: .tooSoon, beginning: .election)
+        record("Lab9ATests.B/testPlain", points: 6, failed: Array(1...10), warned: [1], beginning: .election)
+        let section = "\nNot started yet\n  Lab 2A (2 tests): see Sources/Lab2Raft/HANDOUT.md#steps\nScore"
+        XCTAssertEqual(summary().text?.hasPrefix(section), true, summary().text ?? "")
+        XCTAssertEqual(next(seeds: 10)?.contains("swift test"), true)
+        record("Lab9ATests.B/testNew", points: 1, failed: [2], kind: .votedTwice)
+        let text = try XCTUnwrap(summary().text)
+        XCTAssert(text.contains("One vote a term.\n      testNew (1 of 10)" + section), text)
+        XCTAssertEqual(next(seeds: 10), TestCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
+    }
+
     func testManyFailuresOfOneRule() throws {
         for name in ["A", "B", "C", "D", "E"] { record("Lab2BTests.T/test\(name)", points: 1, failed: Array(1...10)) }
         let text = try XCTUnwrap(summary().text)
@@ -95,7 +107,8 @@ final class SummaryTests: XCTestCase {
     }
 
     private func record(
-        _ test: String, points: Int, failed: [UInt64], kind: LabFailure.Kind = .noLeader, warned: [UInt64] = []
+        _ test: String, points: Int, failed: [UInt64], kind: LabFailure.Kind = .noLeader, warned: [UInt64] = [],
+        beginning: Beginning? = nil
     ) {
         let judge = Judge(test: test, rubric: .sample, profile: .standard)
         var entry = Gradebook.Entry(test: test, points: points, isMITs: judge.isMITs, position: judge.position)
@@ -104,6 +117,7 @@ final class SummaryTests: XCTestCase {
                 seed: seed, failure: failed.contains(seed) ? LabFailure(kind, message: "oops") : nil)
             result.citation = result.failure.map(judge.cite)?.citation
             if warned.contains(seed) { result.warnings = [judge.cite(LabFailure(.tooSoon, message: "oops"))] }
+            result.beginning = beginning
             entry.add(result)
         }
         book.entries.append(entry)

@@ -18,24 +18,24 @@ final class TraceTests: XCTestCase {
     func testAnAnsweredCall() throws {
         XCTAssertEqual(
             try lines { _ in },
-            ["1 hears from 0: 3 bytes", "0 gets an answer from 1: Ask → 2 bytes"])
+            ["1 receives from 0: 3 bytes", "0 gets a reply from 1: Ask → 2 bytes"])
     }
 
     func testALostRequest() throws {
         XCTAssertEqual(
             try lines { $0.network.conditions.requestLoss = 1 },
-            ["0 asks in vain (request lost) 1: 3 bytes"])
+            ["0 gets no reply (request lost) from 1: 3 bytes"])
     }
 
     func testALostReply() throws {
         XCTAssertEqual(
             try lines { $0.network.conditions.replyLoss = 1 },
-            ["1 hears from 0: 3 bytes", "0 asks in vain (reply lost) 1: 3 bytes"])
+            ["1 receives from 0: 3 bytes", "0 gets no reply (reply lost) from 1: 3 bytes"])
     }
 
     func testNobodyThere() throws {
         XCTAssertEqual(
             try lines { $0.network.setLink(from: 0, to: 1, isUp: false) },
-            ["0 asks in vain (nobody there) 1: 3 bytes"])
+            ["0 gets no reply (down or unreachable) from 1: 3 bytes"])
     }
 }

@@ -25,8 +25,8 @@ final class ExplanationTests: XCTestCase {
             """
             Client 3's get(x) → "ab" was called at 33 and returned at 40, although client 1's append(x, "c") had \
             returned at 31: it must see everything that had finished before it began.
-            The longest order that explains a beginning has 2 operations, the last of them client 1's append(x, "c"): \
-            there x is "abc", so client 3's get(x) → "ab", the next to return (at 40), doesn't fit.
+            The longest valid order has 2 operations, the last of them client 1's append(x, "c"): at that point x is \
+            "abc", so client 3's get(x) → "ab", the next to return (at 40), doesn't fit.
             """)
     }
 
@@ -36,7 +36,7 @@ final class ExplanationTests: XCTestCase {
             Entry(client: 2, input: .get(key: "x"), output: .value("a"), call: 2, end: 5),
             Entry(client: 3, input: .get(key: "x"), output: .value(""), call: 6, end: 9),
         ]).words
-        XCTAssertTrue(words.contains("client 2's get(x) → \"a\" had returned at 5: what one read has seen"), words)
+        XCTAssertTrue(words.contains("client 2's get(x) → \"a\" had returned at 5: a read must see everything"), words)
     }
 
     func testWordsSayThatAReadSawTheFuture() throws {
@@ -45,7 +45,7 @@ final class ExplanationTests: XCTestCase {
             Entry(client: 1, input: .put(key: "x", value: "b"), output: .done, call: 6, end: 7),
             Entry(client: 3, input: .put(key: "x", value: "a"), output: .done, call: 8, end: 9),
         ]).words
-        XCTAssertTrue(words.contains("only client 3's put(x, \"a\") can have led to that answer"), words)
+        XCTAssertTrue(words.contains("only client 3's put(x, \"a\") could produce that answer"), words)
         XCTAssertTrue(words.contains("called at 8"), words)
     }
 
@@ -53,8 +53,8 @@ final class ExplanationTests: XCTestCase {
         let words = try explain([
             Entry(client: 2, input: .get(key: "x"), output: .value("a"), call: 2, end: 5)
         ]).words
-        XCTAssertTrue(words.contains("no order of what had been called by then leads to that answer"), words)
-        XCTAssertTrue(words.contains("No operation can come first: there x is \"\""), words)
+        XCTAssertTrue(words.contains("no order of the operations called by then gives that answer"), words)
+        XCTAssertTrue(words.contains("No operation can come first: at that point x is \"\""), words)
     }
 
     func testWordsOfReadsThatOverlap() throws {
@@ -74,7 +74,7 @@ final class ExplanationTests: XCTestCase {
             Entry(client: 2, input: .get(key: "x"), output: .value(value), call: 3, end: 4),
         ]).words
         XCTAssertTrue(words.contains("x has 604 characters and the answer has 600: the first 600 agree"), words)
-        XCTAssertTrue(words.contains("then x goes on with \"left\" and the answer ends"), words)
+        XCTAssertTrue(words.contains("then x continues with \"left\" and the answer ends"), words)
         XCTAssertLessThan(words.count, 1000)
     }
 

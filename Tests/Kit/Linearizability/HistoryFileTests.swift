@@ -69,9 +69,9 @@ final class HistoryFileTests: XCTestCase {
         let good = #"{"client":1,"op":"get","key":"x","output":"","call":1,"end":2}"#
         let cases: [(text: String, line: Int, reason: String)] = [
             ("\n\nhello", 3, "this is not a history"),
-            (good + "\n" + good.dropLast(9), 2, "no complete JSON object"),
-            (good + "\n[1]", 2, "no complete JSON object"),
-            (good + "\n" + String(repeating: "[", count: 100_000), 2, "no complete JSON object"),
+            (good + "\n" + good.dropLast(9), 2, "not a complete JSON object"),
+            (good + "\n[1]", 2, "not a complete JSON object"),
+            (good + "\n" + String(repeating: "[", count: 100_000), 2, "not a complete JSON object"),
             ("{}", 1, "'client' is missing"),
             (good.replacing("\"call\":1", with: "\"call\":1e99"), 1, "'call'"),
             (good.replacing("\"call\":1", with: "\"call\":9223372036854775808"), 1, "'call'"),

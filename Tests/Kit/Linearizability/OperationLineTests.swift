@@ -44,7 +44,7 @@ final class OperationLineTests: XCTestCase {
     }
 
     func testALineThatIsCutShortIsTheOneNamed() {
-        assertRefused("\n{\"client\":1,\n{\"client\":2}", at: 2, "this is no complete JSON object: on line 3")
+        assertRefused("\n{\"client\":1,\n{\"client\":2}", at: 2, "this is not a complete JSON object: on line 3")
     }
 
     func testRandomHistoriesComeBack() throws {

@@ -18,8 +18,8 @@ final class ForeignThreadTests: XCTestCase {
         XCTAssertEqual(failure.machine, 4, file: file, line: line)
         XCTAssertEqual(
             failure.message,
-            "work for S4 arrived from another thread at about 2.000000 s: lab code must not use DispatchQueue, Thread, "
-                + "real timers or real I/O, because no seed can repeat them. Use Task and node.clock instead.",
+            "work for S4 arrived from another thread at about 2.000000 s. Lab code must not use DispatchQueue, Thread, "
+                + "real timers or real I/O, because a seed cannot replay them. Use Task and node.clock instead.",
             file: file, line: line)
     }
 

@@ -21,7 +21,7 @@ final class GuardTests: XCTestCase {
         XCTAssertEqual(failure.time, .zero + .milliseconds(1500))
         XCTAssertEqual(
             failure.message,
-            "S2 ran 500 steps at 1.500000 s without sleeping once: look for a loop that yields or retries without "
+            "S2 ran 500 steps at 1.500000 s without sleeping once. Check for a loop that yields or retries without "
                 + "'try await node.clock.sleep(for:)'.")
     }
 
@@ -60,8 +60,8 @@ final class GuardTests: XCTestCase {
         XCTAssertEqual(failure.machine, 0)
         XCTAssertEqual(
             failure.message,
-            "the run took 1000 steps by \(failure.time) and was stopped; S0 was busiest last: look for messages or "
-                + "timers that multiply.")
+            "the run took 1000 steps by \(failure.time) and was stopped. S0 was the busiest machine "
+                + "at the end. Check for messages or timers that multiply.")
     }
 
     func testTimeLimit() throws {
@@ -73,7 +73,7 @@ final class GuardTests: XCTestCase {
         XCTAssertEqual(failure.kind, .timeLimit)
         XCTAssertNil(failure.machine)
         XCTAssertEqual(failure.time, .zero + .seconds(119))
-        XCTAssertEqual(failure.message, "the test was not over after 120 seconds of virtual time.")
+        XCTAssertEqual(failure.message, "the test did not finish within 120 seconds of virtual time.")
     }
 
     func testTheTimeLimitItselfIsStillInTime() throws {
@@ -94,9 +94,9 @@ final class GuardTests: XCTestCase {
         XCTAssertNil(failure.machine)
         XCTAssertEqual(
             failure.message,
-            "everything is asleep for ever at 3.000000 s: no timer is set, no message is under way, and the test still "
-                + "waits. Look for a continuation that is never resumed, a stream that never ends, or code on the main "
-                + "actor, which belongs to no node.")
+            "the run deadlocked at 3.000000 s: the test is still waiting, but no timer is set and no message is in "
+                + "transit. Check for a continuation that is never resumed, a stream that never ends, or code on "
+                + "the main actor, which belongs to no node.")
     }
 
     func testARuntimeWithoutTheHook() throws {
@@ -108,7 +108,7 @@ final class GuardTests: XCTestCase {
             XCTAssertNil(failure?.machine)
             XCTAssertEqual(
                 failure?.message,
-                "this Swift runtime has no swift_task_enqueueGlobal_hook, so runs could not be deterministic.")
+                "this Swift runtime has no swift_task_enqueueGlobal_hook, so runs cannot be deterministic.")
         }
         // Nothing had begun.
         try simulator.run(on: machine) { try await machine.sleep(for: .seconds(1)) }
@@ -123,7 +123,7 @@ final class GuardTests: XCTestCase {
                 XCTAssertEqual(failure.kind, .nestedRun)
                 XCTAssertEqual(
                     failure.message,
-                    "a simulation is running already: one process runs one simulation at a time.")
+                    "a simulation is already running. A process can run only one simulation at a time.")
             }
             // The outer run goes on undisturbed.
             try await machine.sleep(for: .seconds(1))

@@ -21,8 +21,8 @@ final class RealSleepTests: XCTestCase {
         XCTAssertEqual(failure.machine, 3, file: file, line: line)
         XCTAssertEqual(
             failure.message,
-            "S3 slept on a real clock at 0.250000 s (Task.sleep or ContinuousClock): sleep in virtual time, with "
-                + "'try await node.clock.sleep(for:)'.",
+            "S3 slept on a real clock at 0.250000 s (Task.sleep or ContinuousClock). Sleep in virtual time "
+                + "instead, with 'try await node.clock.sleep(for:)'.",
             file: file, line: line)
     }
 

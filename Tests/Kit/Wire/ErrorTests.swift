@@ -145,7 +145,7 @@ final class ErrorTests: XCTestCase {
             init(from decoder: any Decoder) throws { lists = try [Lists](from: decoder) }
         }
         let text = message { _ = try decode(Lists.self, deep) }
-        XCTAssert(text.hasPrefix("expected at most 128 values inside one another at [0][0]"), text)
+        XCTAssert(text.hasPrefix("expected at most 128 levels of nesting at [0][0]"), text)
         XCTAssert(text.hasSuffix("(byte 128), found more"), text)
         XCTAssertThrowsError(try decode(Empty.self, deep))
         XCTAssertThrowsError(try decode(Lists?.self, [UInt8](repeating: 0x09, count: 100_000)))
@@ -163,7 +163,7 @@ final class ErrorTests: XCTestCase {
         }
         XCTAssertEqual(length, 128)
         let text = message { _ = try encode(chain(129)) }
-        XCTAssert(text.hasPrefix("more than 128 values inside one another at next.next"), text)
+        XCTAssert(text.hasPrefix("more than 128 levels of nesting at next.next"), text)
     }
 
     func testDepthOfNestedContainersIsLimited() throws {

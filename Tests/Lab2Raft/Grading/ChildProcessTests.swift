@@ -30,7 +30,7 @@ final class ChildProcessTests: XCTestCase {
         let child = try Child("testFails", ["LAB_SEEDS": "2", "LAB_RESULTS": results])
         XCTAssertEqual(child.status, 1)
         XCTAssert(child.output.contains("GradingRaftTests.ChildFixtures/testFails failed: noLeader"), child.output)
-        XCTAssert(child.output.contains("  seeds  2 of 2 failed: 0x1 0x2"), child.output)
+        XCTAssert(child.output.contains("  Seeds:       2 of 2 failed: 0x1 0x2"), child.output)
         try child.assertEndsWithReplay(of: "testFails", seed: 1)
         XCTAssertEqual(try lines(of: results).map { $0["passed"] as? Bool }, [false, false])
     }
@@ -64,7 +64,8 @@ final class ChildProcessTests: XCTestCase {
         let child = try Child("testIsNotBegun,GradingRaftTests.ChildFixtures/testIsNotBegunEither", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 1)
         XCTAssertEqual(child.output.components(separatedBy: "  The last events").count, 2, child.output)
-        XCTAssert(child.output.contains("  begin  No server has sent a message to another yet: begin with run() in"))
+        XCTAssert(child.output.contains("  Check:       No server has sent"), child.output)
+        XCTAssert(child.output.contains("  Lab 2A (2 tests): see Sources/Lab2Raft/HANDOUT.md#steps\n"), child.output)
         let line = """
             ChildFixtures.testIsNotBegunEither : failed - noLeader, as in testIsNotBegun above: no server has sent a \
             message to another yet; begin with run() in Lab2Raft/Raft.swift
@@ -75,7 +76,7 @@ final class ChildProcessTests: XCTestCase {
 
     func testWhoSendsMessagesHasBegun() throws {
         let child = try Child("testHasBegun,GradingRaftTests.ChildFixtures/testHasBegun", ["LAB_SEEDS": "1"])
-        XCTAssertFalse(child.output.contains("  begin  "), child.output)
+        XCTAssertFalse(child.output.contains("HANDOUT.md#steps"), child.output)
     }
 
     func testTheSeedOfAReplayIsTheOneThatRuns() throws {
@@ -100,7 +101,7 @@ final class ChildProcessTests: XCTestCase {
             let child = try Child(fixture, ["LAB_SEEDS": "12", "LAB_RESULTS": results])
             XCTAssertEqual(child.status, 1)
             XCTAssert(child.output.contains("\(fixture) failed: \(kind)"), child.output)
-            XCTAssert(child.output.contains("  rest   \(12 - count) more seeds were not run"), child.output)
+            XCTAssert(child.output.contains("  Skipped:     \(12 - count) more seeds were not run"), child.output)
             XCTAssertEqual(try lines(of: results).count, count, fixture)
         }
     }
@@ -117,7 +118,7 @@ final class ChildProcessTests: XCTestCase {
         let message = try XCTUnwrap(failure["message"] as? String)
         XCTAssert(message.hasPrefix("the run took 1000000 steps by "), message)
         XCTAssert(
-            message.hasSuffix(" and was stopped; S2 was busiest last: look for messages or timers that multiply."),
+            message.hasSuffix("S2 was the busiest machine at the end. Check for messages or timers that multiply."),
             message)
     }
 

@@ -18,7 +18,7 @@ final class CostCheckTests: XCTestCase {
             Chatterbox.self, "tooManyRPCs",
             says: [
                 "RPCs to stay idle for a second, 60 are allowed", "ten heartbeats a second",
-                "Of the calls 900 were CopyLog; S0 made 300, S1 made 300, S2 made 300.",
+                "The RPCs were 900 CopyLog; S0 sent 300, S1 sent 300, S2 sent 300.",
             ]
         ) { cluster in
             try await cluster.sleep(for: .seconds(1))

@@ -29,7 +29,7 @@ final class FatalEndingTests: XCTestCase {
         let message = try XCTUnwrap(failure["message"] as? String)
         XCTAssert(message.hasPrefix("S1 has blocked the thread for 2 real seconds"), message)
         XCTAssert(message.contains("a semaphore, a lock, sleep() or an endless loop without an await"), message)
-        XCTAssert(child.output.contains("  when   1.000000 s of virtual time"), child.output)
+        XCTAssert(child.output.contains("  Time:        1.000000 s of virtual time"), child.output)
         XCTAssert(child.output.contains("s  S1 starts\n"), child.output)
     }
 
@@ -51,10 +51,9 @@ final class FatalEndingTests: XCTestCase {
             XCTAssertEqual(failure["nodes"] as? [Int], [1])
             XCTAssertEqual(
                 failure["message"] as? String,
-                "S1 crashed the whole process: an index out of range, an unwrapped nil, an overflow or a "
-                    + "recursion without "
-                    + "end. The lines above say where.")
-            XCTAssert(child.output.contains("  when   1.000000 s of virtual time"), child.output)
+                "S1 crashed the whole process. Typical causes are an index out of range, unwrapping nil, an "
+                    + "overflow and infinite recursion. The backtrace above shows where it happened.")
+            XCTAssert(child.output.contains("  Time:        1.000000 s of virtual time"), child.output)
             XCTAssert(child.output.contains("s  S1 notes: is about to fail\n"), child.output)
             XCTAssert(child.output.contains("  GradingRaftTests: 0 of 8 points, 0 of 2 tests\n"), child.output)
         }
@@ -78,7 +77,7 @@ final class FatalEndingTests: XCTestCase {
         let failure = try XCTUnwrap(lines(of: results).last?["failure"] as? [String: Any])
         XCTAssertEqual(failure["kind"] as? String, "crashed", child.output)
         let message = try XCTUnwrap(failure["message"] as? String)
-        XCTAssert(message.hasPrefix("made up. That had ended the run (noLeader) when S1 crashed"), message)
+        XCTAssert(message.hasPrefix("made up. That ended the run (noLeader). Then S1 crashed"), message)
         XCTAssertEqual(failure["question"] as? String, "Who leads?")
     }
 
@@ -90,7 +89,7 @@ final class FatalEndingTests: XCTestCase {
                 child.output.contains("GradingRaftTests.ChildFixtures/testBreaksTheMemory failed: crashed"),
                 child.output)
             XCTAssert(child.output.contains("the code under test crashed the whole process"), child.output)
-            XCTAssert(child.output.contains("  run    seed 0x5, the process ended"), child.output)
+            XCTAssert(child.output.contains("  Run:         seed 0x5, the process ended"), child.output)
             try child.assertEndsWithReplay(of: "testBreaksTheMemory", seed: 5)
             let line = try XCTUnwrap(lines(of: results).first)
             XCTAssertEqual(line["seed"] as? Int, 0x5)

@@ -64,8 +64,8 @@ final class ForeignThreadTests: XCTestCase {
         assertFails(
             UsesAThread.self, "foreignThread", nodes: [1],
             says: [
-                "work for S1 arrived from another thread at about 1.000000 s: lab code must not use DispatchQueue, "
-                    + "Thread, real timers or real I/O, because no seed can repeat them. Use Task and node.clock "
+                "work for S1 arrived from another thread at about 1.000000 s. Lab code must not use DispatchQueue, "
+                    + "Thread, real timers or real I/O, because a seed cannot replay them. Use Task and node.clock "
                     + "instead."
             ],
             file: file, line: line

@@ -46,7 +46,7 @@ final class GuardTests: XCTestCase {
     }
 
     func testEverythingIsAsleep() {
-        assertFails(Good.self, "asleep", nodes: [], says: ["everything is asleep for ever at 1.000000 s"]) {
+        assertFails(Good.self, "asleep", nodes: [], says: ["the run deadlocked at 1.000000 s"]) {
             cluster in
             try await cluster.sleep(for: .seconds(1))
             for await _ in AsyncStream<Void>.makeStream().stream {}
@@ -55,7 +55,7 @@ final class GuardTests: XCTestCase {
 
     func testTheTimeLimit() {
         assertFails(
-            Good.self, "timeLimit", nodes: [], says: ["not over after 7 seconds of virtual time"],
+            Good.self, "timeLimit", nodes: [], says: ["did not finish within 7 seconds of virtual time"],
             timeLimit: .seconds(7)
         ) { cluster in
             while true { try await cluster.sleep(for: .seconds(1)) }
@@ -63,7 +63,7 @@ final class GuardTests: XCTestCase {
     }
 
     func testARunWithinARun() {
-        assertFails(Good.self, "nestedRun", nodes: [], says: ["a simulation is running already"]) { _ in
+        assertFails(Good.self, "nestedRun", nodes: [], says: ["a simulation is already running"]) { _ in
             let inner = runOnce(Good.self) { _ in }
             if let failure = inner.failure { throw failure }
         }

@@ -17,8 +17,8 @@ final class HintTests: XCTestCase {
             result.hints,
             [
                 """
-                a server was sent CopyLog and has no handler for it, so the caller hears nothing: call \
-                node.serve(CopyLog.self) { … } at the beginning of run().
+                a server received CopyLog but has no handler for it, so the caller gets no reply. Call \
+                node.serve(CopyLog.self) { … } at the start of run().
                 """
             ])
     }

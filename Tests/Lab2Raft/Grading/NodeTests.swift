@@ -169,14 +169,14 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    /// Runs `body` as S0's life, with true clocks.
+    /// Runs `body` as S0's life, with no clock drift.
     private func onS0(_ body: @escaping @Sendable (Site) async throws -> Void, line: UInt = #line) {
         Scripted.script = body
         defer { Scripted.script = { _ in } }
         let result = runOnce(Scripted.self, seed: 1) { cluster in
             while cluster.status(of: 0)?.isLeader == false { try await cluster.sleep(for: .milliseconds(10)) }
         }
-        XCTAssert(result.options.contains("true clocks"), "choose another seed", line: line)
+        XCTAssert(result.options.contains("no clock drift"), "choose another seed", line: line)
         XCTAssertNil(result.failure, line: line)
     }
 }

@@ -127,7 +127,7 @@ final class RecordTests: XCTestCase {
         let child = try Child("testFails", ["LAB_SEEDS": "2", "LAB_PICTURES": folder])
         let files = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
         XCTAssertEqual(files, ["0x1", "0x2"].map { "GradingRaftTests.ChildFixtures.testFails-\($0).html" })
-        XCTAssert(child.output.contains("  The picture of this run:\n\(folder)/\(files[0])\n"), child.output)
+        XCTAssert(child.output.contains("  The timeline of this run:\n\(folder)/\(files[0])\n"), child.output)
         XCTAssert(
             child.output.contains("labs replay GradingRaftTests.ChildFixtures/testFails --seed 0x1"), child.output)
         let page = try String(contentsOfFile: "\(folder)/\(files[0])", encoding: .utf8)
@@ -149,7 +149,7 @@ final class RecordTests: XCTestCase {
         let child = try Child("testPasses", ["LAB_TRACE": "/dev/null/records"])
         XCTAssertEqual(child.status, 2)
         XCTAssert(
-            child.errors.contains("LAB_TRACE=/dev/null/records is no folder that can be written to"), child.errors)
+            child.errors.contains("LAB_TRACE=/dev/null/records is not a writable folder"), child.errors)
         XCTAssertFalse(child.output.contains("passed:"))
     }
 }

@@ -30,7 +30,7 @@ final class SeedTests: XCTestCase {
     func testSeedsChooseAmongAllOptions() {
         let texts = Set((1...200).map { Faults(seed: $0).description })
         for latency in ["1.0", "3.0", "10.0"] {
-            for clocks in ["true clocks", "clocks within ±0.1 %", "clocks within ±1.0 %"] {
+            for clocks in ["no clock drift", "clock drift up to ±0.1 %", "clock drift up to ±1.0 %"] {
                 for service in ["", ", a service that takes up to 2 ms for an entry"] {
                     let text = "reliable network, messages take 0.1 to \(latency) ms, \(clocks)\(service)"
                     XCTAssert(texts.contains(text), text)
@@ -114,7 +114,7 @@ final class SeedTests: XCTestCase {
         XCTAssertEqual(failure.kind.rawValue, "nondeterminism", line: line)
         XCTAssertEqual(failure.virtualTime, 1, line: line)
         for word in [
-            "two runs of one seed went differently (digests \(results[0].digest) and \(results[1].digest))",
+            "two runs with the same seed differed (digests \(results[0].digest) and \(results[1].digest))",
             "Int.random without 'using: &node.random'", "static variables",
         ] {
             XCTAssert(failure.message.contains(word), failure.message, line: line)

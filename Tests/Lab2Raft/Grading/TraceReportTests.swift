@@ -20,8 +20,8 @@ final class TraceReportTests: XCTestCase {
             lines,
             [
                 "S0 starts", "S0 is connected", "S0 notes: sends 'go'",
-                "S1 hears from S0: Greeting(text: \"go\", seen: [])",
-                "S0 gets an answer from S1: Greeting → Reply(count: 2)", "S0 is cut off", "S0 crashes",
+                "S1 receives from S0: Greeting(text: \"go\", seen: [])",
+                "S0 gets a reply from S1: Greeting → Reply(count: 2)", "S0 is cut off", "S0 crashes",
             ])
     }
 
@@ -39,7 +39,7 @@ final class TraceReportTests: XCTestCase {
             _ = cluster.submit("go", to: 0)
             try await cluster.sleep(for: .seconds(10))
         }
-        let words = "S0 asks in vain (nobody there) S1: Greeting(text: \"go\", seen: [])"
+        let words = "S0 gets no reply (down or unreachable) from S1: Greeting(text: \"go\", seen: [])"
         XCTAssert(events.last?.hasSuffix(words) == true, "\(events)")
     }
 
@@ -70,8 +70,8 @@ final class TraceReportTests: XCTestCase {
             }
         }
         XCTAssertEqual(events.count, 30)
-        XCTAssert(events[29].hasSuffix("S0 gets an answer from S1: Greeting → Reply(count: 1)"), "\(events)")
-        XCTAssert(events[28].hasSuffix("S1 hears from S0: Greeting(text: \"x\", seen: [])"), "\(events)")
+        XCTAssert(events[29].hasSuffix("S0 gets a reply from S1: Greeting → Reply(count: 1)"), "\(events)")
+        XCTAssert(events[28].hasSuffix("S1 receives from S0: Greeting(text: \"x\", seen: [])"), "\(events)")
     }
 
     func testWhatDiffersInNumbersIsFolded() {
@@ -81,11 +81,13 @@ final class TraceReportTests: XCTestCase {
                 try await cluster.sleep(for: .milliseconds(50))
             }
         }
-        let heard = events.filter { $0.contains("S1 hears from S0") }.map { $0.drop { $0 != " " }.dropFirst(4) }
+        let heard = events.filter { $0.contains("S1 receives from S0") }.map { $0.drop { $0 != " " }.dropFirst(4) }
         XCTAssertEqual(heard.count, 4, "\(events)")
-        XCTAssert(heard[0].hasPrefix("S1 hears from S0: Greeting(text: \"word 0\", seen: [])  (and 46 more until 2.30"))
-        XCTAssert(heard[0].hasSuffix(" s, with other numbers)"), "\(heard)")
-        XCTAssertEqual(heard[1...], (47...49).map { "S1 hears from S0: Greeting(text: \"word \($0)\", seen: [])" }[...])
+        XCTAssert(
+            heard[0].hasPrefix("S1 receives from S0: Greeting(text: \"word 0\", seen: [])  (and 46 more until 2.30"))
+        XCTAssert(heard[0].hasSuffix(" s, with different numbers)"), "\(heard)")
+        XCTAssertEqual(
+            heard[1...], (47...49).map { "S1 receives from S0: Greeting(text: \"word \($0)\", seen: [])" }[...])
         // In the order of time, and nothing is left out.
         let times = events.map { $0.prefix { $0 != " " } }
         XCTAssertEqual(times, times.sorted())

@@ -45,7 +45,7 @@ final class WorkersTests: XCTestCase {
     func testAFailureRunsAgainForItsReport() throws {
         let shared = try compareWithOneProcess("testIsLongAndFails")
         XCTAssertEqual(shared.seedsRun, [1, 2, 3, 5])
-        XCTAssert(shared.child.output.contains("  seeds  1 of 7 failed: 0x3"), shared.child.output)
+        XCTAssert(shared.child.output.contains("  Seeds:       1 of 7 failed: 0x3"), shared.child.output)
         try shared.child.assertEndsWithReplay(of: "testIsLongAndFails", seed: 3)
     }
 
@@ -82,7 +82,7 @@ final class WorkersTests: XCTestCase {
         let variables = ["LAB_SEEDS": "21", "LAB_RERUNS": "3"]
         let shared = try outcome(of: "testDiffersWithOneSeed", jobs: 2, variables)
         XCTAssertFalse(shared.seedsRun.contains(5))
-        XCTAssert(shared.child.output.contains("  seeds  1 of 21 failed: 0x3"), shared.child.output)
+        XCTAssert(shared.child.output.contains("  Seeds:       1 of 21 failed: 0x3"), shared.child.output)
     }
 
     func testWhatIsShortOrWrittenDownRunsHere() throws {

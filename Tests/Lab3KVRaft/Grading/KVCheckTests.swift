@@ -51,10 +51,9 @@ final class KVCheckTests: XCTestCase {
         assert(
             failure, .wrongValue,
             says:
-                "C0's get of 'k' returned 'a!', but what it and the others had written there came to 'a'. After 1 "
-                + "letters "
-                + "that are right, '!' stands where it ends.",
-            asks: "Each command takes effect once")
+                "C0's get of 'k' returned 'a!', but the completed writes to that key produce 'a'. At offset 1, "
+                + "the result continues with '!', but the expected value ends.",
+            asks: "Can a command be executed twice")
         XCTAssertEqual(failure?.nodes, [3], "the client's machine is the fourth")
     }
 
@@ -66,7 +65,7 @@ final class KVCheckTests: XCTestCase {
             // The scenario's end would find it, too.
             if let failure = cluster.verdict { throw failure }
         }
-        assert(failure, .notLinearizable, says: "Client 1's get(k) → \"\"", asks: "a write executed twice or lost")
+        assert(failure, .notLinearizable, says: "Client 1's get(k) → \"\"", asks: "a write be executed twice or lost")
         XCTAssertEqual(failure?.picture.isEmpty, false)
     }
 
@@ -82,7 +81,7 @@ final class KVCheckTests: XCTestCase {
     func testAServiceThatDoesNotRecover() {
         let failure = run(KVServer.self, WaitsForEver.self) { _ in }
         assert(
-            failure, .notRecovered, says: "a new client had no answer to a put and a get in 10 seconds",
+            failure, .notRecovered, says: "a new client could not complete a put and a get in 10 seconds",
             asks: "Does the clerk try the next server")
     }
 

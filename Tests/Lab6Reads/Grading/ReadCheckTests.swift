@@ -49,7 +49,7 @@ final class ReadCheckTests: XCTestCase {
 
     func testAStoreThatDoesNotRecover() {
         expect(
-            .notRecovered, says: "no answer to a put and a get in 10 seconds", of: ReadServer.self,
+            .notRecovered, says: "could not complete a put and a get in 10 seconds", of: ReadServer.self,
             LyingClerk<SleepsAlways>.self
         ) { _ in }
     }

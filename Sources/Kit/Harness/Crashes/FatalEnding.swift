@@ -91,14 +91,14 @@ enum FatalEnding {
         let whose =
             switch machine {
             case nil: "the code under test crashed the whole process"
-            case .some(..<0): "code that ran for the test, on no server, crashed the whole process"
+            case .some(..<0): "code outside the servers crashed the whole process"
             case let number?: "\(name(of: number, in: world)) crashed the whole process"
             }
         return LabFailure(
             .crashed, nodes: machine.map { $0 < 0 ? [] : [$0] } ?? [],
             message: """
-                \(whose): an index out of range, an unwrapped nil, an overflow or a recursion without end. The lines \
-                above say where.
+                \(whose). Typical causes are an index out of range, unwrapping nil, an overflow and infinite \
+                recursion. The backtrace above shows where it happened.
                 """)
     }
 
@@ -107,8 +107,8 @@ enum FatalEnding {
             .blocked, nodes: machine.map { [$0] } ?? [],
             message: """
                 \(machine.map { name(of: $0, in: world) } ?? "the test") has blocked the thread for \
-                \(Watchdog.patience) real seconds: look for a semaphore, a lock, sleep() or an endless loop without an \
-                await.
+                \(Watchdog.patience) real seconds. Check for a semaphore, a lock, sleep() or an endless loop without \
+                an await.
                 """)
     }
 
@@ -271,7 +271,7 @@ enum FatalEnding {
         guard case .failure(let first as LabFailure)? = world?.simulator.ending else {
             return report(failure, of: world)
         }
-        failure.message = "\(first.message) That had ended the run (\(first.kind.rawValue)) when \(failure.message)"
+        failure.message = "\(first.message) That ended the run (\(first.kind.rawValue)). Then \(failure.message)"
         failure.question = first.question
         report(failure, of: world, after: first)
     }

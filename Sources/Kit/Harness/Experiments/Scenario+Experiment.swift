@@ -57,7 +57,7 @@ private final class End: Event {
 
     init(of simulator: Simulator) { self.simulator = simulator }
 
-    func happen() { simulator.stop(with: LabFailure(.givenUp, message: "the experiment was over.")) }
+    func happen() { simulator.stop(with: LabFailure(.givenUp, message: "the experiment reached its limit.")) }
 }
 
 extension LabFailure.Kind {

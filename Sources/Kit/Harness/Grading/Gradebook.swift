@@ -23,6 +23,8 @@ struct Gradebook: Sendable {
         private(set) var seeds: Int = 0
         private(set) var failures: [Occurrences] = []
         private(set) var warnings: [Occurrences] = []
+        /// The part that the student has not started, if that explains every failure of this test.
+        private(set) var beginning: Beginning?
 
         init(test: String, points: Int, isMITs: Bool = false, position: Int? = nil) {
             (self.test, self.points, self.isMITs, self.position) = (test, points, isMITs, position)
@@ -35,7 +37,10 @@ struct Gradebook: Sendable {
 
         mutating func add(_ result: RunResult) {
             seeds += 1
-            if let finding = result.finding { Self.count(finding.citation, of: result, in: &failures) }
+            if let finding = result.finding {
+                beginning = failures.isEmpty || beginning == result.beginning ? result.beginning : nil
+                Self.count(finding.citation, of: result, in: &failures)
+            }
             for citation in result.warnings.map(\.citation).uniqued() {
                 Self.count(citation, of: result, in: &warnings)
             }

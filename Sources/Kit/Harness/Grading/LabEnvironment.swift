@@ -74,13 +74,13 @@ struct LabEnvironment: Sendable {
             "LAB_FAILURES", as: "a number of failures", "1 to 1000000, such as LAB_FAILURES=1"
         ) { Self.number($0, in: 1...1_000_000) }
         let events = try read(
-            "LAB_EVENTS", as: "a number of events", "1 to 1000: 1 for as many as a failure shows, or how many"
+            "LAB_EVENTS", as: "a number of events", "1 to 1000, such as LAB_EVENTS=50 (1 means the default)"
         ) { Self.number($0, in: 1...1000) }
         let reruns = try read(
             "LAB_RERUNS", as: "a number of seeds", "0 to 1000000, such as LAB_RERUNS=10"
         ) { Self.number($0, in: 0...1_000_000) }
         let jobs = try read(
-            "LAB_JOBS", as: "a number of processes", "1 to 1000, such as LAB_JOBS=1 for this process alone"
+            "LAB_JOBS", as: "a number of processes", "1 to 1000, such as LAB_JOBS=1 for a single process"
         ) { Self.number($0, in: 1...1000) }
         safetyCap =
             try read("LAB_SAFETY_CAP", as: "a percentage", "0 to 100, such as LAB_SAFETY_CAP=60") {

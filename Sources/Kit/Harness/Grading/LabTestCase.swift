@@ -4,7 +4,7 @@ import LabKit
 import Simulation
 import XCTest
 
-/// A grader: an XCTest class whose tests run scenarios over seeds.
+/// The base class of graded tests. Each test runs a scenario once for every seed.
 ///
 /// ```swift
 /// final class CounterTests: LabTestCase {
@@ -15,8 +15,8 @@ import XCTest
 ///     }
 /// }
 /// ```
-/// `LAB_SEEDS=1000` runs more seeds, `LAB_SEED=0x2a` exactly one, `LAB_REPLAY=FILE` the run in a file, and
-/// `LAB_RESULTS=FILE` appends a line a run.
+/// `LAB_SEEDS=1000` runs more seeds, `LAB_SEED=0x2a` runs one seed, and `LAB_REPLAY=FILE` replays a saved run.
+/// `LAB_RESULTS=FILE` appends one line to the file for each run.
 open class LabTestCase: XCTestCase {
     /// How many scenarios the test has begun; most have one.
     private var scenarios = 0
@@ -68,7 +68,7 @@ open class LabTestCase: XCTestCase {
         Logbook.prepare()
         if environment.replay != nil || SelectedTests.isPicked(test) { return true }
         ScoreObserver.leftOut += 1
-        print("\(TestName(test).method) is left out: the profile \(environment.profile.label) does not have it")
+        print("\(TestName(test).method) is left out: it is not in the profile \(environment.profile.label)")
         return false
     }
 

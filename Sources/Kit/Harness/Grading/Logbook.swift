@@ -61,13 +61,13 @@ struct Logbook {
         do {
             try RecordFiles.save(result, of: test)
         } catch {
-            XCTFail("LAB_TRACE=\(environment.traces ?? "") can't be written any more: \(error)")
+            XCTFail("LAB_TRACE=\(environment.traces ?? "") can no longer be written: \(error)")
         }
         guard let path = environment.results else { return }
         do {
             try ResultsFile.append(result, test: test, points: entry.points, to: path)
         } catch {
-            XCTFail("LAB_RESULTS=\(path) can't be written any more: \(error)")
+            XCTFail("LAB_RESULTS=\(path) can no longer be written: \(error)")
         }
     }
 
@@ -97,7 +97,7 @@ struct Logbook {
             }
             return files.first
         } catch {
-            XCTFail("LAB_PICTURES=\(folder) can't be written any more: \(error)")
+            XCTFail("LAB_PICTURES=\(folder) can no longer be written: \(error)")
             return nil
         }
     }

@@ -14,7 +14,7 @@ enum RecordFiles {
         guard access(folder, W_OK) == 0 else {
             throw LabEnvironment.Problem(
                 description: """
-                    \(name)=\(folder) is no folder that can be written to, and can't be made one: name another.
+                    \(name)=\(folder) is not a writable folder and can't be created: name another folder.
                     """)
         }
     }

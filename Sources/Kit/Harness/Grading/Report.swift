@@ -2,8 +2,8 @@ import Foundation
 import RunRecord
 import Simulation
 
-/// What people read about a test: one line for a pass, and for a failure what was violated, by whom, when, the seed's
-/// options, the last events, and the command that replays it.
+/// The text that a student reads about a test. A pass is one line. A failure gives the problem, the requirement and
+/// what to check, followed by the evidence and the commands that replay the run.
 enum Report {
     /// The line for a test that passed; figures are of an average run.
     package static func passed(_ results: [RunResult], test: String) -> String {
@@ -52,37 +52,37 @@ enum Report {
     ) -> String {
         guard let failure = first.failure, let citation = first.finding?.citation else { return "" }
         let failures = results.filter { $0.failure != nil }
-        var facts = [("what", failure.message)]
+        var facts = [("Problem", failure.message)]
         if let number = citation.requirement {
-            facts.append(("rule", "Requirement \(number): \(citation.sentence ?? "")"))
+            facts.append(("Requirement", "\(number): \(citation.sentence ?? "")"))
         }
-        if let beginning = first.beginning { facts.append(("begin", beginning.sentence)) }
-        if let question = failure.question { facts.append(("ask", question)) }
+        // A student who has written nothing yet has no code to check.
+        if let check = first.beginning?.sentence ?? failure.question { facts.append(("Check", check)) }
         if let section = failure.section {
             let place = section.first?.isNumber == true ? "section \(section)" : section
-            facts.append(("paper", "\(place) of \(first.paper)"))
+            facts.append(("Paper", "\(place) of \(first.paper)"))
         }
         // An earlier slip is often the cause.
-        facts += first.warnings.prefix(3).map { ("also", words(for: $0)) }
-        facts += first.hints.map { ("hint", $0) }
+        facts += first.warnings.prefix(3).map { ("Warning", words(for: $0)) }
+        facts += first.hints.map { ("Hint", $0) }
         if !failure.nodes.isEmpty {
-            facts.append(("who", failure.nodes.map { first.names[$0] }.joined(separator: ", ")))
+            facts.append(("Machines", failure.nodes.map { first.names[$0] }.joined(separator: ", ")))
         }
-        if let term = failure.term { facts.append(("term", "\(term)")) }
-        if let index = failure.index { facts.append(("index", "\(index)")) }
+        if let term = failure.term { facts.append(("Term", "\(term)")) }
+        if let index = failure.index { facts.append(("Index", "\(index)")) }
         // A process that was only seen from outside, in real time, has no virtual time.
         if ![.blocked, .crashed].contains(failure.kind) || failure.virtualTime > 0 {
-            let beginning = failure.since.map { "; it began at \($0)" } ?? ""
-            facts.append(("when", decimal(failure.virtualTime, 6) + " s of virtual time" + beginning))
+            let beginning = failure.since.map { "; the problem began at \($0)" } ?? ""
+            facts.append(("Time", decimal(failure.virtualTime, 6) + " s of virtual time" + beginning))
         }
-        facts.append(("run", "seed \(LabEnvironment.name(ofSeed: first.seed)), \(first.options)"))
+        facts.append(("Run", "seed \(LabEnvironment.name(ofSeed: first.seed)), \(first.options)"))
         if results.count > 1 {
             let seeds = failures.prefix(8).map { LabEnvironment.name(ofSeed: $0.seed) }.joined(separator: " ")
             let more = failures.count > 8 ? " …" : ""
-            facts.append(("seeds", "\(failures.count) of \(results.count) failed: \(seeds)\(more)"))
+            facts.append(("Seeds", "\(failures.count) of \(results.count) failed: \(seeds)\(more)"))
         }
         if leftOut > 0 {
-            facts.append(("rest", "\(leftOut) more seeds were not run: those that failed are enough"))
+            facts.append(("Skipped", "\(leftOut) more seeds were not run, because enough seeds had failed"))
         }
         var lines = ["\(test) \(verb): \(failure.kind.rawValue) (\(citation.severity.rawValue))", ""]
         lines += facts.flatMap { paragraph($0.0, $0.1.plain) }
@@ -92,14 +92,16 @@ enum Report {
             let until = failure.lastEvent.map { " until \($0)" } ?? ""
             lines += ["", "  The last events\(whose)\(until):"] + first.events.flatMap { folded($0.plain) }
         }
-        if let picture = first.picture { lines += ["", "  The picture of this run:", picture] }
+        if let picture = first.picture { lines += ["", "  The timeline of this run:", picture] }
         // Where nothing is written yet, nothing has happened that one could look at.
         if first.beginning == nil, first.isOfCourse {
-            lines += ["", "  See all that happened:", TestCommand.show(test, seed: first.seed).line]
+            lines += ["", "  Show the whole run:", TestCommand.show(test, seed: first.seed).line]
             if !failure.isOfConduct, results.contains(where: { $0.failure != nil }),
                 LabEnvironment.current.replay == nil
             {
-                lines += ["", "  See when it went wrong:", TestCommand.explain(test, seed: first.seed).line]
+                lines += [
+                    "", "  Find the step at which it went wrong:", TestCommand.explain(test, seed: first.seed).line,
+                ]
             }
         }
         lines += ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
@@ -134,7 +136,7 @@ enum Report {
 
     /// A labelled paragraph, wrapped to a readable width.
     private static func paragraph(_ label: String, _ text: String) -> [String] {
-        let indent = "  " + label.padding(toLength: 6, withPad: " ", startingAt: 0)
+        let indent = "  " + "\(label):".padding(toLength: "Requirement:".count, withPad: " ", startingAt: 0)
         let width = LineWidth.ofText - indent.count - 1
         var lines: [String] = []
         var line = ""

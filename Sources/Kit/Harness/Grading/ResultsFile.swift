@@ -11,8 +11,8 @@ enum ResultsFile {
         guard let file else {
             throw LabEnvironment.Problem(
                 description: """
-                    LAB_RESULTS=\(path) can't be written (\(String(cString: strerror(errno)))): name a file in a \
-                    directory that exists and that you may write to.
+                    LAB_RESULTS=\(path) can't be written (\(String(cString: strerror(errno)))): name a file in an \
+                    existing, writable directory.
                     """)
         }
         fclose(file)

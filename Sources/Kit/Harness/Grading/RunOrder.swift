@@ -33,7 +33,8 @@ struct RunOrder: Decodable, Sendable {
         defer { quorum_forget_run_order(bytes, length) }
         let data = Data(bytesNoCopy: bytes, count: length, deallocator: .none)
         guard let order = try? JSONDecoder().decode(RunOrder.self, from: data), !order.seeds.isEmpty else {
-            throw LabEnvironment.Problem(description: "LAB_ORDER=1 is set, but descriptor 3 brought no order.")
+            throw LabEnvironment.Problem(
+                description: "LAB_ORDER=1 is set, but no order could be read from descriptor 3.")
         }
         return order
     }

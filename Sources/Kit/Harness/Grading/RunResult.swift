@@ -31,7 +31,7 @@ package struct RunResult: Sendable {
     /// Which paper the sections of failures are of.
     package let paper: String
     /// The part in which nothing is written yet, if that is why the run failed.
-    package let beginning: Beginning?
+    package var beginning: Beginning?
     /// The last events that involve the servers of the failure; of a pass only if they were asked for.
     package var events: [String]
     /// All that happened, if it was written down.
@@ -90,10 +90,9 @@ extension RunResult {
         var failure = LabFailure(
             .nondeterminism,
             message: """
-                two runs of one seed went differently (digests \(digest) and \(second.digest)), so no failure can be \
-                replayed. Look for what differs from run to run: SystemRandomNumberGenerator (Int.random without \
-                'using: &node.random'), Date() and other real clocks, static variables that keep state between \
-                runs.\(outcome)
+                two runs with the same seed differed (digests \(digest) and \(second.digest)), so failures cannot be \
+                replayed. Check for sources of nondeterminism: SystemRandomNumberGenerator (Int.random without 'using: \
+                &node.random'), Date() and other real clocks, static variables that keep state between runs.\(outcome)
                 """)
         failure.virtualTime = min(virtualSeconds, second.virtualSeconds)
         (result.failure, result.citation) = (failure, nil)

@@ -17,16 +17,18 @@ struct Summary {
     /// Nil if no test ran.
     var text: String? {
         guard !entries.isEmpty else { return nil }
-        let failures = groups { $0.worst.map { [$0] } ?? [] }
-        var lines = [""] + section(of: failures) + section(ofWarnings: groups(by: \.warnings)) + score
+        let failures = groups { $0.beginning == nil ? [$0.worst].compactMap(\.self) : [] }
+        let warnings = groups { $0.beginning == nil ? $0.warnings : [] }
+        var lines = [""] + section(of: failures) + notStarted + section(ofWarnings: warnings) + score
         if isOver, let (why, command) = nextStep(after: failures.first) { lines += ["Next, \(why):", command.line] }
         return lines.joined(separator: "\n")
     }
 
+    private var ordered: [Gradebook.Entry] {
+        entries.sorted { ($0.part, $0.position ?? .max, $0.test) < ($1.part, $1.position ?? .max, $1.test) }
+    }
+
     private func groups(by occurrences: (Gradebook.Entry) -> [Gradebook.Occurrences]) -> [Group] {
-        let ordered = entries.sorted {
-            ($0.part, $0.position ?? .max, $0.test) < ($1.part, $1.position ?? .max, $1.test)
-        }
         let all = ordered.flatMap { entry in occurrences(entry).map { (entry: entry, runs: $0) } }
         return Dictionary(grouping: all, by: \.runs.citation).sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
@@ -42,6 +44,17 @@ struct Summary {
                 }
                 let more = tests.count > 3 ? " and \(tests.count - 3) more" : ""
                 return Report.wrapped(citation.line, indent: 2) + ["      \(shown.joined(separator: ", "))\(more)"]
+            }
+    }
+
+    /// One entry for each part that has no code yet. Its tests break many requirements, all for the same reason.
+    private var notStarted: [String] {
+        let beginnings = ordered.compactMap(\.beginning)
+        guard !beginnings.isEmpty else { return [] }
+        return ["Not started yet"]
+            + beginnings.uniqued().flatMap { beginning in
+                let tests = counted(beginnings.count { $0 == beginning }, "test")
+                return Report.wrapped("\(beginning.part) (\(tests)): see \(beginning.page)", indent: 2)
             }
     }
 
@@ -80,18 +93,21 @@ struct Summary {
         if let first = failure?.tests.first {
             return ("replay the first of these failures", .replay(first.entry.test, seed: first.runs.seed))
         }
+        if let first = ordered.first(where: { $0.beginning != nil }) {
+            return ("follow the steps on the lab's page, and then run", TestCommand(filter: first.test))
+        }
         let ran = Set(entries.map(\.part)).sorted()
         if seeds < LabEnvironment.defaultSeedCount {
             let filter = entries.count == 1 ? entries[0].test : common(ran)
-            return ("more seeds than \(seeds)", TestCommand(filter: filter))
+            return ("run more seeds than \(seeds)", TestCommand(filter: filter))
         }
-        if entries.count == 1 { return ("all tests of this part", TestCommand(filter: ran[0])) }
+        if entries.count == 1 { return ("run all tests of this part", TestCommand(filter: ran[0])) }
         if seeds < 100 {
-            return ("many seeds, before you believe it", TestCommand(variables: ["LAB_SEEDS=100"], filter: common(ran)))
+            return ("run many seeds to find rare bugs", TestCommand(variables: ["LAB_SEEDS=100"], filter: common(ran)))
         }
         let parts = Self.allParts
         guard let last = ran.last.flatMap(parts.firstIndex), last + 1 < parts.count else { return nil }
-        return ("the next part", TestCommand(filter: parts[last + 1]))
+        return ("run the next part", TestCommand(filter: parts[last + 1]))
     }
 
     /// A filter for all of these parts: `Lab2` for `Lab2A` and `Lab2B`.

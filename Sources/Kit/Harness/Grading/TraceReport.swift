@@ -1,3 +1,4 @@
+import RunRecord
 import Simulation
 
 /// Turns the end of a trace into lines for people.
@@ -66,7 +67,7 @@ enum TraceReport {
         let text = "\(events[line.first].time)  \(line.sentence)"
         guard line.count > 1 else { return text }
         return line.isOfMany
-            ? "\(text)  (and \(line.count - 1) more until \(events[line.last].time), with other numbers)"
+            ? "\(text)  (and \(line.count - 1) more until \(events[line.last].time), with different numbers)"
             : "\(text)  (\(line.count) times)"
     }
 
@@ -76,7 +77,10 @@ enum TraceReport {
 
     private static func sentence(for event: TraceEvent, _ names: MachineNames) -> String {
         let sentence = beginning(of: event, names)
-        if let text = event.text { return "\(sentence) \(text)" }
+        if let text = event.text {
+            // A note can be the student's own text, which must appear as it was written.
+            return event.kind.code == TraceKind.note.code ? "\(sentence) \(text)" : "\(sentence) \(text)".reworded
+        }
         if let detail = event.detail { return "\(sentence): \(detail.describe(event.kind))" }
         return sentence
     }

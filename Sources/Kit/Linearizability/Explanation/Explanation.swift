@@ -1,4 +1,4 @@
-/// A verdict for people: in words, as a timeline in a terminal, and as a page for a browser.
+/// Explains a verdict as prose, as a text timeline, or as a web page.
 ///
 /// ```swift
 /// let explanation = Explanation(of: try check(history, model), history, model)
@@ -7,7 +7,7 @@
 /// try explanation.page(title: "Lab 3A").write(toFile: "page.html", atomically: true, encoding: .utf8)
 /// ```
 ///
-/// The same verdict has the same words, timeline and page on any machine.
+/// The output for a given verdict is the same on every machine.
 public struct Explanation<Object: Model>: Sendable {
     /// One operation of the history.
     public typealias Entry = ClientOperation<Object.Input, Object.Output>
@@ -19,10 +19,10 @@ public struct Explanation<Object: Model>: Sendable {
     let unit: TimeUnit
 
     /// - Parameters:
-    ///   - verdict: what the checker said.
-    ///   - history: the history it said it of.
-    ///   - model: the object.
-    ///   - marks: what else happened, shown on the axis of time.
+    ///   - verdict: the checker's verdict.
+    ///   - history: the history that was checked.
+    ///   - model: the model of the object.
+    ///   - marks: other events to show on the time axis.
     ///   - unit: how times are written.
     public init(
         of verdict: Verdict, _ history: [Entry], _ model: Object, marks: [TimeMark] = [], unit: TimeUnit = .plain
@@ -34,13 +34,13 @@ public struct Explanation<Object: Model>: Sendable {
         self.unit = unit
     }
 
-    /// The verdict and its reasons in a few sentences, a line each.
+    /// The verdict and its reasons, in a few lines of prose.
     public var words: String {
         switch verdict {
         case .linearizable(let orders): praise(orders)
         case .notLinearizable(let evidence): contradiction(evidence) + "\n" + deadEnd(evidence)
         case .undecided:
-            "The budget of steps ran out before an order was found or ruled out, so nothing is known. "
+            "The checker used up its budget of steps before it found or ruled out a valid order. "
                 + "A larger budget may decide it."
         }
     }
@@ -83,7 +83,7 @@ extension Explanation {
         guard others.count <= 3 else {
             return "\(called), when \(others.count) other operations of the core had returned, the last of them "
                 + "\(name(others[others.count - 1])) (\(at(end(others[others.count - 1])))). "
-                + "No order explains all their answers, but leave out any one, and the others can be explained."
+                + "No order explains all their answers, but an order exists if any one of them is left out."
         }
         return "\(called), although " + list(others.map { "\(name($0)) had returned \(at(end($0)))" })
             + ": \(rule(last, earlier))"
@@ -92,7 +92,7 @@ extension Explanation {
     private func rule(_ last: Int, _ earlier: [Int]) -> String {
         if !isReadOnly(last) { return "it must take effect after everything that had finished before it began." }
         let reads = earlier.filter(isReadOnly)
-        if reads.count == earlier.count { return "what one read has seen, every later read must see too." }
+        if reads.count == earlier.count { return "a read must see everything that an earlier read has seen." }
         let seen = reads.isEmpty ? "" : ", and what earlier reads saw"
         return "it must see everything that had finished before it began\(seen)."
     }
@@ -114,11 +114,11 @@ extension Explanation {
         let end = end(last)
         if let cause = laterCause(of: last, in: partition) {
             return
-                "\(sentence(name(last))) returned \(at(end)), but only \(name(cause)) can have led to that answer, and "
-                + "it was called \(at(history[cause].call)): nobody can see what has not been asked for yet."
+                "\(sentence(name(last))) returned \(at(end)), but only \(name(cause)) could produce that answer, and "
+                + "it was called \(at(history[cause].call)): an operation cannot take effect before it is called."
         }
         return
-            "\(sentence(name(last))) returned \(at(end)), but no order of what had been called by then leads to that "
+            "\(sentence(name(last))) returned \(at(end)), but no order of the operations called by then gives that "
             + "answer."
     }
 
@@ -163,13 +163,13 @@ extension Explanation {
         let beginning =
             count == 0
             ? "No operation can come first:"
-            : "The longest order that explains a beginning has \(count) operation\(count == 1 ? "" : "s")\(last):"
+            : "The longest valid order has \(count) operation\(count == 1 ? "" : "s")\(last):"
         let place = "\(name(evidence.stuck)), the next to return (\(at(end(evidence.stuck))))"
         guard model.step(state, stuck.input, stuck.output) == nil else {
-            return "\(beginning) with \(place), nothing explains what follows."
+            return "\(beginning) with \(place), no valid order exists for the remaining operations."
         }
         let objection = printable(model.objection(in: state, to: stuck.input, stuck.output))
-        return "\(beginning) there \(objection), so \(place), doesn't fit."
+        return "\(beginning) at that point \(objection), so \(place), doesn't fit."
     }
 
     private func end(_ place: Int) -> Int { history[place].end ?? .max }

@@ -1,28 +1,28 @@
-/// How the times of a history are written for people.
+/// The format in which the times of a history are displayed.
 public struct TimeUnit: Sendable, Equatable {
-    /// What stands before the number, such as `line `.
+    /// The text before the number, such as `line `.
     public var prefix: String
-    /// What stands after it, such as ` s`.
+    /// The text after the number, such as ` s`.
     public var suffix: String
-    /// How many units of the history's clock make one, such as 1,000 if a clock of milliseconds is shown in seconds.
+    /// The number of clock ticks in one displayed unit. For example, use 1,000 to show milliseconds as seconds.
     public var size: Int
 
     /// - Parameters:
-    ///   - prefix: what stands before the number.
-    ///   - suffix: what stands after it.
-    ///   - size: how many units of the history's clock make one; at least 1.
+    ///   - prefix: the text before the number.
+    ///   - suffix: the text after the number.
+    ///   - size: the number of clock ticks in one displayed unit. It must be at least 1.
     public init(prefix: String = "", suffix: String = "", size: Int = 1) {
         self.prefix = prefix
         self.suffix = suffix
         self.size = max(1, size)
     }
 
-    /// The clock's numbers as they are.
+    /// Displays the clock's values unchanged.
     public static let plain = TimeUnit()
     /// The time of an event is the number of its line in a file.
     public static let lines = TimeUnit(prefix: "line ")
 
-    /// A time for people, for example `line 12` or `1.25 s`.
+    /// Formats a time, for example as `line 12` or `1.25 s`.
     public func describe(_ time: Int) -> String { prefix + number(time) + suffix }
 
     /// Only the number.
@@ -37,16 +37,16 @@ public struct TimeUnit: Sendable, Equatable {
     }
 }
 
-/// Something that happened beside the operations and may explain them: a crash, a cut of the network.
+/// An event that is not an operation but may help to explain the history, such as a crash or a partition.
 public struct TimeMark: Sendable, Equatable {
-    /// When, on the clock of the history.
+    /// The time on the history's clock.
     public var time: Int
-    /// What, for example `server 2 crashes`.
+    /// A description, such as `server 2 crashes`.
     public var text: String
 
     /// - Parameters:
-    ///   - time: when, on the clock of the history.
-    ///   - text: what, for example `server 2 crashes`.
+    ///   - time: the time on the history's clock.
+    ///   - text: a description, such as `server 2 crashes`.
     public init(time: Int, text: String) {
         self.time = time
         self.text = text

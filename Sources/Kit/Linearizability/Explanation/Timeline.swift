@@ -1,14 +1,13 @@
 /// The core in a terminal.
 extension Explanation {
-    /// The core of the evidence as text: a row a client, a numbered box an operation, and below what the numbers
-    /// stand for.
-    /// Times are to scale, except that different times keep some columns apart, so that one sees what came first.
+    /// Draws the core of a violation as text, with one row for each client, a numbered box for each operation, and a
+    /// legend. The drawing is to scale, except that distinct times are kept a few columns apart to show their order.
     ///
     /// ```
     /// client 1  |1|
     /// client 3        |--2---|
     /// ```
-    /// - Parameter columns: how wide the boxes and the names before them may be together; at least 40.
+    /// - Parameter columns: the total width, including the clients' names. The minimum is 40.
     /// - Returns: the lines; empty if there is no evidence.
     public func timeline(columns: Int = 100) -> String {
         guard case .notLinearizable(let evidence) = verdict else { return "" }
@@ -58,7 +57,7 @@ extension Explanation {
 
     private func legend(_ place: Int, number: Int, digits: Int) -> String {
         let label = String(repeating: " ", count: digits - "\(number)".count) + "\(number)"
-        let end = history[place].end.map { "to \(unit.number($0))" } ?? "on, without an answer"
+        let end = history[place].end.map { "to \(unit.number($0))" } ?? "onwards, never returned"
         return "\(label): \(name(place)), \(unit.describe(history[place].call)) \(end)"
     }
 }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The models of which histories can be kept in files.
+/// The models that history files support.
 public enum FileModel: String, CaseIterable, Sendable {
     /// `CompareAndSetRegister` or `RegisterMap`.
     case compareAndSetRegister = "cas-register"
@@ -8,20 +8,20 @@ public enum FileModel: String, CaseIterable, Sendable {
     case keyValue = "key-value"
 }
 
-/// A history file of a key/value store or of one register of integers. `ParsedHistory` reads any registers, takes
-/// options, and says what it skipped.
+/// A history file for a key/value store or for one integer register. `ParsedHistory` is more general: it reads any
+/// registers, takes options, and reports what it skipped.
 public enum HistoryFile: Sendable {
-    /// A history without operations, of whatever model.
+    /// A history with no operations.
     case empty
-    /// A history of one register; its times are numbers of lines, or what the file says.
+    /// A history of one register. Its times are line numbers, unless the file has timestamps.
     case register([ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>], times: TimeUnit)
     /// A history of a key/value store.
     case keyValue([ClientOperation<KeyValueModel.Input, KeyValueModel.Output>], times: TimeUnit)
 
     /// - Parameters:
     ///   - data: the bytes of the file.
-    ///   - model: what the history must be about; nil if the content tells.
-    /// - Throws: `HistoryFileError` with the line that can't be understood, also if it is about another model.
+    ///   - model: the expected model, or nil to infer it from the contents.
+    /// - Throws: `HistoryFileError` for the first line that is invalid or belongs to another model.
     public init(_ data: Data, model: FileModel? = nil) throws(HistoryFileError) {
         let file = try FileOperations(reading: Array(data), ReadingOptions(model: model))
         switch try file.content() {
@@ -40,7 +40,7 @@ public enum HistoryFile: Sendable {
         }
     }
 
-    /// What the history is about; nil if it is empty.
+    /// The history's model, or nil if the history is empty.
     public var model: FileModel? {
         switch self {
         case .empty: nil

@@ -1,11 +1,11 @@
-/// What is wrong with a file.
+/// An error in a history file.
 public struct HistoryFileError: Error, Equatable, CustomStringConvertible {
-    /// The number of the line, from 1.
+    /// The line number, starting at 1.
     public let line: Int
-    /// What is wrong with it.
+    /// The problem with that line.
     public let reason: String
 
-    /// One sentence with both.
+    /// The line number and the problem.
     public var description: String { "line \(line): \(reason)" }
 }
 

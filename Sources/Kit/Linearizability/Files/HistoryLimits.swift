@@ -14,7 +14,7 @@ public struct HistoryLimits: Sendable {
     /// The standard limits.
     public init() {}
 
-    /// Why a file of this size is refused; nil if it is not.
+    /// Returns the reason why a file of this size is rejected, or nil if it is accepted.
     public func objection(toFileOf size: Int) -> String? {
         size <= fileBytes ? nil : "the file is larger than the limit of \(fileBytes) bytes; split the history by key."
     }

@@ -10,13 +10,13 @@ import Foundation
 /// Sources/Docs/histories.md describes the fields.
 public enum HistoryLines {
     /// Reads a whole history.
-    /// - Throws: `HistoryFileError` with the line that can't be understood, or that can't have happened.
+    /// - Throws: `HistoryFileError` for the first line that is invalid or describes an impossible operation.
     public static func read(_ text: String) throws(HistoryFileError) -> HistoryFile {
         let file = try HistoryFile(Data(text.utf8))
         return file.model == nil ? .keyValue([], times: .plain) : file
     }
 
-    /// Writes a history of a key/value store; `read` gives it back.
+    /// Writes a history of a key/value store in the format that `read` accepts.
     public static func write(_ history: [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>]) -> String {
         text(history) { operation in
             switch operation.input {
@@ -32,7 +32,7 @@ public enum HistoryLines {
         }
     }
 
-    /// Writes a history of a register; `read` gives it back.
+    /// Writes a history of a register in the format that `read` accepts.
     public static func write(
         _ history: [ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>]
     ) -> String {

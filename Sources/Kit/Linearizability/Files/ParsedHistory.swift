@@ -8,7 +8,7 @@
 public struct ParsedHistory: Sendable {
     /// The operations, by model.
     public enum Content: Sendable {
-        /// No client did anything.
+        /// A history with no operations.
         case empty
         /// A history of one register, or of one for each key.
         case registers([ClientOperation<RegisterMap.Input, RegisterMap.Output>], RegisterMap)
@@ -26,18 +26,18 @@ public struct ParsedHistory: Sendable {
 
     /// The operations that took effect or may have.
     public let content: Content
-    /// What the history is about; nil if it is empty.
+    /// The history's model, or nil if the history is empty.
     public let model: FileModel?
     /// What the times of the operations mean.
     public let times: TimeUnit
     /// What was skipped.
     public let skipped: Skipped
-    /// What the user should know about how the file was read, a sentence each.
+    /// Warnings about how the file was interpreted, one sentence each.
     public let warnings: [String]
 
     /// - Parameters:
     ///   - bytes: the content of the file.
-    ///   - options: what the file cannot say about itself.
+    ///   - options: settings that cannot be inferred from the file.
     /// - Throws: `HistoryFileError` with the line that is malformed, ambiguous or beyond a limit.
     public init(_ bytes: [UInt8], options: ReadingOptions = ReadingOptions()) throws(HistoryFileError) {
         let file = try FileOperations(reading: bytes, options)

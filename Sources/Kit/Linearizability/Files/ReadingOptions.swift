@@ -1,4 +1,4 @@
-/// What a history file cannot say about itself.
+/// Settings that cannot be inferred from a history file.
 public struct ReadingOptions: Sendable {
     /// What a Jepsen value of the form `[a b]` means.
     public enum Keys: String, CaseIterable, Sendable {
@@ -12,22 +12,22 @@ public struct ReadingOptions: Sendable {
     public enum NilReads: String, CaseIterable, Sendable {
         /// The register held nil.
         case value
-        /// Nothing, as in Knossos.
+        /// The read says nothing about the register, as in Knossos.
         case unknown
     }
 
-    /// The model that the history must be about; nil if the content decides.
+    /// The expected model, or nil to infer it from the contents.
     public var model: FileModel?
     /// The meaning of `[a b]`; nil if the content decides.
     public var keys: Keys?
     /// The meaning of a read of nil.
     public var nilReads: NilReads = .value
-    /// How much is accepted.
+    /// The limits on the input.
     public var limits: HistoryLimits = HistoryLimits()
     /// What every register holds before its first write.
     private(set) var initialValue: Datum = .null
 
-    /// - Parameter model: the model that the history must be about; nil if the content decides.
+    /// - Parameter model: the expected model, or nil to infer it from the contents.
     public init(model: FileModel? = nil) { self.model = model }
 
     /// Sets what every register holds before its first write, instead of nil.

@@ -2,7 +2,7 @@
 ///
 /// Keys and values are numbered, so that each register is a `CompareAndSetRegister`. Value 0 is the initial one.
 public struct RegisterMap: Model {
-    /// What a client asks of one register.
+    /// A request to one register.
     public struct Input: Hashable, Sendable {
         /// An index into `keys`; nil if the history has only one register.
         public let key: Int?
@@ -29,12 +29,12 @@ public struct RegisterMap: Model {
     /// Each key is a partition.
     public func partition(of input: Input) -> String { input.key.map { ByteString(keys[$0]).distinctName } ?? "" }
 
-    /// Reads are, and comparisons that failed.
+    /// Reads and failed compare-and-set operations are read-only.
     public func isReadOnly(_ input: Input, _ output: Output?) -> Bool {
         CompareAndSetRegister().isReadOnly(input.request, output)
     }
 
-    /// Reads and writes are operations on the digits of a value's index; the initial value has none.
+    /// Treats reads and writes as operations on the digits of a value's index. The initial value is the empty string.
     public func textOperation(_ input: Input, _ output: Output?) -> TextOperation? {
         switch CompareAndSetRegister().textOperation(input.request, output) {
         case .read("0"): .read("")
@@ -73,11 +73,11 @@ public struct RegisterMap: Model {
 }
 
 extension RegisterMap {
-    /// Names the option that matters if a violation rests on something that a history file cannot say.
+    /// Suggests a reading option, if the violation could be caused by a wrong assumption about the file.
     /// - Parameters:
     ///   - core: the operations that can't be explained, as in `Evidence`.
     ///   - history: the history.
-    /// - Returns: one or two sentences; nil if no option matters.
+    /// - Returns: one or two sentences, or nil if no option is relevant.
     public func hint(forCore core: [Int], of history: [ClientOperation<Input, Output>]) -> String? {
         let reads = core.compactMap { if case .value(let value) = history[$0].output { value } else { nil } }
         if reads.contains(where: { values[$0] == "nil" }) {

@@ -31,7 +31,7 @@ struct Transitions {
 }
 
 extension Model {
-    /// Numbers the states as they are met.
+    /// Numbers the states in the order in which they are reached.
     @inlinable
     public func numberedStep(_ effects: [(input: Input, output: Output?)]) -> (_ state: Int, _ effect: Int) -> Int? {
         var states = Numbering<State>()

@@ -1,17 +1,17 @@
-/// What an operation does to a text that is empty at first.
+/// The effect of an operation on a string that starts empty.
 ///
-/// A model that is no more than such a text says so in `Model.textOperation`. Where every text that is written is
-/// another one, as in the labs, histories of any length and concurrency are then decided in nearly linear time.
-/// Texts are compared as UTF-8 bytes.
+/// A model whose state is such a string implements `Model.textOperation`. If all written strings are distinct, as in
+/// the labs, the checker then takes nearly linear time for any length and concurrency. Strings are compared as UTF-8
+/// bytes.
 public enum TextOperation: Hashable, Sendable {
-    /// Makes the text another one.
+    /// Replaces the string.
     case write(String)
-    /// Adds to its end.
+    /// Appends to the string.
     case append(String)
-    /// Finds it, as a whole.
+    /// Reads the whole string.
     case read(String)
 
-    /// Whether both do the same with the same bytes.
+    /// Whether both are the same case with the same UTF-8 bytes.
     public static func == (a: Self, b: Self) -> Bool {
         switch (a, b) {
         case (.write(let x), .write(let y)), (.append(let x), .append(let y)), (.read(let x), .read(let y)):

@@ -1,17 +1,16 @@
-/// Makes the choices of one run after a plan, and remembers them. Whatever it remembers and is then given as a script
-/// makes the same run again.
+/// Makes the random choices of one run according to a plan, and records them. Using the recorded choices as a script
+/// reproduces the run.
 ///
-/// Shrinking and exploring stand on it, as property-testing libraries stand on theirs (MacIver and Donaldson,
-/// "Test-Case Reduction via Test-Case Generation", 2020): what a test draws is changed, and never what it does with
-/// that.
+/// Shrinking and searching work as in property-based testing (MacIver and Donaldson, "Test-Case Reduction via Test-Case
+/// Generation", 2020): they change the values that a test draws, and never the test's code.
 public final class ChoiceBook: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// What choices are about that are counted by themselves.
+    /// Identifies a sequence of choices that is numbered independently of the others.
     public struct Name: Hashable, Sendable {
-        /// The purpose of their stream.
+        /// The purpose of the stream.
         public let purpose: String
-        /// What they are about within that.
+        /// The topic within that stream.
         public let topic: ChoiceTopic
         /// Among how many things, where nobody said what it is about.
         let bound: UInt64
@@ -52,17 +51,17 @@ public final class ChoiceBook: @unchecked Sendable {
     private var isLate = false
     /// Which messages are lost when the run goes another way.
     private var losses: SeededGenerator
-    /// What a smaller run might do without, by the names of their lists.
+    /// The actions that a smaller run could omit, keyed by the names of their lists.
     public private(set) var spare: [String: Spare] = [:]
     /// The run that it is for, once there is one.
     weak var simulator: Simulator?
-    /// The last step of the run, when it is over. In what order its tasks end then is not part of it.
+    /// The last step of the run, once it has ended. The clean-up of its tasks is not counted.
     public private(set) var lastStep: Int?
 
     /// - Parameters:
     ///   - seed: the run's seed.
-    ///   - plan: where choices come from.
-    ///   - isKept: whether somebody will ask for `script`.
+    ///   - plan: the source of the choices.
+    ///   - isKept: whether to record the choices for `script`.
     public init(seed: UInt64, plan: ChoicePlan, isKept: Bool) {
         (self.seed, self.plan, self.isKept) = (seed, plan, isKept)
         losses = SeededGenerator(seed: plan.turn?.seed ?? 0, purpose: "losses")
@@ -75,7 +74,7 @@ public final class ChoiceBook: @unchecked Sendable {
         return script
     }
 
-    /// What was chosen in a step, if that was among the last.
+    /// Returns the names of the choices made in a step. Only recent steps are kept.
     public func names(ofStep step: Int) -> [Name] { latest.filter { $0.step == step }.map(\.name) }
 
     func runDidEnd() { lastStep = simulator?.steps }
@@ -156,19 +155,19 @@ public final class ChoiceBook: @unchecked Sendable {
     }
 }
 
-/// Something that a test does, and a smaller run might do without.
+/// An action of a test that a smaller run could omit.
 public struct Spare: Codable, Sendable, Equatable {
-    /// What the names of their lists in a script begin with.
+    /// The prefix of the names of these lists in a script.
     public static let purpose = "without"
 
-    /// How often the test does it.
+    /// How many times the test performs the action.
     public let count: Int
-    /// How much of it can be left out each time.
+    /// The largest amount that can be omitted each time.
     public let most: UInt64
 
     /// - Parameters:
-    ///   - count: how often the test does it.
-    ///   - most: how much of it can be left out each time.
+    ///   - count: how many times the test performs the action.
+    ///   - most: the largest amount that can be omitted each time.
     public init(count: Int, most: UInt64) { (self.count, self.most) = (count, most) }
 }
 

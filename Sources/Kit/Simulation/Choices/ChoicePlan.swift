@@ -1,37 +1,36 @@
-/// Where the choices of a run come from, if not all from its seed.
+/// The source of a run's choices, when the seed does not make all of them.
 public struct ChoicePlan: Codable, Hashable, Sendable {
-    /// The point from which on a run goes another way.
+    /// The point at which a run diverges from the original run.
     public struct Turn: Codable, Hashable, Sendable {
-        /// The first step whose choices are drawn anew.
+        /// The first step whose choices are redrawn.
         public let step: Int
-        /// What they are drawn from.
+        /// The seed for the redrawn choices.
         public let seed: UInt64
-        /// How many nanoseconds the timers may be late that run on servers and clients then. What these drew for them
-        /// can't be drawn anew, but it might have been more. No script can say this.
+        /// The maximum delay, in nanoseconds, that is added to the pending timers of servers and clients. Their
+        /// deadlines were drawn earlier and cannot be redrawn. A script cannot express this delay.
         public let lateness: UInt64
-        /// How likely each message is lost that would arrive then, from 0 to 1, whatever the network does besides. No
-        /// script can say this either.
+        /// An additional probability, from 0 to 1, that a message is lost after this point. A script cannot express it.
         public let loss: Double
 
         /// - Parameters:
-        ///   - step: the first step whose choices are drawn anew; 0 draws all anew.
-        ///   - seed: what they are drawn from.
-        ///   - lateness: how many nanoseconds the timers may be late that run on servers and clients then.
-        ///   - loss: how likely each message is lost that would arrive then.
+        ///   - step: the first step whose choices are redrawn. With 0, all choices are redrawn.
+        ///   - seed: the seed for the redrawn choices.
+        ///   - lateness: the maximum delay of pending timers, in nanoseconds.
+        ///   - loss: the additional probability that a message is lost.
         public init(step: Int, seed: UInt64, lateness: UInt64 = 0, loss: Double = 0) {
             (self.step, self.seed, self.lateness, self.loss) = (step, seed, lateness, loss)
         }
     }
 
-    /// Choices that are given. Those that it doesn't name are the least odd: no fault, the shortest delay, the job that
-    /// has waited longest. Nil if the seed makes all choices.
+    /// Fixed choices, or nil if the seed makes all choices. A choice that the script omits takes its default: no fault,
+    /// the shortest delay, or the job that has waited longest.
     public var script: ChoiceScript?
-    /// From where on choices are drawn anew; nil for never.
+    /// The point from which choices are redrawn, if any.
     public var turn: Turn?
 
     /// - Parameters:
-    ///   - script: choices that are given; nil if the seed makes them.
-    ///   - turn: from where on choices are drawn anew.
+    ///   - script: fixed choices, or nil if the seed makes them.
+    ///   - turn: the point from which choices are redrawn.
     public init(script: ChoiceScript? = nil, turn: Turn? = nil) {
         (self.script, self.turn) = (script, turn)
     }

@@ -1,16 +1,17 @@
-/// The choices of a run as numbers, in a list for each thing that they are about. Zero is the least odd choice
-/// everywhere: no fault, the shortest delay, the job that has waited longest, and the number that lab code would have
-/// drawn anyway. What follows the last number of a list is zero.
+/// The choices of a run, as one list of numbers for each topic. Zero is always the default choice: no fault, the
+/// shortest delay, the job that has waited longest, or the random number that lab code would have drawn anyway. Choices
+/// beyond the end of a list are zero.
 ///
-/// In files a list is text, such as `"3:1 1 17:2"`: the 3rd and the 4th choice are 1, the 17th is 2, counted from 0.
+/// A file stores a list as text. For example, `"3:1 1 17:2"` means that the choices at indexes 3 and 4 are 1, and the
+/// choice at index 17 is 2.
 public struct ChoiceScript: Hashable, Sendable {
-    /// The lists, by what they are about, such as `network lost 0 1`. None ends with a zero.
+    /// The lists, keyed by names such as `network lost 0 1`. No list ends with a zero.
     public private(set) var lists: [String: [UInt64]]
 
-    /// A script that chooses nothing odd.
+    /// Creates a script in which every choice is the default.
     public init() { lists = [:] }
 
-    /// The choices about one thing; an empty list if all are zero.
+    /// The list with this name. It is empty if all its choices are zero.
     public subscript(name: String) -> [UInt64] {
         get { lists[name] ?? [] }
         set {
@@ -19,21 +20,21 @@ public struct ChoiceScript: Hashable, Sendable {
         }
     }
 
-    /// One choice about a thing.
+    /// The choice at one index of a list.
     public subscript(name: String, place: Int) -> UInt64 {
         let list = lists[name] ?? []
         return place < list.count ? list[place] : 0
     }
 
-    /// How many choices are odd.
+    /// The number of choices that differ from the default.
     public var oddChoices: Int {
         lists.values.reduce(0) { sum, list in sum + list.reduce(0) { $1 == 0 ? $0 : $0 + 1 } }
     }
 }
 
 extension ChoiceScript: Codable {
-    /// Reads the lists as an object of texts.
-    /// - Throws: `DecodingError` if one isn't of the form `3:1 1 17:2`.
+    /// Decodes the lists from an object whose values are strings.
+    /// - Throws: `DecodingError` if a list does not have the form `3:1 1 17:2`.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         self.init()
@@ -46,7 +47,7 @@ extension ChoiceScript: Codable {
         }
     }
 
-    /// Writes the lists as an object of texts.
+    /// Encodes the lists as an object whose values are strings.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(lists.mapValues(Self.text))

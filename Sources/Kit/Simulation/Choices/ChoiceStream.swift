@@ -1,11 +1,11 @@
-/// The choices that a run makes for one purpose, such as the network's delays.
+/// The random choices that a run makes for one purpose, such as network delays.
 ///
-/// In an ordinary run they all follow from its seed. A run with a `ChoiceBook` asks that, which may know better and
-/// remembers them: so a run can be replayed in part, changed in one place, and made smaller.
+/// In an ordinary run, the seed determines them. A `ChoiceBook` can override and record them, so that a run can be
+/// partly replayed, changed at one point, or shrunk.
 ///
 /// ```swift
 /// var network = ChoiceStream(seed: simulator.seed, purpose: "network", in: simulator.choices)
-/// let isLost = network.chance(0.1, about: ChoiceTopic("lost", 0, 1))     // false, if nothing odd is to happen
+/// let isLost = network.chance(0.1, about: ChoiceTopic("lost", 0, 1))     // false by default
 /// ```
 public struct ChoiceStream: RandomNumberGenerator, Sendable {
     @usableFromInline var generator: SeededGenerator
@@ -16,22 +16,22 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
 
     /// - Parameters:
     ///   - seed: the run's seed.
-    ///   - purpose: any text that names the stream; each has numbers of its own.
-    ///   - book: who knows better than the seed; nil in an ordinary run.
+    ///   - purpose: the name of the stream. Each name has its own sequence.
+    ///   - book: overrides the seed's choices. It is nil in an ordinary run.
     public init(seed: UInt64, purpose: String, in book: ChoiceBook? = nil) {
         generator = SeededGenerator(seed: seed, purpose: purpose)
         self.purpose = purpose
         self.book = book
     }
 
-    /// Any number: what lab code draws, and the standard library's shuffles. None is odder than another.
+    /// Returns an arbitrary number, for lab code and for shuffles. Shrinking does not prefer smaller values.
     @inlinable
     public mutating func next() -> UInt64 {
         guard let book else { return generator.next() }
         return anyNumber(in: book)
     }
 
-    /// A number from 0 up to, but not including, `bound`; 0 if `bound` is 0. The odder, the larger.
+    /// Returns a number in `0..<bound`, or 0 if `bound` is 0. Shrinking prefers smaller values.
     @inlinable
     public mutating func next(
         below bound: UInt64, about topic: @autoclosure () -> ChoiceTopic = .unnamed
@@ -41,10 +41,10 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
         return decide(drawn, below: bound, about: topic(), in: book)
     }
 
-    /// Whether something odd happens.
+    /// Returns true with the given probability. Shrinking prefers false.
     /// - Parameters:
     ///   - probability: from 0 (never) to 1 (always).
-    ///   - topic: what it is about.
+    ///   - topic: the topic of the choice.
     @inlinable
     public mutating func chance(
         _ probability: Double, about topic: @autoclosure () -> ChoiceTopic = .unnamed
@@ -55,7 +55,7 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
         return decide(drawn ? 1 : 0, below: 2, about: topic(), in: book) == 1
     }
 
-    /// A duration from the range, in nanoseconds. The odder, the longer.
+    /// Returns a duration from the range, in nanoseconds. Shrinking prefers shorter durations.
     @inlinable
     public mutating func nanoseconds(
         in range: ClosedRange<Duration>, about topic: @autoclosure () -> ChoiceTopic = .unnamed
@@ -67,7 +67,7 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
         return shortest + decide(drawn, below: bound, about: topic(), in: book)
     }
 
-    /// A duration from the range, in steps of a nanosecond. The odder, the longer.
+    /// Returns a duration from the range, with nanosecond resolution. Shrinking prefers shorter durations.
     public mutating func duration(in range: ClosedRange<Duration>) -> Duration {
         .nanoseconds(Int64(clamping: nanoseconds(in: range)))
     }
@@ -111,24 +111,24 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
     }
 }
 
-/// What a choice is about, within its purpose. Choices about one thing are counted by themselves: one message less
-/// between two servers changes nothing for the messages of others.
+/// The topic of a choice within a stream. Each topic is numbered independently, so removing a message between two
+/// servers does not affect the messages between other servers.
 public struct ChoiceTopic: Hashable, Sendable {
-    /// What is chosen, in a word.
+    /// A short name for what is chosen.
     public let word: String
-    /// The machine that it is about.
+    /// The machine involved.
     public let first: Int?
-    /// The other machine.
+    /// The second machine involved.
     public let second: Int?
 
     /// - Parameters:
-    ///   - word: what is chosen, in a word.
-    ///   - first: the machine that it is about.
-    ///   - second: the other machine.
+    ///   - word: a short name for what is chosen.
+    ///   - first: the machine involved.
+    ///   - second: the second machine involved.
     public init(_ word: String, _ first: Int? = nil, _ second: Int? = nil) {
         (self.word, self.first, self.second) = (word, first, second)
     }
 
-    /// Nobody said. Then choices among equally many things count as being about the same.
+    /// The default topic. Choices with the same number of alternatives then share one list.
     public static let unnamed = ChoiceTopic("")
 }

@@ -3,8 +3,8 @@ import Foundation
 
 /// The history in a browser.
 extension Explanation {
-    /// One HTML page that needs nothing else: it opens on the core, or on the beginning of a linearizable history, with
-    /// a row for each client, the order as a path, filters for keys and clients, and a scale that zooms.
+    /// Returns a self-contained HTML page with a zoomable timeline, one row for each client, and filters for keys and
+    /// clients. The page opens on the core of a violation, or on the start of a linearizable history.
     /// - Parameter title: what the page is about, such as the name of a test.
     /// - Returns: the page, in UTF-8.
     public func page(title: String) -> String {

@@ -6,7 +6,7 @@ public enum JepsenKeyValueLog {
     public typealias Entry = ClientOperation<KeyValueModel.Input, KeyValueModel.Output>
 
     /// Reads a whole history.
-    /// - Throws: `HistoryFileError` with the line that can't be understood.
+    /// - Throws: `HistoryFileError` for the first invalid line.
     public static func read(_ text: String) throws(HistoryFileError) -> [Entry] {
         guard case .keyValue(let history, _) = try HistoryFile(Data(text.utf8), model: .keyValue) else { return [] }
         return history

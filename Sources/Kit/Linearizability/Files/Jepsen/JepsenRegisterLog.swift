@@ -6,7 +6,7 @@ public enum JepsenRegisterLog {
     public typealias Entry = ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>
 
     /// Reads a whole log.
-    /// - Throws: `HistoryFileError` with the line that can't be understood.
+    /// - Throws: `HistoryFileError` for the first invalid line.
     public static func read(_ text: String) throws(HistoryFileError) -> [Entry] {
         let file = try HistoryFile(Data(text.utf8), model: .compareAndSetRegister)
         guard case .register(let history, _) = file else { return [] }

@@ -28,7 +28,7 @@ struct JSONParser {
         } catch {
             // A line that was cut short is noticed on the next one, but it is the first that needs fixing.
             let place = error.line == line || isAtEnd() ? "" : "on line \(error.line), "
-            throw HistoryFileError(line: line, reason: "this is no complete JSON object: \(place)\(error.reason)")
+            throw HistoryFileError(line: line, reason: "this is not a complete JSON object: \(place)\(error.reason)")
         }
         return try Record(object, line: line)
     }

@@ -38,7 +38,7 @@ final class FailurePageTests: PageTestCase {
         try expect(
             [
                 ("it has a lane", "refreshNow(), shown[0].kind === 'failing' && shown[0].height > 0"),
-                text[0] === '10 %')") => ("the decisive step is labelled", "labels.some(({ text }) => text.includes('inevitable'))") => text[0] === '10 %')"),
+                ("the decisive step is labelled", "labels.some(({ text }) => text.includes('inevitable'))"),
                 ("all else is as before", "view.selected.on === 'S0' && shown.some((lane) => lane.name === 'S1')"),
             ], in: Array(record.utf8))
     }

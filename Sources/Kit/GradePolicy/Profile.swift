@@ -7,9 +7,9 @@ package enum Profile: String, CaseIterable, Codable, Sendable {
     /// Every finding ends the run and fails the test.
     case strict
 
-    /// The profile that `LAB_PROFILE` names, or the standard one if it is empty. Nil if there is no such profile.
-    package init?(variable: String?) {
-        self.init(rawValue: variable.flatMap { $0.isEmpty ? nil : $0 } ?? Self.standard.rawValue)
+    /// The profile that `LAB_PROFILE` names, or the default if it is empty. Nil if there is no such profile.
+    package init?(variable: String?, default usual: Profile? = nil) {
+        self.init(rawValue: variable.flatMap { $0.isEmpty ? nil : $0 } ?? (usual ?? .standard).rawValue)
     }
 
     /// The tests and points of a published version never change. Tests/Project/Profiles lists them.

@@ -16,6 +16,11 @@ package struct SurveyLine: Codable, Sendable {
     package init(test: String, points: [String: Int], isMITs: Bool, lab: String, rubric: Rubric?) {
         (self.test, self.points, self.isMITs, self.lab, self.rubric) = (test, points, isMITs, lab, rubric)
     }
+
+    /// What it is worth in a course; nil if the course or the profile does not have it.
+    package func points(in course: Course, profile: Profile) -> Int? {
+        course.points(of: TestName(test), usually: points[profile.rawValue])
+    }
 }
 
 /// A bound that a run enforced. The graders append these to the file that `LAB_AUDIT` names.

@@ -25,6 +25,12 @@ package struct TestName: Sendable {
         return String(owners.first ?? "")
     }
 
+    /// `Lab2` for `Lab2A`. Nil for a part that belongs to no lab, such as a target of hidden tests.
+    package static func lab(of part: String) -> String? {
+        let number = part.dropFirst(3).prefix(while: \.isNumber)
+        return part.hasPrefix("Lab") && !number.isEmpty ? "Lab\(number)" : nil
+    }
+
     /// Whether a rubric means this test by `testName` or `3B/testName`.
     package func matches(_ name: String) -> Bool {
         guard let part, name.hasSuffix(method) else { return false }

@@ -1,4 +1,4 @@
-/// Adds up the points of graded tests, and caps each lab in which a run violated safety.
+/// Adds up the points of graded tests, scales the parts, and caps each lab in which a run violated safety.
 package struct Totals: Sendable {
     /// What one test contributes.
     package struct Item: Sendable {
@@ -19,8 +19,8 @@ package struct Totals: Sendable {
     /// The sum of some tests.
     package struct Sum: Sendable {
         package let name: String
-        package fileprivate(set) var earned: Int
-        package let worth, passed, tests: Int
+        package fileprivate(set) var earned, worth: Int
+        package let passed, tests: Int
 
         fileprivate init(_ name: String, _ items: [Item]) {
             self.name = name
@@ -40,17 +40,33 @@ package struct Totals: Sendable {
     package private(set) var total: Sum
     /// MIT's tests, before the cap. Nil unless the profile is `standard` and some were graded.
     package let mit: Sum?
+    /// A sentence for each part that was scaled.
+    package private(set) var scalings: [String] = []
     /// A sentence for each lab that lost points to the cap.
     package private(set) var caps: [String] = []
 
-    /// - Parameter safetyCap: a percentage. Only the standard profile applies it.
-    package init(_ items: [Item], profile: Profile, safetyCap: Int) {
+    /// - Parameters:
+    ///   - safetyCap: a percentage. Only the standard profile applies it.
+    ///   - scales: the total to which each of some parts is scaled, before the cap.
+    package init(_ items: [Item], profile: Profile, safetyCap: Int, scales: [String: Int] = [:]) {
         parts = Dictionary(grouping: items, by: \.part).sorted { $0.key < $1.key }.map { Sum($0.key, $0.value) }
         total = Sum("all", items)
         let mits = items.filter(\.isMITs)
         mit = profile == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
+        for index in parts.indices { if let worth = scales[parts[index].name] { scale(index, to: worth) } }
         guard profile == .standard else { return }
         for lab in Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) }).sorted() { cap(lab, at: safetyCap) }
+    }
+
+    /// Rounds to the nearest point, and a half up.
+    private mutating func scale(_ index: Int, to worth: Int) {
+        let part = parts[index]
+        guard part.worth > 0, part.worth != worth else { return }
+        let earned = (2 * part.earned * worth + part.worth) / (2 * part.worth)
+        (parts[index].earned, parts[index].worth) = (earned, worth)
+        total.earned += earned - part.earned
+        total.worth += worth - part.worth
+        scalings.append("\(part.name) is scaled: \(part.earned) of \(part.worth) points count as \(earned) of \(worth).")
     }
 
     /// Scales the lab's parts down together, so that they still add up to the total.
@@ -70,10 +86,7 @@ package struct Totals: Sendable {
     }
 
     /// `Lab2` for `Lab2A`. Tests that belong to no part are a lab of their own.
-    private static func lab(of part: String) -> String {
-        let number = part.dropFirst(3).prefix(while: \.isNumber)
-        return part.hasPrefix("Lab") && !number.isEmpty ? "Lab\(number)" : part
-    }
+    private static func lab(of part: String) -> String { TestName.lab(of: part) ?? part }
 }
 
 /// For example `1 seed` or `10 seeds`.

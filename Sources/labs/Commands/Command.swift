@@ -36,6 +36,11 @@ package struct Command: Sendable {
     /// Whether a lab can add options of its own.
     var hasLabOptions: Bool = false
 
+    /// Whether it obeys the course file.
+    package var followsCourse: Bool {
+        [.student, .instructor].contains(tool) && name != "cheats" || name == "requirements"
+    }
+
     package static let all: [Command] = forStudents + forInstructors + forMaintainers
 
     /// The options that every command accepts.

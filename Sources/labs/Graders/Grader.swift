@@ -171,12 +171,13 @@ package struct Grader {
         return Run(process: process, file: file, tests: tests)
     }
 
-    /// The names of the lab's tests that the profile has.
+    /// The names of the lab's tests that the profile and the course have.
     package func tests() throws -> [String] {
-        guard Profile.chosen != .standard else { return try listedTests() }
-        let tests = try survey().filter { $0.points[Profile.chosen.rawValue] != nil }.map(\.test)
+        guard Profile.chosen != .standard || Course.current != Course() else { return try listedTests() }
+        let tests = try survey().filter { $0.points(in: .current, profile: .chosen) != nil }.map(\.test)
         guard !tests.isEmpty else {
-            throw CommandError("the profile \(Profile.chosen.label) has no tests of \(lab ?? "any lab").", status: 2)
+            let excluder = Course.current == Course() ? "the profile \(Profile.chosen.label)" : "the course"
+            throw CommandError("\(excluder) has no tests of \(lab ?? "any lab").", status: 2)
         }
         return tests
     }

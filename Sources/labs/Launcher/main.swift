@@ -3,12 +3,13 @@
 
 import CommandCore
 import Foundation
+import GradePolicy
 
 exit {
     switch try Invocation(CommandLine.arguments.dropFirst()) {
     case .print(let text): print(text)
     case .version: print("labs (Quorum) \(version)")
-    case .listLabs(let kit): print(CourseParts.names(in: try KitSearch(option: kit).kit()).joined(separator: "\n"))
+    case .listLabs(let kit): print(TestCatalogue(kit: try KitSearch(option: kit).kit()).names.joined(separator: "\n"))
     case .run(let command, let arguments, let option):
         let isGrading = command.name == "grade"
         let kit = try KitSearch(option: option, avoiding: isGrading ? submissions(arguments) : []).kit()

@@ -1,3 +1,4 @@
+import Foundation
 import GradePolicy
 
 extension Command {
@@ -9,6 +10,9 @@ extension Command {
         guard let name = arguments.next(), let body = bodies.compactMap({ $0[name] }).first else {
             throw CommandError("this program is a part of labs. Run labs help.", status: 2)
         }
+        // What tests the kit itself, or real servers, must not depend on a course.
+        if try !named(name).followsCourse { setenv(Course.variable, "none", 1) }
+        try Course.load()
         return try body(&arguments)
     }
 

@@ -14,7 +14,7 @@ package enum Kit {
     /// - Parameter hidden: more folders of hidden tests, which may have parts of their own.
     /// - Throws: `CommandError` unless a name is that of a lab or of a part.
     package static func check(lab name: String, hidden: [String] = []) throws {
-        let known = CourseParts.names(in: root)
+        let known = TestCatalogue(kit: root).names
         if known.contains(name) { return }
         let own = (try? FileManager.default.contentsOfDirectory(atPath: path("Tests/Hidden"))) ?? []
         let isHidden = (own.map { path("Tests/Hidden/\($0)") } + hidden).contains { folder in

@@ -2,9 +2,9 @@ import Foundation
 import GradePolicy
 
 extension Profile {
-    /// The profile that `--profile` or `LAB_PROFILE` names; nil if neither does.
+    /// The profile that `--profile` or `LAB_PROFILE` names, or else the course; nil if none does.
     package static var named: Profile? {
-        ProcessInfo.processInfo.environment["LAB_PROFILE"].flatMap(Profile.init(rawValue:))
+        ProcessInfo.processInfo.environment["LAB_PROFILE"].flatMap(Profile.init(rawValue:)) ?? Course.current.profile
     }
 
     package static var chosen: Profile { named ?? .standard }
@@ -19,10 +19,10 @@ extension Profile {
             "LAB_PROFILE=\(name.debugDescription) is not a profile: write mit, standard or strict.", status: 2)
     }
 
-    /// The percentage that `LAB_SAFETY_CAP` names; nil if it is not set.
+    /// The percentage that `LAB_SAFETY_CAP` names, or else the course; nil if neither does.
     /// - Throws: `CommandError` if it is no percentage.
     package static func namedSafetyCap() throws -> Int? {
-        guard let text = ProcessInfo.processInfo.environment["LAB_SAFETY_CAP"], !text.isEmpty else { return nil }
+        guard let text = ProcessInfo.processInfo.environment["LAB_SAFETY_CAP"], !text.isEmpty else { return Course.current.safetyCap }
         if let percent = Int(text), (0...100).contains(percent) { return percent }
         throw CommandError(
             "LAB_SAFETY_CAP=\(text.debugDescription) is not a percentage: write a number from 0 to 100.", status: 2)

@@ -28,6 +28,8 @@ struct LabEnvironment: Sendable {
     /// The seeds that this process runs for another one; nil if it is no worker.
     package let share: Share?
 
+    /// The instructor's choices. The variables override its profile, cap and seeds.
+    package let course: Course
     /// Which tests count, and which findings fail them.
     package let profile: Profile
     /// The percentage of a lab's points that an unsafe solution can get.
@@ -51,7 +53,7 @@ struct LabEnvironment: Sendable {
     ///   - order: the seeds to run whatever the environment says.
     /// - Throws: `Problem`, with one sentence that says what to write instead. Every variable is read, also one that
     ///   another makes irrelevant: who mistyped it should learn of it.
-    package init(_ variables: [String: String], order: RunOrder? = nil) throws {
+    package init(_ variables: [String: String], order: RunOrder? = nil, course: Course = Course()) throws {
         func read<Value>(_ name: String, as what: String, _ advice: String, _ parse: (String) -> Value?) throws
             -> Value?
         {
@@ -85,12 +87,12 @@ struct LabEnvironment: Sendable {
         safetyCap =
             try read("LAB_SAFETY_CAP", as: "a percentage", "0 to 100, such as LAB_SAFETY_CAP=60") {
                 Self.number($0, in: 0...100).map { Int($0) }
-            } ?? Profile.defaultSafetyCap
-        guard let profile = Profile(variable: variables["LAB_PROFILE"]) else {
+            } ?? course.safetyCap ?? Profile.defaultSafetyCap
+        guard let profile = Profile(variable: variables["LAB_PROFILE"], default: course.profile) else {
             let name = variables["LAB_PROFILE", default: ""].debugDescription
             throw Problem(description: "LAB_PROFILE=\(name) is not a profile: write mit, standard or strict.")
         }
-        self.profile = profile
+        (self.profile, self.course) = (profile, course)
         survey = variables[SurveyLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         share = try read(Share.variable, as: "a share", "1 to n - 1, a slash, and n", Self.share)
@@ -104,7 +106,7 @@ struct LabEnvironment: Sendable {
         }
         seeds =
             order?.seeds ?? replay.map { [$0.run.seedNumber] } ?? seed.map { [$0] }
-            ?? Array(1...(count ?? Self.defaultSeedCount))
+            ?? Array(1...(count ?? course.seeds.map { UInt64($0) } ?? Self.defaultSeedCount))
         results = variables["LAB_RESULTS"].flatMap { $0.isEmpty ? nil : $0 }
         traces = variables["LAB_TRACE"].flatMap { $0.isEmpty ? nil : $0 }
         pictures = variables["LAB_PICTURES"].flatMap { $0.isEmpty ? nil : $0 }
@@ -149,8 +151,16 @@ struct LabEnvironment: Sendable {
     /// This process's environment.
     package static let current: LabEnvironment = {
         if let remark = remark(onDeterministicHashing: quorum_hashing_is_deterministic()) { note(remark) }
-        return demand { try LabEnvironment(ProcessInfo.processInfo.environment, order: RunOrder.take()) }
+        return demand {
+            let (variables, order) = (ProcessInfo.processInfo.environment, try RunOrder.take())
+            // A process that grades a submission applies the course itself.
+            let course = try Course(ofKit: kit, override: order == nil ? variables[Course.variable] : "none")
+            return try LabEnvironment(variables, order: order, course: course)
+        }
     }()
+
+    /// The top folder of the kit that this program was built from.
+    static let kit: String = "/" + #filePath.split(separator: "/").dropLast(5).joined(separator: "/")
 
     /// Does what the environment asks for. A problem with it ends the process with status 2 and one clear line, before
     /// any test could pass or fail for the wrong reason.

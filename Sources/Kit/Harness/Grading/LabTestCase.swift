@@ -50,8 +50,10 @@ open class LabTestCase: XCTestCase {
         if let bench = ExperimentBench.current {
             return bench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : scenario.run($0) }
         }
-        let worth = rubric.points(of: TestName(test), declared: points, in: environment.profile)
-        guard worth != nil || runsWithoutPoints(test) else { return }
+        let usual = rubric.points(of: TestName(test), declared: points, in: environment.profile)
+        let worth = environment.course.points(of: TestName(test), usually: usual)
+        let excluder = usual == nil ? "the profile \(environment.profile.label)" : "the course"
+        guard worth != nil || runsWithoutPoints(test, excludedBy: excluder) else { return }
         let replay = environment.replay?.run
         grade(by: judge, points: worth ?? 0, file: file, line: line) { seed, traceEnd, isRecorded in
             let choices = replay?.choices.map {
@@ -61,14 +63,14 @@ open class LabTestCase: XCTestCase {
         }
     }
 
-    /// Decides about a test that the profile does not have: it runs only if it was picked by name.
-    private func runsWithoutPoints(_ test: String) -> Bool {
+    /// Decides about a test that the profile or the course does not have: it runs only if it was picked by name.
+    private func runsWithoutPoints(_ test: String, excludedBy excluder: String) -> Bool {
         let environment = LabEnvironment.current
         guard environment.share == nil else { return false }
         Logbook.prepare()
         if environment.replay != nil || SelectedTests.isPicked(test) { return true }
-        ScoreObserver.leftOut += 1
-        print("\(TestName(test).method) is left out: it is not in the profile \(environment.profile.label)")
+        ScoreObserver.excluder = excluder
+        print("\(TestName(test).method) is left out: it is not in \(excluder)")
         return false
     }
 

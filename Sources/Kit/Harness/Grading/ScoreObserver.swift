@@ -3,8 +3,8 @@ import XCTest
 
 /// Prints the summary when all tests are over.
 final class ScoreObserver: NSObject, XCTestObservation {
-    /// How many tests were left out because the profile does not have them. Only the tests' thread uses it.
-    nonisolated(unsafe) static var leftOut: Int = 0
+    /// The profile or the course, if it has left out a test. Only the tests' thread uses it.
+    nonisolated(unsafe) static var excluder: String?
 
     /// Begins its work, once in a process.
     static func install() { XCTestObservationCenter.shared.addTestObserver(ScoreObserver()) }
@@ -19,17 +19,21 @@ final class ScoreObserver: NSObject, XCTestObservation {
     /// - Parameter isOver: whether all tests that were asked for have run.
     static func printScore(isOver: Bool) {
         let environment = LabEnvironment.current
+        let entries = Gradebook.current.withLock { $0.entries }
+        var course = environment.course
+        // Scaling some of a part's tests to the whole part's points would mislead.
+        course.partPoints = course.partPoints.filter { part, _ in
+            isOver && entries.first { $0.part == part }.map { SelectedTests.isPicked($0.test) } == false
+        }
         let summary = Summary(
-            entries: Gradebook.current.withLock { $0.entries }, seeds: environment.seeds.count,
-            profile: environment.profile, safetyCap: environment.safetyCap, isOver: isOver)
+            entries: entries, seeds: environment.seeds.count, profile: environment.profile,
+            safetyCap: environment.safetyCap, course: course, isOver: isOver)
         if let text = summary.text {
             print(text)
         } else if let replay = environment.replay {
             print("error: \(replay.file) is a run of \(replay.run.test), which was not among these tests.")
-        } else if leftOut > 0 {
-            print(
-                "error: the profile \(environment.profile.label) has none of these tests: unset LAB_PROFILE, or run a "
-                    + "test by its name.")
+        } else if let excluder {
+            print("error: \(excluder) has none of these tests. To run one anyway, filter by its name.")
             fflush(nil)
             _exit(2)
         }

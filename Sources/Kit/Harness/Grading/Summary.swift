@@ -11,6 +11,7 @@ struct Summary {
     let seeds: Int
     var profile: Profile = .standard
     var safetyCap: Int = Profile.defaultSafetyCap
+    var course: Course = Course()
     /// Whether all tests that were asked for have run.
     var isOver: Bool = true
 
@@ -79,12 +80,12 @@ struct Summary {
                 isPassed: entry.failures.isEmpty, isUnsafe: entry.worst?.citation.severity == .safety,
                 isMITs: entry.isMITs)
         }
-        let totals = Totals(items, profile: profile, safetyCap: safetyCap)
+        let totals = Totals(items, profile: profile, safetyCap: safetyCap, scales: course.partPoints)
         let sums = totals.parts + (totals.parts.count > 1 ? [totals.total] : []) + [totals.mit].compactMap(\.self)
         return [
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
         ]
-            + (sums.map(\.line) + totals.caps).map { "  \($0)" }
+            + (sums.map(\.line) + totals.scalings + totals.caps).map { "  \($0)" }
     }
 
     // MARK: - The next step
@@ -97,7 +98,7 @@ struct Summary {
             return ("follow the steps on the lab's page, and then run", TestCommand(filter: first.test))
         }
         let ran = Set(entries.map(\.part)).sorted()
-        if seeds < LabEnvironment.defaultSeedCount {
+        if seeds < course.seeds ?? Int(LabEnvironment.defaultSeedCount) {
             let filter = entries.count == 1 ? entries[0].test : common(ran)
             return ("run more seeds than \(seeds)", TestCommand(filter: filter))
         }
@@ -105,7 +106,7 @@ struct Summary {
         if seeds < 100 {
             return ("run many seeds to find rare bugs", TestCommand(variables: ["LAB_SEEDS=100"], filter: common(ran)))
         }
-        let parts = Self.allParts
+        let parts = course.parts(of: TestCatalogue(kit: LabEnvironment.kit).parts)
         guard let last = ran.last.flatMap(parts.firstIndex), last + 1 < parts.count else { return nil }
         return ("run the next part", TestCommand(filter: parts[last + 1]))
     }
@@ -114,16 +115,5 @@ struct Summary {
     private func common(_ parts: [String]) -> String {
         let prefix = parts.dropFirst().reduce(parts[0]) { $0.commonPrefix(with: $1) }
         return prefix == "Lab" ? "Lab[0-9]" : prefix
-    }
-
-    /// All parts, in the order in which people do them: `Tests/<Lab>/2A` holds the graders of `Lab2A`.
-    private static var allParts: [String] {
-        let root = URL(fileURLWithPath: #filePath).pathComponents.dropLast(5).joined(separator: "/")
-        let tests = URL(fileURLWithPath: root).appendingPathComponent("Tests")
-        let labs = (try? FileManager.default.contentsOfDirectory(atPath: tests.path)) ?? []
-        let folders = labs.flatMap { lab in
-            (try? FileManager.default.contentsOfDirectory(atPath: tests.appendingPathComponent(lab).path)) ?? []
-        }
-        return folders.filter { $0.first?.isNumber == true }.map { "Lab\($0)" }.sorted()
     }
 }

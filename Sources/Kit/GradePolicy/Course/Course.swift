@@ -1,0 +1,71 @@
+import Foundation
+
+/// An instructor's choices: the labs, the profile and the points. Whatever it does not set keeps its default.
+package struct Course: Equatable, Sendable {
+    package var name: String?
+    /// Labs and parts, such as `Lab2` and `Lab3A`, in the order in which they are taught. Nil for all.
+    package var labs: [String]?
+    package var profile: Profile?
+    package var safetyCap: Int?
+    package var seeds: Int?
+    /// The total to which each of these parts is scaled.
+    package var partPoints: [String: Int] = [:]
+    /// By `Lab2A/testName`.
+    package var testPoints: [String: Int] = [:]
+    /// The tests that are switched off, as `Lab2A/testName`.
+    package var testsOff: Set<String> = []
+    /// The instructor's own files and folders that a release includes.
+    package var extraFiles: [String] = []
+
+    /// A course that changes nothing.
+    package init() {}
+
+    /// The course file's name, in the kit's top folder.
+    package static let fileName: String = "course.ini"
+    /// The variable that names another course file, or `none`.
+    package static let variable: String = "LAB_COURSE"
+
+    /// A mistake in a course file.
+    package struct Problem: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    /// Reads the course of a kit. Without a course file, the course changes nothing.
+    /// - Parameter override: the value of `LAB_COURSE`.
+    package init(ofKit kit: String, override: String?) throws(Problem) {
+        let named = override.flatMap { $0.isEmpty ? nil : $0 }
+        let path = named ?? "\(kit)/\(Self.fileName)"
+        // `attributesOfItem` also sees a dangling link, which must not pass for a missing file.
+        guard named != "none", named != nil || (try? FileManager.default.attributesOfItem(atPath: path)) != nil else {
+            self.init()
+            return
+        }
+        let limit = 1_000_000
+        guard let file = FileHandle(forReadingAtPath: path), let data = try? file.read(upToCount: limit + 1) ?? Data()
+        else { throw Problem(description: "the course file \(path) cannot be read. Check its name and permissions.") }
+        guard data.count <= limit else {
+            throw Problem(description: "\(path) is over 1 MB, the limit for a course file. labs init writes one.")
+        }
+        self = try CourseReader.read(data, named: named ?? Self.fileName, against: TestCatalogue(kit: kit))
+    }
+
+    /// Whether the course has a part, such as `Lab2A`. Hidden tests that belong to no lab are always included.
+    package func includes(part: String) -> Bool {
+        guard let labs, let lab = TestName.lab(of: part) else { return true }
+        return labs.contains(part) || labs.contains(lab)
+    }
+
+    /// What a test is worth in this course, before its part is scaled. Giving points to a test adds it to the profile.
+    /// - Parameter usual: its points in the profile; nil if the profile does not have it.
+    /// - Returns: nil if the course does not have the test.
+    package func points(of test: TestName, usually usual: Int?) -> Int? {
+        let key = "\(test.coursePart)/\(test.method)"
+        return includes(part: test.coursePart) && !testsOff.contains(key) ? testPoints[key] ?? usual : nil
+    }
+
+    /// The course's parts, in the order in which they are taught.
+    /// - Parameter all: the parts that the kit has.
+    package func parts(of all: [String]) -> [String] {
+        labs?.flatMap { name in all.filter { $0 == name || TestName.lab(of: $0) == name } } ?? all
+    }
+}

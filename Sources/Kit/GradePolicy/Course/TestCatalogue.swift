@@ -1,0 +1,90 @@
+import Foundation
+
+/// The parts and tests of a kit, read from its folders and sources, so that nothing has to be built.
+package struct TestCatalogue {
+    /// A test, as its source declares it.
+    package struct Test {
+        /// Such as `Lab2A`.
+        package let part: String
+        package let method: String
+        /// The first paragraph of its documentation comment.
+        package let summary: String
+        package let isHidden: Bool
+
+        /// How a course refers to it.
+        package var key: String { "\(part)/\(method)" }
+    }
+
+    private let kit: String
+    /// The name of the lab's folder for each part: `Tests/Lab2Raft/2A` holds the graders of `Lab2A`.
+    package let folders: [String: String]
+
+    package init(kit: String) {
+        self.kit = kit
+        let pairs = Self.contents("\(kit)/Tests").filter { $0.hasPrefix("Lab") }.flatMap { lab in
+            Self.contents("\(kit)/Tests/\(lab)").filter { $0.first?.isNumber == true }.map { ("Lab\($0)", lab) }
+        }
+        folders = Dictionary(pairs) { first, _ in first }
+    }
+
+    /// The parts that students see, in order.
+    package var parts: [String] { folders.keys.sorted() }
+    /// All labs and parts, in order.
+    package var names: [String] { Set(parts + parts.compactMap(TestName.lab)).sorted() }
+
+    /// Reads all tests, including those in `Tests/Hidden`.
+    package func tests() -> [Test] {
+        let visible = folders.sorted { $0.key < $1.key }.flatMap { part, lab in
+            Self.tests(below: "\(kit)/Tests/\(lab)/\(part.dropFirst(3))", isHidden: false) { _ in "\(part)Tests" }
+        }
+        return visible
+            + Self.tests(below: "\(kit)/Tests/Hidden", isHidden: true) { file in
+                file.contains("/") ? String(file.prefix { $0 != "/" }) : "HiddenTests"
+            }
+    }
+
+    private static func contents(_ path: String) -> [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).sorted()
+    }
+
+    /// - Parameter target: the name of the target that a file belongs to.
+    private static func tests(below folder: String, isHidden: Bool, target: (String) -> String) -> [Test] {
+        let files = (FileManager.default.subpaths(atPath: folder) ?? []).filter { $0.hasSuffix(".swift") }
+        return files.sorted().flatMap { file in
+            var (tests, type, comment) = ([Test](), "", [String]())
+            for bytes in FileManager.default.contents(atPath: "\(folder)/\(file)").map([UInt8].init)?.lines ?? [] {
+                let line = String(decoding: bytes, as: UTF8.self)
+                let words = line.split(separator: " ", maxSplits: 3).map { $0.prefix(while: isInName) }
+                if line.hasPrefix("///") {
+                    comment.append(String(line.dropFirst(4)))
+                    continue
+                }
+                for (keyword, name) in zip(words, words.dropFirst()) where !line.hasPrefix("//") {
+                    if ["class", "extension"].contains(keyword), name.first?.isUppercase == true { type = String(name) }
+                    guard keyword == "func", name.hasPrefix("test"), line.contains("\(name)()") else { continue }
+                    tests.append(
+                        Test(
+                            part: TestName("\(target(file)).\(type)/\(name)").coursePart, method: String(name),
+                            summary: comment.prefix { !$0.isEmpty }.joined(separator: " "), isHidden: isHidden))
+                }
+                comment = []
+            }
+            return tests
+        }
+    }
+
+    private static func isInName(_ character: Character) -> Bool {
+        character.isLetter || character.isNumber || character == "_"
+    }
+}
+
+extension [UInt8] {
+    /// The lines that can hold a declaration of a class or a test, without their indentation. Lines in the bodies are
+    /// most of a file, and are indented further.
+    fileprivate var lines: [ArraySlice<UInt8>] {
+        split { $0 == 0x0a || $0 == 0x0d }.compactMap { line in
+            let text = line.drop { $0 == 0x20 || $0 == 0x09 }
+            return line.count - text.count < 8 || text.starts(with: "func".utf8) ? text : nil
+        }
+    }
+}

@@ -3,8 +3,10 @@ import RunRecord
 
 extension Totals {
     /// The score of some runs, by the profile and the cap that the environment names.
-    /// - Parameter seeds: how many runs a test must pass.
-    package init(_ results: [ResultLine], seeds: Int) {
+    /// - Parameters:
+    ///   - seeds: how many runs a test must pass.
+    ///   - isComplete: whether all tests of the parts have run. Only then are the parts scaled.
+    package init(_ results: [ResultLine], seeds: Int, isComplete: Bool = true) {
         let items = Dictionary(grouping: results, by: \.test).map { test, runs in
             let isPassed = runs.count >= seeds && runs.allSatisfy(\.passed)
             return Item(
@@ -12,6 +14,6 @@ extension Totals {
                 isPassed: isPassed, isUnsafe: runs.contains { $0.failure?.severity == .safety }, isMITs: false)
         }
         // The graders refuse a cap that is no percentage, so there are no results then.
-        self.init(items, profile: .chosen, safetyCap: (try? Profile.namedSafetyCap()) ?? Profile.defaultSafetyCap)
+        self.init(items, profile: .chosen, safetyCap: (try? Profile.namedSafetyCap()) ?? Profile.defaultSafetyCap, scales: isComplete ? Course.current.partPoints : [:])
     }
 }

@@ -1,36 +1,67 @@
 import Foundation
+import GradePolicy
 
-/// `labs release --to DIR`: writes the repository for students, and proves that it gives nothing away and works. Only
-/// then it is committed.
+/// `labs release`: writes the students' repository, and commits it once it has passed its checks.
 func release(_ arguments: inout Arguments) throws {
     guard let folder = try arguments.option("--to") else {
-        throw CommandError("--to DIR is missing: name the folder for the students' repository.", status: 2)
+        throw CommandError("--to DIR is missing. Name the folder for the students' repository.", status: 2)
     }
+    let last = try arguments.option("--through")
+    let keepsSkeleton = !arguments.flag("--update-skeleton")
     try arguments.finish()
     try Programs.require(["git", "tar", "swift"])
+    let course = Course.current
+    let scope = try ReleaseScope(
+        course: course, through: last, catalogue: TestCatalogue(kit: Kit.root), labs: CourseLab.all())
+    let release = try ReleaseFolder(absolute(folder))
+    try release.checkNothingIsWithdrawn(by: scope)
+    let unpacked = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)").path
+    defer { try? FileManager.default.removeItem(atPath: unpacked) }
     Interruption.watch()
     do {
-        let release = try ReleaseFolder(absolute(folder))
-        try release.write()
-        var failures = 0
-        func prove(_ check: () throws -> ReleaseProof) throws {
-            let proof = try check()
-            print(proof.text)
-            fflush(nil)
-            if !proof.holds { failures += 1 }
+        let source = try ReleaseSource(scope: scope, course: course, unpackingInto: unpacked)
+        print("Releasing \(scope.parts.joined(separator: ", ")). These tracked files and folders are left out:")
+        for line in columns(source.leftOutSummary) { print("  " + line) }
+        for lab in try release.write(source, keepsSkeleton: keepsSkeleton) {
+            print("note: \(lab) stays as it was released, although yours has changed. --update-skeleton updates it.")
         }
-        try prove { try .holdsNoSecretFile(release) }
-        try prove { try .showsNoSolution(release) }
-        try prove { try .linksResolve(release) }
-        // What follows takes minutes, and has to be done again.
-        if failures == 0 { try prove { try .builds(release) } }
-        if failures == 0 { try prove { try .skeletonHasNoPoints(release) } }
-        guard failures == 0 else {
-            throw CommandError("\(folder) is not committed, and nothing to hand out: see above.")
+        let pages = StudentPages(source: source, release: release, course: course)
+        try pages.write()
+        guard try isProven(release, from: source, pages: pages) else {
+            throw CommandError("a check failed, so \(folder) is not committed. Do not hand it out.")
         }
-        try release.commit()
-        print("\(folder) is ready: a repository with the commit \(try release.git("log", "-1", "--format=%h %s"))")
+        try release.commit("Release the labs through \(scope.parts[scope.parts.count - 1])")
+        print("\(folder) is ready, with the commit \(try release.git.run("log", "-1", "--format=%h %s"))")
     } catch is Interruption.Notice {
-        throw CommandError("interrupted: \(folder) is not committed, and nothing to hand out.", status: 130)
+        throw CommandError("interrupted, so \(folder) is not committed. Do not hand it out.", status: 130)
+    }
+}
+
+/// Runs the checks and prints their results. It builds only if the quick ones pass.
+private func isProven(_ release: ReleaseFolder, from source: ReleaseSource, pages: StudentPages) throws -> Bool {
+    func report(_ proofs: ReleaseProof...) -> Bool {
+        for proof in proofs { print(proof.text) }
+        fflush(nil)
+        return proofs.allSatisfy(\.holds)
+    }
+    guard
+        report(
+            try .holdsNoPrivateFile(release, from: source), .showsNoSolution(release, from: source),
+            .linksResolve(release)), report(try .builds(release))
+    else { return false }
+    let graders = ReleasedGraders(release: release)
+    let survey = try graders.survey()
+    try pages.writeTables(from: survey)
+    return report(try .skeletonHasNoPoints(graders, survey: survey))
+}
+
+/// Joins names into lines of at most 100 characters.
+private func columns(_ names: [String]) -> [String] {
+    names.reduce(into: []) { lines, name in
+        if let last = lines.last, last.count + name.count + 2 <= 100 {
+            lines[lines.count - 1] += "  " + name
+        } else {
+            lines.append(name)
+        }
     }
 }

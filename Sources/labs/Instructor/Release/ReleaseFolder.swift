@@ -1,115 +1,92 @@
 import Foundation
+import GradePolicy
 
-/// The repository for students: that of the course without the paths in `.releaseignore`, and without those that
-/// `.gitattributes` marks `export-ignore`.
+/// The students' repository.
 struct ReleaseFolder {
     let path: String
-    /// Its files, from there.
-    let files: [String]
-    /// The files of the course that are not for students, from the course's first folder.
-    let leftOut: [String]
-    /// What git knows of the course as it is now.
-    private let tree: String
+    let git: Git
 
-    /// - Parameter path: a folder that holds nothing yet, or a repository in which all is committed: then the release
-    ///   is its next commit. A folder `.build` stays, so that less has to be compiled.
-    /// - Throws: `CommandError` if something would be lost, or this is no repository.
+    /// It exists while the folder holds a release that has not passed its checks, and may be overwritten.
+    private var unproven: String { "\(path)/.build/unproven" }
+
+    /// - Parameter path: an empty folder, or a repository in which everything is committed.
+    /// - Throws: `CommandError` if something would be lost.
     init(_ path: String) throws {
-        self.path = path
+        (self.path, git) = (path, Git(folder: path))
         let names = ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).filter { $0 != ".build" }
-        if !names.isEmpty, !FileManager.default.fileExists(atPath: "\(path)/\(Self.unproven)") {
-            guard names.contains(".git"), try Self.git(in: path, ["status", "--porcelain"]).isEmpty else {
-                throw CommandError(
-                    "\(path) holds files that would be lost: name a new folder, or a repository in which all is "
-                        + "committed.",
-                    status: 2)
-            }
-        }
-        guard try Shell.run(["git", "-C", Kit.root, "rev-parse", "--verify", "HEAD:./Package.swift"]).status == 0 else {
+        if names.isEmpty || FileManager.default.fileExists(atPath: unproven) { return }
+        guard git.isRepository, try git.run("status", "--porcelain").isEmpty, !released.contains(where: AllowList.isSolution)
+        else {
             throw CommandError(
-                "a release is made from git's files, and the kit in \(Kit.root) is not committed to a repository: use "
-                    + "a clone of the course.", status: 2)
-        }
-        // What was changed and isn't committed counts; what git doesn't know yet doesn't.
-        let changed = try Self.git(in: Kit.root, Self.author + ["stash", "create"])
-        tree = changed.isEmpty ? "HEAD" : changed
-        let all = try Self.git(in: Kit.root, ["ls-tree", "-r", "--name-only", "-z", tree]).split(separator: "\0").map(
-            String.init)
-        let packed = Set(try Self.archive(tree, tar: ["--list"]).split(separator: "\n").map(String.init))
-        files = all.filter(packed.contains)
-        leftOut = all.filter { !packed.contains($0) }
-        guard !leftOut.isEmpty, !Self.exclusions.isEmpty else {
-            throw CommandError(
-                "this is a release already, or .releaseignore is missing: nothing would be left out.", status: 2)
+                "\(path) holds files that would be lost. Name a new folder, or an earlier release in which "
+                    + "everything is committed.", status: 2)
         }
     }
 
-    /// The paths that students don't get, as git's pathspecs. A release has no such list.
-    private static var exclusions: [String] {
-        let text = (try? String(contentsOfFile: Kit.path(".releaseignore"), encoding: .utf8)) ?? ""
-        return text.split(whereSeparator: \.isNewline)
-            .map { $0.trimmingCharacters(in: .whitespaces.union(CharacterSet(charactersIn: "/\u{FEFF}"))) }
-            .filter { !$0.isEmpty && !$0.hasPrefix("#") }
-            .flatMap { [":(exclude,glob)\($0)", ":(exclude,glob)\($0)/**"] }
+    /// The files of the previous release.
+    private var released: [String] { git.isRepository ? git.files(of: "HEAD") : [] }
+
+    /// The files that the folder holds now.
+    var files: [String] {
+        let manager = FileManager.default
+        let names = ((try? manager.contentsOfDirectory(atPath: path)) ?? []).filter { ![".git", ".build"].contains($0) }
+        return names.flatMap { name in [name] + (manager.subpaths(atPath: "\(path)/\(name)") ?? []).map { "\(name)/\($0)" } }
+            .filter { (try? manager.attributesOfItem(atPath: "\(path)/\($0)")[.type]) as? FileAttributeType != .typeDirectory }
+            .sorted()
     }
 
-    /// Packs the files for students, and hands the archive to tar.
-    /// - Returns: what tar printed.
-    private static func archive(_ tree: String, tar options: [String]) throws -> String {
-        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).tar").path
-        defer { try? FileManager.default.removeItem(atPath: file) }
-        try git(in: Kit.root, ["archive", "--worktree-attributes", "--output", file, tree, "--", "."] + exclusions)
-        let tar = try Shell.run(["tar", "--file", file] + options)
-        guard tar.status == 0 else { throw CommandError("the release cannot be unpacked: \(tar.output)") }
-        return tar.output
+    /// - Throws: `CommandError` if the release would take a part of the course away from the students.
+    func checkNothingIsWithdrawn(by scope: ReleaseScope) throws {
+        let released = released
+        let part = scope.laterParts.last { part in released.contains { $0.hasPrefix(scope.graders(of: part) + "/") } }
+        guard let part else { return }
+        throw CommandError(
+            "\(path) already holds \(part), which this release would remove. Write --through \(part), or name a new "
+                + "folder.", status: 2)
     }
 
-    /// Puts the files there, in place of all that was there.
-    /// - Throws: `CommandError` if that doesn't go.
-    func write() throws {
+    /// Replaces the folder's contents. Files that stay the same keep their dates, so that less is compiled.
+    /// - Parameter keepsSkeleton: whether the folders of `Labs` that were released before stay as they are. Students
+    ///   work there, so any change could conflict with theirs.
+    /// - Returns: the folders of `Labs` that were kept although the kit's differ.
+    func write(_ source: ReleaseSource, keepsSkeleton: Bool) throws -> [String] {
         let manager = FileManager.default
         try manager.createDirectory(atPath: "\(path)/.build", withIntermediateDirectories: true)
-        try Data().write(to: URL(fileURLWithPath: "\(path)/\(Self.unproven)"))
-        for name in try manager.contentsOfDirectory(atPath: path) where ![".git", ".build"].contains(name) {
-            try manager.removeItem(atPath: "\(path)/\(name)")
+        try Data().write(to: URL(fileURLWithPath: unproven))
+        let kept = Set(keepsSkeleton ? released.filter { $0.hasPrefix("Labs/") } : [])
+        let keptLabs = Set(kept.compactMap { ReleaseSource.folders(above: $0).dropFirst().first })
+        if !kept.isEmpty { try git.run("checkout", "--quiet", "HEAD", "--", "Labs") }
+        let wanted = kept.union(source.files.filter { file in !keptLabs.contains(where: file.hasPrefix) })
+        for file in files where !wanted.contains(file) { try remove(file) }
+        func differs(_ file: String) -> Bool {
+            !manager.contentsEqual(atPath: "\(source.folder)/\(file)", andPath: "\(path)/\(file)")
         }
-        _ = try Self.archive(tree, tar: ["--extract", "--directory", path])
+        for file in wanted.subtracting(kept) where differs(file) {
+            let target = URL(fileURLWithPath: "\(path)/\(file)")
+            try manager.createDirectory(at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try? manager.removeItem(at: target)
+            try manager.copyItem(atPath: "\(source.folder)/\(file)", toPath: target.path)
+            // An archive's dates are those of a commit, and SwiftPM must see that the file has changed.
+            try manager.setAttributes([.modificationDate: Date()], ofItemAtPath: target.path)
+        }
+        return keptLabs.filter { lab in source.files.contains { $0.hasPrefix(lab) && differs($0) } }.sorted()
     }
 
-    /// Makes one commit of it, the first if there is no repository yet.
-    func commit() throws {
-        if !FileManager.default.fileExists(atPath: "\(path)/.git") {
-            try git("init", "--quiet", "--initial-branch=main")
-        }
-        try FileManager.default.removeItem(atPath: "\(path)/\(Self.unproven)")
-        try git("add", "--all")
-        if try git("status", "--porcelain").isEmpty { return }
-        try Self.git(in: path, Self.author + ["commit", "--quiet", "--message", "The labs"])
+    func write(_ text: String, to file: String) throws {
+        try text.write(toFile: "\(path)/\(file)", atomically: true, encoding: .utf8)
     }
 
-    /// There while what was written isn't proven: it may be written again.
-    private static let unproven = ".build/unproven"
-
-    // MARK: - Git
-
-    /// Whoever calls git, or somebody if git doesn't know them.
-    private static var author: [String] {
-        let name = try? git(in: Kit.root, ["config", "user.email"])
-        return name?.isEmpty == false ? [] : ["-c", "user.name=The course", "-c", "user.email=course@localhost"]
+    /// Removes a file, and the folders that it leaves empty.
+    private func remove(_ file: String) throws {
+        try FileManager.default.removeItem(atPath: "\(path)/\(file)")
+        for folder in ReleaseSource.folders(above: file).reversed() { rmdir("\(path)/\(folder)") }
     }
 
-    /// Runs git in the release.
-    /// - Returns: what it says, without the last end of line.
-    /// - Throws: `CommandError` if it doesn't do it.
-    @discardableResult
-    func git(_ words: String...) throws -> String { try Self.git(in: path, words) }
-
-    @discardableResult
-    private static func git(in folder: String, _ words: [String]) throws -> String {
-        let result = try Shell.run(["git", "-C", folder] + words)
-        guard result.status == 0 || words.contains("config") else {
-            throw CommandError("git \(words.joined(separator: " ")): \(result.output.prefix { $0 != "\n" })")
-        }
-        return result.output.trimmingCharacters(in: .newlines)
+    /// Adds one commit, unless nothing has changed.
+    func commit(_ message: String) throws {
+        if !git.isRepository { try git.run("init", "--quiet", "--initial-branch=main") }
+        try git.run("add", "--all")
+        if try !git.run("status", "--porcelain").isEmpty { try git.runAsAuthor("commit", "--quiet", "--message", message) }
+        try FileManager.default.removeItem(atPath: unproven)
     }
 }

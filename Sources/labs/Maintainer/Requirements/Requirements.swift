@@ -15,6 +15,8 @@ func requirements(_ arguments: inout Arguments) throws {
         try Kit.check(lab: lab)
         guard published == nil else { throw CommandError("--publish needs all labs: leave \(lab) out.", status: 2) }
     }
+    // The checks need every test. Only the pages follow the course.
+    setenv(Course.variable, "none", 1)
     let grader = Grader(bundle: bundle, lab: lab.map(CourseLab.number))
     let survey = try grader.survey().sorted { $0.test < $1.test }
     let rubrics = survey.compactMap(\.rubric).sorted { $0.lab < $1.lab }
@@ -25,17 +27,20 @@ func requirements(_ arguments: inout Arguments) throws {
     let audit = try auditFile.map(bounds(in:)) ?? bounds(of: grader)
     if let published { try PublishedProfile(published, survey).write() }
     var problems = lab == nil ? Profile.allCases.flatMap { PublishedProfile($0, survey).problems } : []
+    let declared = TestCatalogue(kit: Kit.root).tests()
     for rubric in rubrics {
         let tests = survey.filter { $0.lab == rubric.lab }
         let check = RubricCheck(rubric: rubric, tests: tests, audit: audit, all: rubrics)
-        let page = RequirementsPage(rubric: rubric, tests: tests, path: "Sources/\(rubric.lab)/HANDOUT.md")
-        problems += (check.problems + (try page.check(isWriting: isWriting))).map { "\(rubric.lab): \($0)" }
+        let page = RequirementsPage(rubric: rubric, survey: tests, declared: declared, course: .current)
+        problems += check.problems.map { "\(rubric.lab): \($0)" }
+        problems += try page.check(Kit.path("Sources/\(rubric.lab)/HANDOUT.md"), isWriting: isWriting)
         print(
             "\(rubric.lab): \(counted(rubric.requirements.count, "requirement")), \(counted(tests.count, "test")); "
                 + "slips can cost \(check.slipPoints) of \(check.points) points")
     }
     if lab == nil, let first = rubrics.first, let kit = sequence(first: first, next: \.buildsOn.last).map(\.self).last {
-        problems += try RequirementsPage(rubric: kit, tests: [], path: "HANDOUT.md").check(isWriting: isWriting)
+        let page = RequirementsPage(rubric: kit, survey: [], declared: [], course: .current)
+        problems += try page.check(Kit.path("HANDOUT.md"), isWriting: isWriting)
     }
     guard problems.isEmpty else { throw CommandError(problems.joined(separator: "\nerror: ")) }
 }

@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import GradePolicy
 import RunRecord
 
 /// `labs compare`: what the learner's solution takes, beside what another takes for the same.
@@ -66,7 +67,7 @@ struct CompareOptions {
         seed = try arguments.option("--seed")
         html = try arguments.option("--html")
         json = try arguments.option("--json")
-        let text = try arguments.option("--seeds") ?? "10"
+        let text = try arguments.option("--seeds") ?? "\(Course.current.seeds ?? 10)"
         guard let seeds = Int(text), (1...10_000).contains(seeds) else {
             throw CommandError("--seeds \(text) is not a number of seeds; write a number from 1 to 10000.", status: 2)
         }

@@ -1,10 +1,11 @@
 import Foundation
+import GradePolicy
 import RunRecord
 
 /// `labs watch`: tests again whenever a file of the solution is saved, what failed first, then the rest.
 /// - Returns: the status to exit with once somebody types Ctrl-C: 0 if all tests passed last, 1 if they didn't.
 func watch(_ arguments: inout Arguments) throws -> Int32 {
-    let text = try arguments.option("--seeds") ?? "10"
+    let text = try arguments.option("--seeds") ?? "\(Course.current.seeds ?? 10)"
     guard let seeds = Int(text), (1...10_000).contains(seeds) else {
         throw CommandError("--seeds \(text) is not a number of seeds; write a number from 1 to 10000.", status: 2)
     }

@@ -65,7 +65,8 @@ struct WatchScreen {
     }
 
     private var text: [String] {
-        let (totals, failures) = (Totals(results, seeds: seeds), failures)
+        let isComplete = Set(results.map(\.test)).count == tests.count
+        let (totals, failures) = (Totals(results, seeds: seeds, isComplete: isComplete), failures)
         let passed = totals.total.passed
         var lines = [
             "\(lab)   \(counted(totals.total.earned, "point")) so far   \(passed) passed, \(failures.count) failed, "

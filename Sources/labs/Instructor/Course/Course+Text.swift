@@ -1,0 +1,47 @@
+import GradePolicy
+
+extension Course {
+    /// The reader for whom a course file's comments are written.
+    enum Reader { case instructor, student }
+
+    /// The course as a course file.
+    func text(for reader: Reader) -> String {
+        func line(_ name: String, _ value: String?, _ comment: String = "") -> [String] {
+            guard let value else { return [] }
+            let line = "\(name) = \(value)"
+            guard reader == .instructor, !comment.isEmpty else { return [line] }
+            return [line + String(repeating: " ", count: max(2, 28 - line.count)) + "# \(comment)"]
+        }
+        let heading =
+            reader == .instructor
+            ? "# The course. Sources/Docs/teaching.md describes this file."
+            : "# Written by labs release. Grading uses the instructor's copy, so editing this one changes no grade."
+        let settings = [
+            line("format", "\(CourseReader.format)"), line("name", name),
+            line("labs", labs?.joined(separator: ", "), "labs or parts, in teaching order"),
+            line("profile", profile?.rawValue, "mit, standard or strict"),
+            line("safety-cap", safetyCap.map(String.init), "the percentage of a lab that an unsafe solution can earn"),
+            line("seeds", seeds.map(String.init), "runs of each test"),
+        ]
+        let points =
+            partPoints.merging(testPoints) { $1 }.map { "\($0) = \($1)" } + testsOff.map { "\($0) = off" }
+        let examples = [
+            line("# Lab2A", "30", "scale a part to 30 points"), line("# testBackup", "12", "set a test's points"),
+            line("# testCount", "off", "switch a test off"),
+        ]
+        let lines = [[heading]] + settings + [["", "[points]"], points.sorted()] + (reader == .instructor ? examples : [])
+        return lines.joined().map { $0 + "\n" }.joined()
+    }
+
+    /// What students may know of the course: nothing about later parts, hidden tests or the instructor's files.
+    func released(parts: [String], tests: [TestCatalogue.Test]) -> Course {
+        let visible = Set(tests.filter { !$0.isHidden && parts.contains($0.part) }.map(\.key))
+        var course = self
+        course.labs = parts
+        course.partPoints = partPoints.filter { parts.contains($0.key) }
+        course.testPoints = testPoints.filter { visible.contains($0.key) }
+        course.testsOff = testsOff.intersection(visible)
+        course.extraFiles = []
+        return course
+    }
+}

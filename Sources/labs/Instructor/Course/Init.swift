@@ -1,0 +1,41 @@
+import Foundation
+import GradePolicy
+
+/// `labs init`: writes the course file, or shows the course if the file exists.
+func initialise(_ arguments: inout Arguments) throws {
+    let name = try arguments.option("--name")
+    let labs = try arguments.rest()
+    let path = Kit.path(Course.fileName)
+    let catalogue = TestCatalogue(kit: Kit.root)
+    guard !FileManager.default.fileExists(atPath: Kit.path(".checksum")) else {
+        throw CommandError("an installed kit cannot hold a course. Run labs init in your clone of Quorum.", status: 2)
+    }
+    if FileManager.default.fileExists(atPath: path) {
+        guard name == nil, labs.isEmpty else {
+            throw CommandError("\(path) already exists. Edit it, or delete it to start again.", status: 2)
+        }
+        return print("\(path) is valid. \(Course.current.overview(in: catalogue))")
+    }
+    guard name?.contains(where: \.isNewline) != true, name?.allSatisfy(\.isWhitespace) != true else {
+        throw CommandError("--name must be one line of text.", status: 2)
+    }
+    for lab in labs { try Kit.check(lab: lab) }
+    var course = Course()
+    course.name = name ?? "Distributed Systems"
+    course.labs = labs.isEmpty ? catalogue.names.filter { !catalogue.parts.contains($0) } : labs
+    (course.profile, course.safetyCap, course.seeds) = (.chosen, Profile.defaultSafetyCap, 10)
+    let text = course.text(for: .instructor)
+    do { _ = try CourseReader.read(Data(text.utf8), named: Course.fileName, against: catalogue) } catch {
+        throw CommandError("the course file would be invalid: \(error)", status: 2)
+    }
+    try text.write(toFile: path, atomically: true, encoding: .utf8)
+    print("Wrote \(path). \(course.overview(in: catalogue))")
+    print("Edit and commit it. labs init checks it, and labs release --to DIR writes the students' repository.")
+}
+
+extension Course {
+    fileprivate func overview(in catalogue: TestCatalogue) -> String {
+        let parts = parts(of: catalogue.parts).map { part in partPoints[part].map { "\(part) (\($0) points)" } ?? part }
+        return "The course has \(parts.joined(separator: ", "))."
+    }
+}

@@ -1,0 +1,81 @@
+import Foundation
+import GradePolicy
+
+/// The files that students get. A file that matches no pattern is left out, whatever it is called.
+struct AllowList {
+    /// `*` matches within one name, and `**` across folders.
+    private let patterns: [String]
+    private let extraFiles: [String]
+
+    /// What this release writes itself, unless the instructor provides it.
+    static let readme: String = "README.md"
+
+    private static let always: [String] =
+        [
+            "Package.swift", "Makefile", "HANDOUT.md", "LICENSE", ".editorconfig", ".gitattributes", ".gitignore",
+            ".swift-format", ".devcontainer/Dockerfile", ".devcontainer/devcontainer.json",
+            ".github/workflows/labs.yml", "Tests/Hidden/NewFolders.swift", "Sources/Scripts/install.sh",
+            "Sources/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/RunRecord/Pictures/*.png",
+            "Sources/Kit/RunRecord/README.md", "Sources/Kit/Experiments/README.md", "Sources/Kit/LabKit/*.docc/*.md",
+        ]
+        + ["building", "commands", "concepts", "debugging", "determinism", "histories", "installing", "serving"].map {
+            "Sources/Docs/\($0).md"
+        }
+
+    /// - Parameters:
+    ///   - manifest: the text of Package.swift, which names every module.
+    ///   - folders: the folders of Sources/Kit and Sources/labs, as paths.
+    ///   - extraFiles: files and folders that the course adds.
+    init(scope: ReleaseScope, manifest: String, folders: [String], extraFiles: [String]) {
+        let modules = folders.filter { manifest.contains("\"\($0.split(separator: "/").last ?? "")\"") }
+        let code = modules.flatMap { module in
+            ["**.swift", "*.c", "include/*.h", "**Page/*.js", "**Page/*.css", "**Page/*.html"].map { "\(module)/\($0)" }
+        }
+        let labs = scope.labs.map(\.name).flatMap { lab in
+            ["Contract", "Grading", "Guest", "Isolation", "Rules", "Serve", "Solution", "StandIn"].map {
+                "Sources/\(lab)/\($0)/**.swift"
+            } + ["lab.json", "HANDOUT.md", "Serve/*.json"].map { "Sources/\(lab)/\($0)" } + ["Labs/\(lab)/*.swift"]
+        }
+        patterns =
+            Self.always + code + labs + scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
+            + scope.parts.map { "\(scope.graders(of: $0))/*.swift" }
+        self.extraFiles = extraFiles.map { $0.trimmingCharacters(in: ["/"]) }
+    }
+
+    func allows(_ file: String) -> Bool {
+        isExtra(file) && !Self.isSecret(file)
+            || patterns.contains { fnmatch($0, file, $0.contains("**") ? 0 : FNM_PATHNAME) == 0 } && !Self.isSolution(file)
+    }
+
+    /// - Throws: `CommandError` if an entry of `release-also` names nothing, or something that must not ship.
+    func checkExtraFiles(among files: [String]) throws {
+        for extra in extraFiles {
+            let named = files.filter { $0 == extra || $0.hasPrefix(extra + "/") }
+            guard !named.isEmpty else {
+                throw CommandError(
+                    "release-also names \(extra), which git does not track.\(files.suggestion(for: extra)) Commit it, or "
+                        + "correct the course file.", status: 2)
+            }
+            guard let secret = named.first(where: Self.isSecret) else { continue }
+            throw CommandError(
+                "release-also would give \(secret) to the students. Name other files in the course file.", status: 2)
+        }
+    }
+
+    private func isExtra(_ file: String) -> Bool { extraFiles.contains { file == $0 || file.hasPrefix($0 + "/") } }
+
+    /// Whether a file holds a solution, or a change to one.
+    static func isSolution(_ file: String) -> Bool {
+        let names = file.split(separator: "/").dropLast()
+        return ["Sources", "Tests"].contains(names.first)
+            && names.dropFirst(2).first.map { folder in
+                folder.hasPrefix("Reference")
+                    || ["Alternatives", "Bugs", "BugZoo", "RightSolutions", "Steps"].contains(folder)
+            } == true
+    }
+
+    /// Whether a file must not ship even if the course asks for it.
+    private static func isSecret(_ file: String) -> Bool {
+        isSolution(file) || file.hasPrefix("Tests/Hidden/") || file == Course.fileName
+    }
+}

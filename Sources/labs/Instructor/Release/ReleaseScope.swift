@@ -1,0 +1,42 @@
+import GradePolicy
+
+/// The parts that a release holds, and the labs that these need.
+struct ReleaseScope {
+    /// In the order in which they are taught.
+    let parts: [String]
+    /// The course's parts that are not released yet.
+    let laterParts: [String]
+    /// The labs of the parts in that order, after the labs that they build on.
+    let labs: [CourseLab]
+    /// The other labs whose part of `LabKit` these labs use.
+    let contracts: [String]
+    let catalogue: TestCatalogue
+
+    /// - Parameter last: the last lab or part to release; nil for the whole course.
+    /// - Throws: `CommandError` if the course does not have it.
+    init(course: Course, through last: String?, catalogue: TestCatalogue, labs all: [CourseLab]) throws {
+        let taught = course.parts(of: catalogue.parts)
+        guard let end = taught.lastIndex(where: { last == nil || $0 == last || TestName.lab(of: $0) == last }) else {
+            let names = Set(taught + taught.compactMap(TestName.lab)).sorted()
+            throw CommandError(
+                "the course has no lab '\(last ?? "")'.\(names.suggestion(for: last ?? "")) Its parts are "
+                    + "\(taught.joined(separator: ", ")).", status: 2)
+        }
+        (parts, laterParts, self.catalogue) = (Array(taught[...end]), Array(taught[(end + 1)...]), catalogue)
+
+        var labs: [CourseLab] = []
+        func add(_ name: String?) {
+            guard let lab = all.first(where: { $0.name == name }), !labs.contains(where: { $0.name == name }) else {
+                return
+            }
+            lab.uses.forEach(add)
+            labs.append(lab)
+        }
+        for part in parts { add(catalogue.folders[part]) }
+        self.labs = labs
+        contracts = Set(labs.flatMap(\.contracts)).subtracting(labs.map(\.name)).sorted()
+    }
+
+    /// The folder of a part's graders.
+    func graders(of part: String) -> String { "Tests/\(catalogue.folders[part, default: ""])/\(part.dropFirst(3))" }
+}

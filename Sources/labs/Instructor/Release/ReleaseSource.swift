@@ -1,0 +1,73 @@
+import Foundation
+import GradePolicy
+
+/// The course's tracked files as they are now, sorted into those that students get and those that they don't.
+struct ReleaseSource {
+    let scope: ReleaseScope
+    /// Relative to the kit.
+    let files, leftOut: [String]
+    /// A temporary folder that holds the files.
+    let folder: String
+
+    /// - Throws: `CommandError` if the kit is not in a repository, or is itself a release.
+    init(scope: ReleaseScope, course: Course, unpackingInto folder: String) throws {
+        (self.scope, self.folder) = (scope, folder)
+        let git = Git(folder: Kit.root)
+        guard (try? git.run("rev-parse", "--verify", "HEAD:./Package.swift")) != nil else {
+            throw CommandError(
+                "a release is made from git's files, but the kit in \(Kit.root) is not committed to a repository. Use "
+                    + "a clone of the course.", status: 2)
+        }
+        // Uncommitted changes count, but untracked files don't.
+        let changed = try git.runAsAuthor("stash", "create")
+        let tree = changed.isEmpty ? "HEAD" : changed
+        let tracked = git.files(of: tree)
+        guard tracked.contains(where: AllowList.isSolution) else {
+            throw CommandError("this kit is already a release. Run labs release in the course's repository.", status: 2)
+        }
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        let archive = "\(folder)/.archive.tar"
+        try git.run(["archive", "--worktree-attributes", "--output", archive, tree, "--", "."] + Self.exclusions)
+        let tar = try Shell.run(["tar", "--extract", "--file", archive, "--directory", folder])
+        guard tar.status == 0 else { throw CommandError("the course's files cannot be unpacked: \(tar.output)") }
+
+        let modules = tracked.map { $0.split(separator: "/") }.filter { $0.count > 3 && $0[0] == "Sources" }
+            .filter { ["Kit", "labs"].contains($0[1]) }.map { $0.prefix(3).joined(separator: "/") }
+        let list = AllowList(
+            scope: scope, manifest: try String(contentsOfFile: "\(folder)/Package.swift", encoding: .utf8),
+            folders: Set(modules).sorted(), extraFiles: course.extraFiles)
+        try list.checkExtraFiles(among: tracked)
+        let shipped = Set(
+            tracked.filter { file in
+                // A symbolic link could lead to anything.
+                let type = try? FileManager.default.attributesOfItem(atPath: "\(folder)/\(file)")[.type]
+                return type as? FileAttributeType == .typeRegular && list.allows(file)
+            })
+        (files, leftOut) = (tracked.filter(shipped.contains), tracked.filter { !shipped.contains($0) })
+    }
+
+    /// The paths in `.releaseignore`, as git's pathspecs. They are left out even if the allow-list has them.
+    private static var exclusions: [String] {
+        get throws {
+            let data = FileManager.default.contents(atPath: Kit.path(".releaseignore")) ?? Data()
+            let lines: [String]
+            do { lines = try UserText.lines(of: data) } catch {
+                throw CommandError(".releaseignore \(error.reason)", status: 2)
+            }
+            return lines.map { $0.trimmingCharacters(in: .whitespaces.union(["/"])) }
+                .filter { !$0.isEmpty && !$0.hasPrefix("#") }
+                .flatMap { [":(exclude,glob)\($0)", ":(exclude,glob)\($0)/**"] }
+        }
+    }
+
+    /// What is left out, in as few paths as possible: a folder stands for its files if none of them ships.
+    var leftOutSummary: [String] {
+        let shipped = Set(files.flatMap(Self.folders(above:)))
+        return Set(leftOut.map { file in Self.folders(above: file).first { !shipped.contains($0) } ?? file }).sorted()
+    }
+
+    /// `a/` and `a/b/` for `a/b/c`.
+    static func folders(above file: String) -> [String] {
+        file.indices.filter { file[$0] == "/" }.map { String(file[...$0]) }
+    }
+}

@@ -1,0 +1,105 @@
+import Foundation
+import GradePolicy
+
+/// The files that a release generates or adapts for its students.
+struct StudentPages {
+    let source: ReleaseSource
+    let release: ReleaseFolder
+    /// The instructor's course.
+    let course: Course
+
+    private var scope: ReleaseScope { source.scope }
+
+    /// Writes everything that needs no build.
+    func write() throws {
+        if !source.files.contains(AllowList.readme) { try release.write(readme, to: AllowList.readme) }
+        if course != Course() {
+            let released = course.released(parts: scope.parts, tests: scope.catalogue.tests())
+            try release.write(released.text(for: .student), to: Course.fileName)
+        }
+        try unlinkWhatIsLeftOut()
+        try stampManifest()
+    }
+
+    /// Generates the labs' tables for this course, from what the built graders report.
+    func writeTables(from survey: [SurveyLine]) throws {
+        let course = try Course(ofKit: release.path, override: nil)
+        let declared = TestCatalogue(kit: release.path).tests()
+        for rubric in survey.compactMap(\.rubric) where source.files.contains("Sources/\(rubric.lab)/HANDOUT.md") {
+            let page = RequirementsPage(rubric: rubric, survey: survey, declared: declared, course: course)
+            // A page without the markers has no tables.
+            _ = try page.check("\(release.path)/Sources/\(rubric.lab)/HANDOUT.md", isWriting: true)
+        }
+    }
+
+    /// A link to something that only the instructor has becomes plain text. Other dead links are mistakes, and stay.
+    private func unlinkWhatIsLeftOut() throws {
+        let leftOut = Set(source.leftOut + source.leftOut.flatMap(ReleaseSource.folders(above:)))
+        for file in source.files where file.hasSuffix(".md") {
+            let text = try MarkdownPage("\(release.path)/\(file)", name: file).text { target in
+                let relative = String(target.dropFirst(release.path.count + 1))
+                return !FileManager.default.fileExists(atPath: target) && !leftOut.isDisjoint(with: [relative, relative + "/"])
+            }
+            try release.write(text, to: file)
+        }
+    }
+
+    /// SwiftPM caches what a manifest made of the folders until the manifest's text changes. Without this line, a
+    /// student would not see a new lab after `git pull`.
+    private func stampManifest() throws {
+        var fingerprint = Fingerprint()
+        for file in source.files {
+            fingerprint.add(Data(file.utf8))
+            if file.hasSuffix("/lab.json") { fingerprint.add(try Data(contentsOf: URL(fileURLWithPath: "\(source.folder)/\(file)"))) }
+        }
+        let manifest = try String(contentsOfFile: "\(source.folder)/Package.swift", encoding: .utf8)
+        try release.write(
+            "\(manifest)\n// This line changes with the release's files, so that SwiftPM reads them again: \(fingerprint)\n",
+            to: "Package.swift")
+    }
+
+    private var readme: String {
+        let rows = scope.labs.map { lab in
+            let page = "Sources/\(lab.name)/HANDOUT.md"
+            let text = (try? String(contentsOfFile: "\(source.folder)/\(page)", encoding: .utf8)) ?? ""
+            let title = text.hasPrefix("# ") ? "[\(text.dropFirst(2).prefix { $0 != "\n" })](\(page))" : lab.name
+            let parts = scope.parts.filter { scope.catalogue.folders[$0] == lab.name }
+            let graded = parts.isEmpty ? "none; a later lab builds on it" : parts.joined(separator: ", ")
+            return "| \(title) | `Labs/\(lab.name)` | \(graded) |"
+        }
+        let name = (course.name ?? "Distributed systems labs").replacing(/[\\`*_\[\]<>#&]/) { "\\\($0.output)" }
+        return """
+            # \(name)
+
+            In these labs you build fault-tolerant distributed systems in Swift. The tests run your servers on a
+            simulated network, so every failure can be replayed exactly. You need Linux and Swift 6.3;
+            [the hand-out](HANDOUT.md#set-up) explains how to set them up, also on Windows and macOS.
+
+            ## Start here
+
+            Read [the hand-out](HANDOUT.md), then the page of your first lab. Run the first tests:
+
+            ```sh
+            swift test --filter \(scope.parts[0])
+            ```
+
+            The first build takes a few minutes. Tests fail until you have written the code, and each failure says what
+            to check.
+
+            | Lab | Your code | Parts with tests |
+            |---|---|---|
+            \(rows.joined(separator: "\n"))
+
+            ## Every day
+
+            ```sh
+            swift run labs help    # the tools that replay, explain and shrink a failed run
+            swift run labs pack    # the archive that you hand in
+            ```
+
+            Edit only the files in `Labs`. When your instructor releases the next lab, commit your work and run
+            `git pull --no-rebase`. The release does not touch the labs that you already have.
+
+            """
+    }
+}

@@ -261,7 +261,9 @@ func kitTarget(_ name: String, imports: [String] = [], and folder: String? = nil
             name: name, dependencies: dependencies(imports), path: "Sources/Kit/\(name)", exclude: pages,
             swiftSettings: settings)
     }
-    let sources = allLabs.map { "\($0.name)/\(folder)" }.filter { isDirectory("Sources/\($0)") } + ["Kit/\(name)"]
+    // A release can hold a lab's folder without the rest of that lab.
+    let folders = subdirectories(of: "Sources").filter { !["Kit", "labs"].contains($0) }.map { "\($0)/\(folder)" }
+    let sources = folders.filter { isDirectory("Sources/\($0)") } + ["Kit/\(name)"]
     let catalogs = contents(of: "Sources/Kit/\(name)").filter { $0.hasSuffix(".docc") }.map { "Kit/\(name)/\($0)" }
     return .target(
         name: name, dependencies: dependencies(imports), path: "Sources",

@@ -66,7 +66,8 @@ package struct Totals: Sendable {
         (parts[index].earned, parts[index].worth) = (earned, worth)
         total.earned += earned - part.earned
         total.worth += worth - part.worth
-        scalings.append("\(part.name) is scaled: \(part.earned) of \(part.worth) points count as \(earned) of \(worth).")
+        scalings.append(
+            "\(part.name) is scaled: \(part.earned) of \(part.worth) points count as \(earned) of \(worth).")
     }
 
     /// Scales the lab's parts down together, so that they still add up to the total.

@@ -191,7 +191,8 @@ package struct Grader {
         return try lines.map { try JSONDecoder().decode(SurveyLine.self, from: $0) }
     }
 
-    private func listedTests() throws -> [String] {
+    /// The names of all tests of the lab.
+    package func listedTests() throws -> [String] {
         let output = Pipe()
         let process = try process(["--list-tests"], output: output)
         try process.run()

@@ -14,6 +14,8 @@ extension Totals {
                 isPassed: isPassed, isUnsafe: runs.contains { $0.failure?.severity == .safety }, isMITs: false)
         }
         // The graders refuse a cap that is no percentage, so there are no results then.
-        self.init(items, profile: .chosen, safetyCap: (try? Profile.namedSafetyCap()) ?? Profile.defaultSafetyCap, scales: isComplete ? Course.current.partPoints : [:])
+        self.init(
+            items, profile: .chosen, safetyCap: (try? Profile.namedSafetyCap()) ?? Profile.defaultSafetyCap,
+            scales: isComplete ? Course.current.partPoints : [:])
     }
 }

@@ -2,6 +2,7 @@
 
 /// The bodies of the commands in this module, by name.
 package let instructorCommands: [String: Command.Body] = [
-    "grade": grade, "merge": Command.succeeding(merge), "init": Command.succeeding(initialise), "release": Command.succeeding(release),
+    "grade": grade, "merge": Command.succeeding(merge), "init": Command.succeeding(initialise),
+    "release": Command.succeeding(release),
     "cheats": Command.succeeding(cheats),
 ]

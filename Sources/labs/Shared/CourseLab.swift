@@ -5,6 +5,7 @@ package struct CourseLab {
     private struct File: Decodable {
         let uses: [String]
         let mutantsAreHuntedBy: [String]?
+        let contracts: [String]?
         let addsTo: [String: [String]]?
         let referenceUses: [String: String]?
     }
@@ -13,6 +14,8 @@ package struct CourseLab {
     package let name: String
     /// The labs that it builds on, without those that these build on.
     package let uses: [String]
+    /// Other labs whose Contract folders it needs. A release includes these folders.
+    package let contracts: [String]
     /// For each earlier lab that it extends, the folder of Sources whose Reference holds the extended version.
     let replacements: [String: String]
     /// For each earlier lab that it extends, the words that mark a mutant there as this lab's. They are looked for in
@@ -47,7 +50,7 @@ package struct CourseLab {
                 throw CommandError("\(path) is not of the form { \"uses\": [\"Lab2Raft\"] }.", status: 2)
             }
             return CourseLab(
-                name: name, uses: file.uses, replacements: file.referenceUses ?? [:], additions: file.addsTo ?? [:],
+                name: name, uses: file.uses, contracts: file.contracts ?? [], replacements: file.referenceUses ?? [:], additions: file.addsTo ?? [:],
                 hunters: file.mutantsAreHuntedBy)
         }
         guard !labs.isEmpty else {

@@ -22,7 +22,9 @@ extension Profile {
     /// The percentage that `LAB_SAFETY_CAP` names, or else the course; nil if neither does.
     /// - Throws: `CommandError` if it is no percentage.
     package static func namedSafetyCap() throws -> Int? {
-        guard let text = ProcessInfo.processInfo.environment["LAB_SAFETY_CAP"], !text.isEmpty else { return Course.current.safetyCap }
+        guard let text = ProcessInfo.processInfo.environment["LAB_SAFETY_CAP"], !text.isEmpty else {
+            return Course.current.safetyCap
+        }
         if let percent = Int(text), (0...100).contains(percent) { return percent }
         throw CommandError(
             "LAB_SAFETY_CAP=\(text.debugDescription) is not a percentage: write a number from 0 to 100.", status: 2)

@@ -62,7 +62,9 @@ package struct RequirementsPage {
             let sentence =
                 "\(part) has \(counted(tests.count, "test")) and \(counted(points.reduce(0, +), "point")) in the "
                 + "`\(profile.rawValue)` profile\(scaled)."
-            let rows = zip(tests, points).map { [code([String(TestName($0.test).method)]), "\($1)", description(of: $0)] }
+            let rows = zip(tests, points).map {
+                [code([String(TestName($0.test).method)]), "\($1)", description(of: $0)]
+            }
             return [["### Tests of \(part)"], [sentence], table(["Test", "Points", "What it checks"], rows)]
         }
     }
@@ -72,7 +74,10 @@ package struct RequirementsPage {
         guard course.profile == nil, !included.isEmpty else { return [] }
         let profiles: [Profile] = [.standard, .mit, .strict]
         let rows = byPart(tests).filter { course.includes(part: $0.key) }.map { part, tests in
-            [part] + profiles.map { profile in "\(tests.compactMap { $0.points(in: course, profile: profile) }.reduce(0, +))" }
+            [part]
+                + profiles.map { profile in
+                    "\(tests.compactMap { $0.points(in: course, profile: profile) }.reduce(0, +))"
+                }
         }
         return [["### Points in each profile"], table(["Part"] + profiles.map { code([$0.rawValue]) }, rows)]
     }

@@ -4,7 +4,9 @@ import Foundation
 package struct CourseReader {
     /// The version of the format that `labs init` writes.
     package static let format: Int = 1
-    private static let settings: [String] = ["format", "name", "labs", "profile", "safety-cap", "seeds", "release-also"]
+    private static let settings: [String] = [
+        "format", "name", "labs", "profile", "safety-cap", "seeds", "release-also",
+    ]
 
     private let file: String
     private let catalogue: TestCatalogue

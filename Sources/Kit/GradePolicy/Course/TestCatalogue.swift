@@ -60,7 +60,9 @@ package struct TestCatalogue {
                     continue
                 }
                 for (keyword, name) in zip(words, words.dropFirst()) where !line.hasPrefix("//") {
-                    if ["class", "extension"].contains(keyword), name.first?.isUppercase == true { type = String(name) }
+                    if ["class", "extension"].contains(keyword), name.first?.isUppercase == true {
+                        type = String(name)
+                    }
                     guard keyword == "func", name.hasPrefix("test"), line.contains("\(name)()") else { continue }
                     tests.append(
                         Test(

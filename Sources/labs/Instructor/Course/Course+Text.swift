@@ -29,7 +29,8 @@ extension Course {
             line("# Lab2A", "30", "scale a part to 30 points"), line("# testBackup", "12", "set a test's points"),
             line("# testCount", "off", "switch a test off"),
         ]
-        let lines = [[heading]] + settings + [["", "[points]"], points.sorted()] + (reader == .instructor ? examples : [])
+        let lines =
+            [[heading]] + settings + [["", "[points]"], points.sorted()] + (reader == .instructor ? examples : [])
         return lines.joined().map { $0 + "\n" }.joined()
     }
 

@@ -34,7 +34,9 @@ struct AllowList {
         let labs = scope.labs.map(\.name).flatMap { lab in
             ["Contract", "Grading", "Guest", "Isolation", "Rules", "Serve", "Solution", "StandIn"].map {
                 "Sources/\(lab)/\($0)/**.swift"
-            } + ["lab.json", "HANDOUT.md", "Serve/*.json"].map { "Sources/\(lab)/\($0)" } + ["Labs/\(lab)/*.swift"]
+            } + ["lab.json", "HANDOUT.md", "*.png", "Serve/*.json"].map { "Sources/\(lab)/\($0)" } + [
+                "Labs/\(lab)/*.swift"
+            ]
         }
         patterns =
             Self.always + code + labs + scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
@@ -44,7 +46,8 @@ struct AllowList {
 
     func allows(_ file: String) -> Bool {
         isExtra(file) && !Self.isSecret(file)
-            || patterns.contains { fnmatch($0, file, $0.contains("**") ? 0 : FNM_PATHNAME) == 0 } && !Self.isSolution(file)
+            || patterns.contains { fnmatch($0, file, $0.contains("**") ? 0 : FNM_PATHNAME) == 0 }
+                && !Self.isSolution(file)
     }
 
     /// - Throws: `CommandError` if an entry of `release-also` names nothing, or something that must not ship.

@@ -15,7 +15,8 @@ struct ReleaseFolder {
         (self.path, git) = (path, Git(folder: path))
         let names = ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).filter { $0 != ".build" }
         if names.isEmpty || FileManager.default.fileExists(atPath: unproven) { return }
-        guard git.isRepository, try git.run("status", "--porcelain").isEmpty, !released.contains(where: AllowList.isSolution)
+        guard git.isRepository, try git.run("status", "--porcelain").isEmpty,
+            !released.contains(where: AllowList.isSolution)
         else {
             throw CommandError(
                 "\(path) holds files that would be lost. Name a new folder, or an earlier release in which "
@@ -29,10 +30,16 @@ struct ReleaseFolder {
     /// The files that the folder holds now.
     var files: [String] {
         let manager = FileManager.default
-        let names = ((try? manager.contentsOfDirectory(atPath: path)) ?? []).filter { ![".git", ".build"].contains($0) }
-        return names.flatMap { name in [name] + (manager.subpaths(atPath: "\(path)/\(name)") ?? []).map { "\(name)/\($0)" } }
-            .filter { (try? manager.attributesOfItem(atPath: "\(path)/\($0)")[.type]) as? FileAttributeType != .typeDirectory }
-            .sorted()
+        let names = ((try? manager.contentsOfDirectory(atPath: path)) ?? []).filter {
+            ![".git", ".build"].contains($0)
+        }
+        return names.flatMap { name in
+            [name] + (manager.subpaths(atPath: "\(path)/\(name)") ?? []).map { "\(name)/\($0)" }
+        }
+        .filter {
+            (try? manager.attributesOfItem(atPath: "\(path)/\($0)")[.type]) as? FileAttributeType != .typeDirectory
+        }
+        .sorted()
     }
 
     /// - Throws: `CommandError` if the release would take a part of the course away from the students.
@@ -86,7 +93,9 @@ struct ReleaseFolder {
     func commit(_ message: String) throws {
         if !git.isRepository { try git.run("init", "--quiet", "--initial-branch=main") }
         try git.run("add", "--all")
-        if try !git.run("status", "--porcelain").isEmpty { try git.runAsAuthor("commit", "--quiet", "--message", message) }
+        if try !git.run("status", "--porcelain").isEmpty {
+            try git.runAsAuthor("commit", "--quiet", "--message", message)
+        }
         try FileManager.default.removeItem(atPath: unproven)
     }
 }

@@ -49,7 +49,9 @@ struct ReleaseProof {
         }
         let problems = release.files.filter { !isShown($0) }.flatMap { file in
             passages("\(release.path)/\(file)").compactMap { passage in
-                origins[passage.text].map { "\(file):\(passage.line) repeats \($0): \(passage.text.prefix { $0 != "\n" })" }
+                origins[passage.text].map {
+                    "\(file):\(passage.line) repeats \($0): \(passage.text.prefix { $0 != "\n" })"
+                }
             }
         }
         return ReleaseProof(
@@ -69,7 +71,8 @@ struct ReleaseProof {
         let built = try ReleasedGraders(release: release).build.run()
         // Later compilers warn about the option that asks for the native build system. Students don't pass it.
         let warnings = built.lines.filter { $0.contains("warning:") && !$0.contains("--build-system") }
-        return ReleaseProof(claim: "it builds without a warning", problems: (built.isBuilt ? [] : built.errors) + warnings)
+        return ReleaseProof(
+            claim: "it builds without a warning", problems: (built.isBuilt ? [] : built.errors) + warnings)
     }
 
     /// Every test that carries points fails on the skeleton.
@@ -81,6 +84,7 @@ struct ReleaseProof {
             claim: "the skeleton earns no points in its \(counted(tests.count, "test"))",
             problems: results.filter { $0.passed && $0.points > 0 }.map { "\($0.test) passes on the skeleton" }
                 + Set(tests).subtracting(results.map(\.test)).sorted().map { "\($0) gave no result" }
-                + (tests.isEmpty ? ["the course has no tests here. Check its profile and the tests that are off."] : []))
+                + (tests.isEmpty ? ["the course has no tests here. Check its profile and the tests that are off."] : [])
+        )
     }
 }

@@ -31,8 +31,8 @@ struct ReleaseSource {
         let tar = try Shell.run(["tar", "--extract", "--file", archive, "--directory", folder])
         guard tar.status == 0 else { throw CommandError("the course's files cannot be unpacked: \(tar.output)") }
 
-        let modules = tracked.map { $0.split(separator: "/") }.filter { $0.count > 3 && $0[0] == "Sources" }
-            .filter { ["Kit", "labs"].contains($0[1]) }.map { $0.prefix(3).joined(separator: "/") }
+        let modules = tracked.filter { $0.hasPrefix("Sources/Kit/") || $0.hasPrefix("Sources/labs/") }
+            .compactMap { Self.folders(above: $0).dropFirst(2).first }.map { String($0.dropLast()) }
         let list = AllowList(
             scope: scope, manifest: try String(contentsOfFile: "\(folder)/Package.swift", encoding: .utf8),
             folders: Set(modules).sorted(), extraFiles: course.extraFiles)

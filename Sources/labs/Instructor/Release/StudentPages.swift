@@ -38,7 +38,8 @@ struct StudentPages {
         for file in source.files where file.hasSuffix(".md") {
             let text = try MarkdownPage("\(release.path)/\(file)", name: file).text { target in
                 let relative = String(target.dropFirst(release.path.count + 1))
-                return !FileManager.default.fileExists(atPath: target) && !leftOut.isDisjoint(with: [relative, relative + "/"])
+                return !FileManager.default.fileExists(atPath: target)
+                    && !leftOut.isDisjoint(with: [relative, relative + "/"])
             }
             try release.write(text, to: file)
         }
@@ -50,7 +51,9 @@ struct StudentPages {
         var fingerprint = Fingerprint()
         for file in source.files {
             fingerprint.add(Data(file.utf8))
-            if file.hasSuffix("/lab.json") { fingerprint.add(try Data(contentsOf: URL(fileURLWithPath: "\(source.folder)/\(file)"))) }
+            if file.hasSuffix("/lab.json") {
+                fingerprint.add(try Data(contentsOf: URL(fileURLWithPath: "\(source.folder)/\(file)")))
+            }
         }
         let manifest = try String(contentsOfFile: "\(source.folder)/Package.swift", encoding: .utf8)
         try release.write(

@@ -87,7 +87,7 @@ enum TestBundle {
     /// The whole name of a test, `Target.Class/method`, of which a part may be given.
     /// - Throws: `CommandError` if there is none, or several.
     static func find(_ name: String, in bundle: String) throws -> String {
-        let tests = try Grader(bundle: bundle).tests()
+        let tests = try Grader(bundle: bundle).listedTests()
         if tests.contains(name) { return name }
         let exact = tests.filter { $0.hasSuffix("/" + name) }
         let found = exact.isEmpty ? tests.filter { $0.localizedCaseInsensitiveContains(name) } : exact

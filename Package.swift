@@ -414,8 +414,20 @@ let commandTargets: [Target] = [
     commandTarget("MaintainerCommands", of: ["Maintainer"], imports: ["StudentCommands"]),
 ]
 
-let benchTarget: Target = commandTarget(
-    "BenchCommands", of: ["Bench"], imports: ["GraderProcesses", "LabHarness", "Linearizability"] + labs)
+/// The labs' benchmarks, except those that import a lab which a release does not have.
+let benchFolders: [String] =
+    ["labs/Bench"]
+    + labs.map { "\($0)/Bench" }.filter { folder in
+        let code =
+            toolName == "bench" ? words(in: contents(of: "Sources/\(folder)").map { "Sources/\(folder)/\($0)" }) : []
+        let imports = zip(code, code.dropFirst()).filter { $0 == "import" && $1.contains(where: \.isNumber) }.map(\.1)
+        return !code.isEmpty && imports.allSatisfy(labs.contains)
+    }
+
+let benchTarget: Target = .target(
+    name: "BenchCommands", dependencies: dependencies(["GraderProcesses", "LabHarness", "Linearizability"] + labs),
+    path: "Sources", exclude: everything(in: "Sources", but: benchFolders), sources: benchFolders,
+    swiftSettings: everywhere)
 
 /// What `labs` builds on first use, so that nobody compiles commands that they never type. `all` is for installation.
 let tools: [String: [String]] = [

@@ -1,15 +1,4 @@
 import Foundation
-import Lab2Raft
-import LabHarness
-
-/// One measured figure.
-struct Figure: Encodable {
-    let name: String
-    let value: Double
-    let unit: String
-    /// What it takes at least, where that is known.
-    var least: Double?
-}
 
 /// `labs bench`: how fast the simulation runs the solution, how fast histories are checked, and how fast the graders
 /// are. Figures are medians.
@@ -20,74 +9,35 @@ func bench(_ arguments: inout Arguments) throws {
     let html = try arguments.option("--html")
     let isFloorOnly = arguments.flag("--floor")
     try arguments.finish()
-    var figures: [Figure]
-    switch lab {
-    case _ where isFloorOnly: figures = try floorFigures()
-    case nil:
-        let growth = Growth()
-        figures = try floorFigures() + idleCluster() + loadedCluster() + hundredGroups() + growth.figures + histories()
-        if let html {
-            let page = Page(title: "How fast the simulation is", sections: [growth.plot.section])
-            try page.text.write(toFile: html, atomically: true, encoding: .utf8)
-        }
-        if let graders { figures += try suite(of: graders) }
-        figures.append(Figure(name: "peak memory of the bench", value: Memory.peakMegabytes(of: .this), unit: "MB"))
-    case "Lab5": figures = try lab5Figures(html: html)
-    case "Lab6"? where html != nil, "Lab7"? where html != nil:
-        throw CommandError("there is no page with plots of \(lab!): leave out --html.", status: 2)
-    case "Lab6": return try writeJSON(["figures": readCosts()], to: json)
-    case "Lab7": return try writeJSON(["figures": availability()], to: json)
-    case "Lab8": figures = try curpFigures(html: html)
-    case let lab?:
-        throw CommandError("there is no bench of \(lab) alone; there are some of Lab5, Lab6, Lab7 and Lab8.", status: 2)
+    var results = isFloorOnly ? [] : try benchmarks(of: lab).map { try $0.run() }
+    if isFloorOnly || lab == nil { results.insert(BenchResult(figures: try floorFigures()), at: 0) }
+    if !isFloorOnly, lab == nil {
+        let figures = try histories() + (graders.map(suite) ?? [])
+        let memory = Figure(name: "peak memory of the bench", value: Memory.peakMegabytes(of: .this), unit: "MB")
+        results.append(BenchResult(figures: figures + [memory]))
     }
-    for figure in figures {
+    for figure in results.filter({ !$0.isPrinted }).flatMap(\.figures) {
         let name = figure.name.padding(toLength: 52, withPad: " ", startingAt: 0)
         print(name + String(format: "%12.2f ", figure.value) + figure.unit)
     }
-    try writeJSON(["figures": figures], to: json)
+    try writeJSON(["figures": results.flatMap(\.figures)], to: json)
+    guard let html, !isFloorOnly else { return }
+    let page = Page(title: "\(lab ?? "The simulator"), measured", sections: results.flatMap(\.sections))
+    guard !page.sections.isEmpty else {
+        throw CommandError("this benchmark has no plots. Leave out --html.", status: 2)
+    }
+    try page.text.write(toFile: html, atomically: true, encoding: .utf8)
 }
 
-/// Five servers with nothing to do: heartbeats, for an hour.
-private func idleCluster() -> [Figure] {
-    func hour(stage: Stage?) -> BenchRun {
-        measure(servers: 5, stage: stage, limit: .seconds(4000)) { cluster in
-            try await cluster.checkOneLeader()
-            try await cluster.sleep(for: .seconds(3600))
-        }
+/// - Parameter number: such as `Lab5`; nil for the benchmarks that measure the simulator.
+private func benchmarks(of number: String?) throws -> [any Benchmark.Type] {
+    let all = try CourseLab.all().compactMap { lab in
+        (NSClassFromString("BenchCommands.\(lab.name)Benchmark") as? any Benchmark.Type).map { (lab.number, $0) }
     }
-    let run = medianRun { _ in hour(stage: nil) }
-    let checked = medianRun { _ in hour(stage: .persistence) }
-    return [
-        Figure(
-            name: "idle cluster of 5, checks take", value: 100 * (checked.wall / run.wall - 1), unit: "% more"),
-        Figure(name: "idle cluster of 5, virtual per wall second", value: run.virtualSeconds / run.wall, unit: "s/s"),
-    ]
-}
-
-/// Five servers with a new command every two milliseconds, in clusters that live for two seconds.
-private func loadedCluster() -> [Figure] {
-    func runs(_ repetition: Int, stage: Stage?) -> BenchRun {
-        let runs = (0..<10).map { number in
-            measure(servers: 5, stage: stage, seed: UInt64(10 * repetition + number), limit: .seconds(60)) { cluster in
-                let leader = try await cluster.checkOneLeader()
-                for number in 0..<500 {
-                    _ = cluster.submit("command \(number)", to: leader)
-                    try await cluster.sleep(for: .milliseconds(2))
-                }
-            }
-        }
-        return runs.reduce(BenchRun()) { $0 + $1 }
-    }
-    let run = medianRun { runs($0, stage: nil) }
-    let checked = medianRun { runs($0, stage: .persistence) }
-    return [
-        Figure(
-            name: "loaded cluster of 5, checks take", value: 100 * (checked.wall / run.wall - 1), unit: "% more"),
-        Figure(name: "loaded cluster of 5, virtual per wall second", value: run.virtualSeconds / run.wall, unit: "s/s"),
-        Figure(name: "loaded cluster of 5, RPCs", value: Double(run.rpcs) / run.wall, unit: "RPCs/s"),
-        Figure(name: "loaded cluster of 5, commands committed", value: Double(run.commits) / run.wall, unit: "/s"),
-    ]
+    let chosen = all.filter { number == nil ? $0.1.measuresSimulator : $0.0 == number }.map(\.1)
+    guard let number, chosen.isEmpty else { return chosen }
+    let names = Set(all.map(\.0)).sorted().joined(separator: ", ")
+    throw CommandError("\(number) has no benchmark here. These labs have one: \(names).", status: 2)
 }
 
 /// All tests, one seed each, in the built bundle: the wall time of the processes, one after the other for each lab and

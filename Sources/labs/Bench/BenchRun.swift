@@ -1,5 +1,4 @@
-import Lab2Raft
-import LabHarness
+import Harness
 
 /// What a run, or several together, took and did.
 struct BenchRun {
@@ -33,15 +32,4 @@ struct BenchRun {
 func medianRun(_ run: (Int) -> BenchRun) -> BenchRun {
     _ = run(0)
     return (1...5).map(run).sorted { $0.wall < $1.wall }[2]
-}
-
-/// One run of a cluster of Raft servers.
-/// - Parameter stage: how far the rules go; nil to hold the servers to none.
-func measure(
-    servers: Int, stage: Stage?, seed: UInt64 = 1, limit: Duration,
-    _ body: @escaping @Sendable (RaftCluster<Raft>) async throws -> Void
-) -> BenchRun {
-    BenchRun(
-        Scenario(RaftCluster<Raft>.self, .init(servers: servers, stage: stage), timeLimit: limit, body: body)
-            .run(seed: seed))
 }

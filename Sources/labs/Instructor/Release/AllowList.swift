@@ -32,11 +32,12 @@ struct AllowList {
             ["**.swift", "*.c", "include/*.h", "**Page/*.js", "**Page/*.css", "**Page/*.html"].map { "\(module)/\($0)" }
         }
         let labs = scope.labs.map(\.name).flatMap { lab in
-            ["Contract", "Grading", "Guest", "Isolation", "Rules", "Serve", "Solution", "StandIn"].map {
+            ["Bench", "Contract", "Grading", "Guest", "Isolation", "Rules", "Serve", "Solution", "StandIn"].map {
                 "Sources/\(lab)/\($0)/**.swift"
-            } + ["lab.json", "HANDOUT.md", "*.png", "Serve/*.json"].map { "Sources/\(lab)/\($0)" } + [
-                "Labs/\(lab)/*.swift"
-            ]
+            } + ["lab.json", "live-bench.json", "HANDOUT.md", "*.png", "Serve/*.json"].map { "Sources/\(lab)/\($0)" }
+                + [
+                    "Labs/\(lab)/*.swift"
+                ]
         }
         patterns =
             Self.always + code + labs + scope.contracts.map { "Sources/\($0)/Contract/**.swift" }

@@ -51,7 +51,7 @@ func fixed(_ value: Double, _ digits: Int) -> String { String(format: "%.\(digit
 private func measureSteadiness(writes: Int) throws {
     reportRow(["Writes to 1,000 keys", "Largest server, MB", "Largest journal, MB"], isHead: true)
     let (rows, samples) = (5, 20)
-    try BenchedLab(name: "Lab3").withCluster { cluster in
+    try LivePlan.baseline().withCluster { cluster in
         for row in 1...rows {
             var (memory, disk) = (0.0, 0)
             for _ in 0..<samples {

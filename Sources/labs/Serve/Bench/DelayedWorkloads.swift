@@ -5,16 +5,11 @@ import LiveClients
 /// simulator's bench calls WAN.
 struct DelayedWorkloads {
     private static let workloads: [(name: String, readPercent: Int)] = [("A", 50), ("B", 95), ("C", 100)]
-    /// `simulated` is the store's name in the simulator's figures, if it has one there.
-    private static let stores: [(lab: String, reads: String?, simulated: String?)] = [
-        ("Lab3", nil, "Raft"), ("Lab6", "log", nil), ("Lab6", "readIndex", nil), ("Lab6", "lease", nil),
-        ("Lab8", nil, "CURP"),
-    ]
 
     /// The simulator's seconds for 1,000 requests, which are milliseconds for one, by the name of the figure.
     let prediction: [String: Double]
 
-    /// Reads the file that `labs bench --lab Lab8 --json` writes.
+    /// Reads the file that `labs bench --lab LAB --json` writes.
     static func prediction(in path: String) throws -> [String: Double] {
         struct Figure: Decodable {
             let name: String
@@ -26,7 +21,7 @@ struct DelayedWorkloads {
         guard let data = FileManager.default.contents(atPath: path),
             let file = try? JSONDecoder().decode(File.self, from: data)
         else {
-            throw CommandError("\(path) holds no figures; write it with labs bench --lab Lab8 --json FILE.", status: 2)
+            throw CommandError("\(path) holds no figures; write it with labs bench --lab LAB --json FILE.", status: 2)
         }
         return Dictionary(file.figures.map { ($0.name, $0.value) }) { $1 }
     }
@@ -34,9 +29,9 @@ struct DelayedWorkloads {
     func run() throws {
         report("\nMean milliseconds for a request with --delay 25ms; the simulator's prediction is in brackets.")
         reportRow(["Store"] + Self.workloads.map { "\($0.name), \($0.readPercent) % reads" }, isHead: true)
-        for store in Self.stores {
-            let options = store.reads.map { ["--reads": $0] } ?? [:]
-            let cells = try BenchedLab(name: store.lab, options: options, delay: .milliseconds(25)).withCluster {
+        for (lab, store) in try LivePlan.all().flatMap({ lab, plan in (plan.ycsb ?? []).map { (lab, $0) } }) {
+            let options = store.options ?? [:]
+            let cells = try BenchedLab(name: lab, options: options, delay: .milliseconds(25)).withCluster {
                 cluster in
                 // The clerk finds the leader before the clock starts.
                 try cluster.run(ClientLoop(clients: 1, keys: 1000), requests: 5)
@@ -48,7 +43,7 @@ struct DelayedWorkloads {
                     return fixed(1000 / result.rate, 1) + (predicted.map { " (\(fixed($0, 1)))" } ?? "")
                 }
             }
-            reportRow([store.lab + (store.reads.map { " --reads \($0)" } ?? "")] + cells)
+            reportRow([lab + options.map { " \($0) \($1)" }.sorted().joined()] + cells)
         }
     }
 }

@@ -8,8 +8,8 @@ struct EtcdComparison {
         let lab: BenchedLab
         let keys: Int
         let clients: [Int]
-        var isReading: Bool = false
-        var seconds: Int = 3
+        let isReading: Bool
+        let seconds: Int
     }
 
     private struct Sample {
@@ -19,15 +19,6 @@ struct EtcdComparison {
         let elections: Int
     }
 
-    private static let scenarios: [Scenario] = [
-        Scenario(lab: BenchedLab(name: "Lab3"), keys: 1000, clients: [1, 16, 64]),
-        Scenario(lab: BenchedLab(name: "Lab6"), keys: 1000, clients: [64], isReading: true),
-        // A snapshot is 11 MB here, so it must be taken less often.
-        Scenario(
-            lab: BenchedLab(name: "Lab3", options: ["--max-raft-state": "1048576"]), keys: 100_000, clients: [64],
-            seconds: 5),
-    ]
-
     let rounds: Int
 
     /// - Parameter plot: the file for the plot, if one is wanted.
@@ -36,13 +27,20 @@ struct EtcdComparison {
         reportRow(
             ["Load", "Ratio", "Operations/s", "p50, ms", "p99, ms", "CPU, µs/op", "Memory, MB", "Elections"],
             isHead: true)
-        let bars = try Self.scenarios.flatMap { scenario in
+        let scenarios = try LivePlan.all().flatMap { lab, plan in
+            (plan.etcd ?? []).map {
+                Scenario(
+                    lab: BenchedLab(name: lab, options: $0.options ?? [:]), keys: $0.keys, clients: $0.clients,
+                    isReading: $0.isReading, seconds: $0.seconds)
+            }
+        }
+        let bars = try scenarios.flatMap { scenario in
             try scenario.lab.withCluster { ours in
                 try EtcdCluster.temporary { etcd in try compare([ours, etcd], in: scenario) }
             }
         }
         let failovers = try (0..<rounds).map { _ in
-            [try BenchedLab(name: "Lab3").withCluster(failover), try EtcdCluster.temporary(failover)]
+            [try LivePlan.baseline().withCluster(failover), try EtcdCluster.temporary(failover)]
         }
         let ranges = [0, 1].map { system in
             let times = failovers.map { $0[system] }.sorted()

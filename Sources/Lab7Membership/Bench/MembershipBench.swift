@@ -2,6 +2,13 @@ import Foundation
 import LabHarness
 import LabKit
 
+/// Which failures a majority and a hierarchy survive.
+package final class Lab7MembershipBenchmark: Benchmark {
+    static func run() throws -> BenchResult {
+        BenchResult(figures: availability(), isPrinted: true)
+    }
+}
+
 /// `labs bench --lab Lab7`: prints what nine servers in three data centres survive, by majority and in a hierarchy. All
 /// sets of servers are tried, so that the figures are exact.
 /// - Returns: the same as figures.

@@ -2,6 +2,18 @@ import Lab4ShardKV
 import Lab4ShardMaster
 import LabHarness
 
+/// How fast the simulator runs many groups with clients.
+package final class Lab4ShardKVBenchmark: Benchmark {
+    static let measuresSimulator: Bool = true
+
+    static func run() throws -> BenchResult {
+        let growth = Growth(
+            of: "groups of five with clients", sizes: [5, 50, 500, 2000],
+            name: { "\($0 / 5) groups of 5, \(2 * $0) shards" }, run: { useShards(of: $0 / 5) })
+        return BenchResult(figures: hundredGroups() + growth.figures, sections: [growth.plot.section])
+    }
+}
+
 /// A hundred groups of five servers with a thousand shards.
 func hundredGroups() -> [Figure] {
     let run = medianRun { _ in useShards(of: 100) }

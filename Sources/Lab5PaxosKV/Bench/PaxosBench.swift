@@ -2,6 +2,19 @@ import Lab5PaxosKV
 import LabHarness
 import LabKit
 
+/// How the proposers of one instance delay each other.
+package final class Lab5PaxosKVBenchmark: Benchmark {
+    static func run() throws -> BenchResult {
+        let plot = proposersPlot()
+        let figures = plot.curves.flatMap { curve in
+            zip(plot.xs, curve.values).compactMap { count, value in
+                value.map { Figure(name: "\(count) proposers, \(curve.name)", value: $0, unit: "round trips") }
+            }
+        }
+        return BenchResult(figures: figures, sections: [plot.section])
+    }
+}
+
 /// How long it takes until all of several proposers of one instance have returned, with and without a random pause
 /// after an attempt that failed.
 func proposersPlot() -> Plot {

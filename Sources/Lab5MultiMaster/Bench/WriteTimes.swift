@@ -4,6 +4,17 @@ import Lab5MultiMaster
 import LabHarness
 import LabKit
 
+/// How long clients at three sites wait for a write.
+package final class Lab5MultiMasterBenchmark: Benchmark {
+    static func run() throws -> BenchResult {
+        let times = WriteTimes.all()
+        let figures = times.flatMap { times in
+            times.values.enumerated().map { Figure(name: "\(times.name), at R\($0)", value: $1, unit: "round trips") }
+        }
+        return BenchResult(figures: figures, sections: [WriteTimes.section(times)])
+    }
+}
+
 /// How long writes take at each of three sites, in round trips between them, while nothing fails. A client is at a
 /// replica's site, and a message to that takes no time.
 struct WriteTimes {

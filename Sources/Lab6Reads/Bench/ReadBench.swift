@@ -3,6 +3,13 @@ import Lab6Reads
 import LabHarness
 import LabKit
 
+/// What a get costs in each mode.
+package final class Lab6ReadsBenchmark: Benchmark {
+    static func run() throws -> BenchResult {
+        BenchResult(figures: try readCosts(), isPrinted: true)
+    }
+}
+
 /// `labs bench --lab Lab6`: prints what a get costs in each mode, and beside it what it takes at least.
 /// - Returns: the same as figures.
 func readCosts() throws -> [Figure] {

@@ -3,17 +3,18 @@ import Lab8Curp
 import LabHarness
 import LabKit
 
+/// CURP beside Raft.
+package final class Lab8CurpBenchmark: Benchmark {
+    static func run() throws -> BenchResult {
+        try curpResult()
+    }
+}
+
 /// `labs bench --lab Lab8`: how many round trips a command takes in each case, and how long YCSB's clients take with
 /// Lab 3's store and with Lab 8's. All of it is virtual time, so the figures are the same on any machine.
-/// - Parameter html: the file for a page with tables and plots; nil for none.
-func curpFigures(html: String?) throws -> [Figure] {
+private func curpResult() throws -> BenchResult {
     let trips = try [3, 5].map { (servers: $0, times: try roundTrips(servers: $0)) }
     let (workloads, busy, losses) = (WorkloadTimes.alone(), BusyTimes.all(), WorkloadTimes.withoutAFollower())
-    if let html {
-        let sections = [tripsSection(trips), WorkloadTimes.section(workloads, losses)] + BusyTimes.sections(busy)
-        let page = Page(title: "Lab 8: CURP, measured", sections: sections)
-        try page.text.write(toFile: html, atomically: true, encoding: .utf8)
-    }
     let cases = trips.flatMap { servers, times in
         CurpCase.allCases.map { kind in
             Figure(
@@ -21,7 +22,9 @@ func curpFigures(html: String?) throws -> [Figure] {
                 least: kind.roundTrips(servers: servers))
         }
     }
-    return cases + (workloads + losses).flatMap(\.figures) + busy.flatMap(\.figures)
+    return BenchResult(
+        figures: cases + (workloads + losses).flatMap(\.figures) + busy.flatMap(\.figures),
+        sections: [tripsSection(trips), WorkloadTimes.section(workloads, losses)] + BusyTimes.sections(busy))
 }
 
 private func roundTrips(servers: Int) throws -> [CurpCase: Double] {

@@ -1,0 +1,28 @@
+/// A lab's benchmark. It is a class called `<Lab>Benchmark` in `Sources/<Lab>/Bench`, and is found by that name.
+protocol Benchmark: AnyObject {
+    /// Whether it measures the simulator's speed, so that `labs bench` runs it without `--lab`.
+    static var measuresSimulator: Bool { get }
+    static func run() throws -> BenchResult
+}
+
+extension Benchmark {
+    static var measuresSimulator: Bool { false }
+}
+
+/// What a benchmark measured.
+struct BenchResult {
+    let figures: [Figure]
+    /// Plots and tables for `--html`.
+    var sections: [String] = []
+    /// Whether the benchmark has printed its figures in tables of its own.
+    var isPrinted: Bool = false
+}
+
+/// One measured figure.
+struct Figure: Encodable {
+    let name: String
+    let value: Double
+    let unit: String
+    /// What it takes at least, where that is known.
+    var least: Double?
+}

@@ -50,7 +50,8 @@ package struct CourseLab {
                 throw CommandError("\(path) is not of the form { \"uses\": [\"Lab2Raft\"] }.", status: 2)
             }
             return CourseLab(
-                name: name, uses: file.uses, contracts: file.contracts ?? [], replacements: file.referenceUses ?? [:], additions: file.addsTo ?? [:],
+                name: name, uses: file.uses, contracts: file.contracts ?? [], replacements: file.referenceUses ?? [:],
+                additions: file.addsTo ?? [:],
                 hunters: file.mutantsAreHuntedBy)
         }
         guard !labs.isEmpty else {

@@ -182,7 +182,7 @@ function drawAxis(pen) {
   for (const mark of data.marks) {
     if (mark.time < from || mark.time > to) continue;
     pen.strokeStyle = pen.fillStyle = '#7b3fb5';
-    pen.setLineDash([4, 3]); pen.beginPath(); pen.moveTo(x(mark.time), 22); pen.lineTo(x(mark.time), height);
+    pen.setLineDash([4, 3]); pen.beginPath(); pen.moveTo(x(mark.time), axisHeight - 1); pen.lineTo(x(mark.time), height);
     pen.stroke(); pen.setLineDash([]);
     const length = pen.measureText(mark.text).width;
     write(pen, mark.text, x(mark.time) + (x(mark.time) + length + 4 > width ? -4 - length : 4), 26);

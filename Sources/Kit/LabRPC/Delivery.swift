@@ -209,8 +209,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
             network.traffic.count(replyOf: reply.count, to: from)
             network.interceptor?.messageDidArrive(Message(self, isReply: true))
             record(.replyArrived, by: from)
-        } else if network.simulator.trace.isHeard {
-            network.simulator.trace.tell(.replyIgnored, subject: from, object: to, detail: self)
+        } else if network.simulator.trace.hasListener {
+            network.simulator.trace.notifyListener(.replyIgnored, subject: from, object: to, detail: self)
         }
         call.end(reply)
     }

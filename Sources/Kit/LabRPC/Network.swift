@@ -32,8 +32,8 @@ public final class Network: @unchecked Sendable {
     /// The current latency and faults.
     public var conditions: Conditions {
         didSet {
-            guard simulator.trace.isHeard, conditions != oldValue else { return }
-            simulator.trace.tell(.conditionsChanged, subject: nil, text: conditions.faults)
+            guard simulator.trace.hasListener, conditions != oldValue else { return }
+            simulator.trace.notifyListener(.conditionsChanged, subject: nil, text: conditions.faults)
         }
     }
     /// The traffic so far.
@@ -93,8 +93,8 @@ public final class Network: @unchecked Sendable {
 
     /// Cuts or heals a link in one direction.
     public func setLink(from: Int, to: Int, isUp: Bool) {
-        if simulator.trace.isHeard, from != to, canReach(from: from, to: to) != isUp {
-            simulator.trace.tell(isUp ? .linkMended : .linkCut, subject: from, object: to)
+        if simulator.trace.hasListener, from != to, canReach(from: from, to: to) != isUp {
+            simulator.trace.notifyListener(isUp ? .linkMended : .linkCut, subject: from, object: to)
         }
         links.setCut(!isUp, from: from, to: to)
     }
@@ -106,17 +106,17 @@ public final class Network: @unchecked Sendable {
 
     /// Sets the latency of one link. Pass nil to use the network's latency again.
     public func setLatency(_ latency: Latency?, from: Int, to: Int) {
-        if simulator.trace.isHeard {
-            simulator.trace.tell(.conditionsChanged, subject: from, object: to, text: latency?.words ?? "")
+        if simulator.trace.hasListener {
+            simulator.trace.notifyListener(.conditionsChanged, subject: from, object: to, text: latency?.words ?? "")
         }
         links.setLatency(latency, from: from, to: to)
     }
 
     /// Multiplies the latency of all messages to and from a machine by `factor`. Pass 1 to restore it.
     public func setSlowdown(_ factor: Double, of machine: Int) {
-        if simulator.trace.isHeard {
+        if simulator.trace.hasListener {
             let text = factor == 1 ? "" : "messages take \(factor) times as long"
-            simulator.trace.tell(.conditionsChanged, subject: machine, text: text)
+            simulator.trace.notifyListener(.conditionsChanged, subject: machine, text: text)
         }
         links.setSlowdown(factor, of: machine)
     }

@@ -245,7 +245,7 @@ public final class World: @unchecked Sendable {
 
     /// Ends a machine's pause, and lets its clock show how true time passes, if the test had changed that.
     func endFaultsOfTime(on machine: Int) {
-        platforms[machine]?.machine.goOn()
+        platforms[machine]?.machine.endPause()
         if chosenClockRates[machine] != nil { setClockRate(1, of: machine) }
     }
 

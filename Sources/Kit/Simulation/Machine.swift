@@ -130,7 +130,7 @@ public final class Machine: @unchecked Sendable {
         guard isRunning else { return }
         isRunning = false
         if !isTrial { simulator?.trace.record(.crashed, subject: number) }
-        goOn()
+        endPause()
         perform {
             while let item = bound.popFirst() { item.machineDidCrash() }
         }
@@ -218,7 +218,7 @@ public final class Machine: @unchecked Sendable {
     }
 
     /// Resumes the machine if it is paused.
-    public func goOn() {
+    public func endPause() {
         guard pauseEnd != nil else { return }
         pauseEnd = nil
         for held in heldJobs { simulator?.append(held.work, of: self, isIsolated: held.isIsolated) }
@@ -226,7 +226,7 @@ public final class Machine: @unchecked Sendable {
     }
 
     fileprivate func pauseDidEnd() {
-        if let pauseEnd, let simulator, pauseEnd <= simulator.now { goOn() }
+        if let pauseEnd, let simulator, pauseEnd <= simulator.now { endPause() }
     }
 
     /// Whether it stands still. Then it keeps the job until it goes on.

@@ -65,10 +65,10 @@ public final class Trace {
 
     /// Receives every event, including those that are not stored.
     public weak var listener: (any TraceListener)? {
-        didSet { isHeard = listener != nil }
+        didSet { hasListener = listener != nil }
     }
     /// Whether there is a listener. Reading this is faster than loading the weak reference for each event.
-    public private(set) var isHeard = false
+    public private(set) var hasListener = false
 
     /// The run's clock.
     var now = VirtualTime.zero
@@ -100,16 +100,16 @@ public final class Trace {
             keep(
                 TraceEvent(time: now, kind: kind, subject: subject, object: object, text: text, detail: detail))
         }
-        if isHeard { tell(kind, subject: subject, object: object, text: text, detail: detail) }
+        if hasListener { notifyListener(kind, subject: subject, object: object, text: text, detail: detail) }
         digest.mix(now.nanoseconds ^ kind.code << 56)
         digest.mix(UInt64(truncatingIfNeeded: subject ?? -1) << 32 ^ UInt64(truncatingIfNeeded: object ?? -1))
         digest.mix(fingerprint)
         if let text { digest.mix(text) }
     }
 
-    /// Sends an event to the listener without storing it or adding it to the digest. Check `isHeard` before you do any
-    /// work to describe the event.
-    public func tell(
+    /// Sends an event to the listener without storing it or adding it to the digest. Check `hasListener` before you do
+    /// any work to describe the event.
+    public func notifyListener(
         _ kind: TraceKind, subject: Int?, object: Int? = nil, text: String? = nil, detail: (any TraceDetail)? = nil
     ) {
         guard !isClosed else { return }

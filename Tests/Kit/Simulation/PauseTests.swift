@@ -29,7 +29,7 @@ final class PauseTests: XCTestCase {
             server.spawn { notes.add("\(server.localTime)") }
             try await machine.sleep(for: .milliseconds(7))
             XCTAssertEqual(notes.lines, [])
-            server.goOn()
+            server.endPause()
             try await machine.sleep(for: .milliseconds(1))
             XCTAssertEqual(notes.lines, ["0.007000 s"])
         }

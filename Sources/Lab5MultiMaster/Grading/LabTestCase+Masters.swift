@@ -8,37 +8,50 @@ extension LabTestCase {
     /// - Parameters:
     ///   - master: the replica under test.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+    ///   - hasFaultProfile: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
     ///   - points: the points that the test earns if all its seeds pass.
     ///   - timeLimit: the virtual time within which the scenario must finish.
     ///   - body: the scenario, which throws a `LabFailure` to fail.
     public func masters<Master: MasterPeer>(
-        _ master: Master.Type, isUnreliable: Bool = false, hasWeather: Bool = false, points: Int,
+        _ master: Master.Type, isUnreliable: Bool = false, hasFaultProfile: Bool = false, points: Int,
         timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (MultiMasterCluster<Master>) async throws -> Void
     ) {
         grade(
-            MultiMasterCluster<Master>.self, .init(hasWeather: hasWeather), isUnreliable: isUnreliable, points: points,
+            MultiMasterCluster<Master>.self, .init(hasFaultProfile: hasFaultProfile), isUnreliable: isUnreliable,
+            points: points,
             timeLimit: timeLimit, file: file, line: line, body)
+    }
+
+    /// The former spelling, in which `hasFaultProfile` had another label.
+    @available(*, deprecated, renamed: "masters(_:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)")
+    public func masters<Master: MasterPeer>(
+        _ master: Master.Type, isUnreliable: Bool = false, hasWeather: Bool, points: Int,
+        timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
+        _ body: @escaping @Sendable (MultiMasterCluster<Master>) async throws -> Void
+    ) {
+        self.masters(
+            master, isUnreliable: isUnreliable, hasFaultProfile: hasWeather, points: points, timeLimit: timeLimit,
+            file: file, line: line, body)
     }
 }
 
 extension MultiMasterCluster: Cluster {
     /// The options of a cluster.
     package struct Setup: Sendable {
-        let hasWeather: Bool
+        let hasFaultProfile: Bool
         let make: @Sendable (Node, [Peer], Int, @escaping ApplySlot) -> Master
 
         /// - Parameters:
-        ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+        ///   - hasFaultProfile: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
         ///   - make: creates a replica.
         package init(
-            hasWeather: Bool = false,
+            hasFaultProfile: Bool = false,
             make: @escaping @Sendable (Node, [Peer], Int, @escaping ApplySlot) -> Master = {
                 Master(node: $0, peers: $1, me: $2, apply: $3)
             }
         ) {
-            self.hasWeather = hasWeather
+            self.hasFaultProfile = hasFaultProfile
             self.make = make
         }
     }

@@ -12,18 +12,30 @@ extension LabTestCase {
     ///   - clerk: the clerk under test.
     ///   - servers: the number of servers.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+    ///   - hasFaultProfile: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
     ///   - points: the points that the test earns if all its seeds pass.
     ///   - timeLimit: the virtual time within which the scenario must finish.
     ///   - body: the scenario, which throws a `LabFailure` to fail.
     public func paxos<Server: PaxosPeer, Clerk: PaxosClerk>(
         _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, isUnreliable: Bool = false,
-        hasWeather: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
+        hasFaultProfile: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
         line: UInt = #line, _ body: @escaping @Sendable (PaxosCluster<Server, Clerk>) async throws -> Void
     ) {
         grade(
-            PaxosCluster<Server, Clerk>.self, .init(servers: servers, hasWeather: hasWeather),
+            PaxosCluster<Server, Clerk>.self, .init(servers: servers, hasFaultProfile: hasFaultProfile),
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
+    }
+
+    /// The former spelling, in which `hasFaultProfile` had another label.
+    @available(*, deprecated, renamed: "paxos(_:_:servers:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)")
+    public func paxos<Server: PaxosPeer, Clerk: PaxosClerk>(
+        _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, isUnreliable: Bool = false,
+        hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
+        line: UInt = #line, _ body: @escaping @Sendable (PaxosCluster<Server, Clerk>) async throws -> Void
+    ) {
+        self.paxos(
+            server, clerk, servers: servers, isUnreliable: isUnreliable, hasFaultProfile: hasWeather, points: points,
+            timeLimit: timeLimit, file: file, line: line, body)
     }
 }
 
@@ -31,19 +43,19 @@ extension PaxosCluster: Cluster {
     /// The options of a cluster.
     package struct Setup: Sendable {
         var servers: Int
-        let hasWeather: Bool
+        let hasFaultProfile: Bool
         let make: @Sendable (Node, [Peer], Int) -> Server
 
         /// - Parameters:
         ///   - servers: the number of servers.
-        ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+        ///   - hasFaultProfile: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
         ///   - make: creates a server.
         package init(
-            servers: Int, hasWeather: Bool = false,
+            servers: Int, hasFaultProfile: Bool = false,
             make: @escaping @Sendable (Node, [Peer], Int) -> Server = { Server(node: $0, peers: $1, me: $2) }
         ) {
             self.servers = servers
-            self.hasWeather = hasWeather
+            self.hasFaultProfile = hasFaultProfile
             self.make = make
         }
     }

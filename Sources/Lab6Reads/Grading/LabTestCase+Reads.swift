@@ -14,19 +14,36 @@ extension LabTestCase {
     ///   - servers: the number of servers.
     ///   - clockError: the bound on clock error that the servers are given.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+    ///   - hasFaultProfile: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
     ///   - points: the points that the test earns if all its seeds pass.
     ///   - timeLimit: the virtual time within which the scenario must finish.
     ///   - body: the scenario, which throws a `LabFailure` to fail.
     public func reads<Server: ReadPeer, Clerk: ReadClerk>(
         _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 5, clockError: Double = 0.05,
-        isUnreliable: Bool = false, hasWeather: Bool = false, points: Int, timeLimit: Duration = .seconds(120),
+        isUnreliable: Bool = false, hasFaultProfile: Bool = false, points: Int, timeLimit: Duration = .seconds(120),
         file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (ReadCluster<Server, Clerk>) async throws -> Void
     ) {
         grade(
-            ReadCluster<Server, Clerk>.self, .init(servers: servers, clockError: clockError, hasWeather: hasWeather),
+            ReadCluster<Server, Clerk>.self,
+            .init(servers: servers, clockError: clockError, hasFaultProfile: hasFaultProfile),
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
+    }
+
+    /// The former spelling, in which `hasFaultProfile` had another label.
+    @available(
+        *, deprecated,
+        renamed: "reads(_:_:servers:clockError:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)"
+    )
+    public func reads<Server: ReadPeer, Clerk: ReadClerk>(
+        _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 5, clockError: Double = 0.05,
+        isUnreliable: Bool = false, hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120),
+        file: StaticString = #filePath, line: UInt = #line,
+        _ body: @escaping @Sendable (ReadCluster<Server, Clerk>) async throws -> Void
+    ) {
+        self.reads(
+            server, clerk, servers: servers, clockError: clockError, isUnreliable: isUnreliable,
+            hasFaultProfile: hasWeather, points: points, timeLimit: timeLimit, file: file, line: line, body)
     }
 }
 
@@ -35,16 +52,16 @@ extension ReadCluster: Cluster {
     package struct Setup: Sendable {
         var servers: Int
         let clockError: Double
-        let hasWeather: Bool
+        let hasFaultProfile: Bool
 
         /// - Parameters:
         ///   - servers: the number of servers.
         ///   - clockError: the bound on clock error that the servers are given.
-        ///   - hasWeather: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
-        package init(servers: Int, clockError: Double = 0.05, hasWeather: Bool = false) {
+        ///   - hasFaultProfile: whether the seed selects a fault profile. Otherwise every message takes 5 ms.
+        package init(servers: Int, clockError: Double = 0.05, hasFaultProfile: Bool = false) {
             self.servers = servers
             self.clockError = clockError
-            self.hasWeather = hasWeather
+            self.hasFaultProfile = hasFaultProfile
         }
     }
 

@@ -11,19 +11,34 @@ extension LabTestCase {
     ///   - servers: the number of servers, including those that are not members.
     ///   - first: the initial voters; by default a majority of the first three servers.
     ///   - learners: the initial learners.
-    ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
+    ///   - hasFaultProfile: whether the seed selects a fault profile. If false, every message takes 5 ms.
     ///   - points: the points awarded if every seed passes.
     ///   - timeLimit: the virtual time within which the scenario must finish.
     ///   - body: the scenario. It throws a `LabFailure` when a check fails.
     public func members<Server: MemberPeer>(
         _ server: Server.Type, servers: Int, first: Voters = .majority([0, 1, 2]), learners: [Int] = [],
-        hasWeather: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
+        hasFaultProfile: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
         line: UInt = #line,
         _ body: @escaping @Sendable (MemberCluster<Server>) async throws -> Void
     ) {
         grade(
             MemberCluster<Server>.self,
-            .init(servers: servers, first: first, learners: learners, hasWeather: hasWeather), points: points,
+            .init(servers: servers, first: first, learners: learners, hasFaultProfile: hasFaultProfile), points: points,
+            timeLimit: timeLimit, file: file, line: line, body)
+    }
+
+    /// The former spelling, in which `hasFaultProfile` had another label.
+    @available(
+        *, deprecated, renamed: "members(_:servers:first:learners:hasFaultProfile:points:timeLimit:file:line:_:)"
+    )
+    public func members<Server: MemberPeer>(
+        _ server: Server.Type, servers: Int, first: Voters = .majority([0, 1, 2]), learners: [Int] = [],
+        hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
+        line: UInt = #line,
+        _ body: @escaping @Sendable (MemberCluster<Server>) async throws -> Void
+    ) {
+        self.members(
+            server, servers: servers, first: first, learners: learners, hasFaultProfile: hasWeather, points: points,
             timeLimit: timeLimit, file: file, line: line, body)
     }
 }
@@ -33,19 +48,19 @@ extension MemberCluster: Cluster {
     package struct Setup: Sendable {
         let servers: Int
         let first: Membership
-        let hasWeather: Bool
+        let hasFaultProfile: Bool
 
         /// - Parameters:
         ///   - servers: the number of servers, including those that are not members.
         ///   - first: the initial voters.
         ///   - learners: the initial learners.
-        ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
+        ///   - hasFaultProfile: whether the seed selects a fault profile. If false, every message takes 5 ms.
         package init(
-            servers: Int, first: Voters = .majority([0, 1, 2]), learners: [Int] = [], hasWeather: Bool = false
+            servers: Int, first: Voters = .majority([0, 1, 2]), learners: [Int] = [], hasFaultProfile: Bool = false
         ) {
             self.servers = servers
             self.first = Membership(voters: first, learners: learners)
-            self.hasWeather = hasWeather
+            self.hasFaultProfile = hasFaultProfile
         }
     }
 

@@ -15,20 +15,36 @@ extension LabTestCase {
     ///   - members: the number of initial members, or nil for all servers.
     ///   - maxRaftState: the size in bytes of Raft's state at which servers take a snapshot, or nil for no snapshots.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
+    ///   - hasFaultProfile: whether the seed selects a fault profile. If false, every message takes 5 ms.
     ///   - points: the points awarded if every seed passes.
     ///   - timeLimit: the virtual time within which the scenario must finish.
     ///   - body: the scenario. It throws a `LabFailure` when a check fails.
     public func curp<Server: CurpPeer, Clerk: CurpClerk>(
         _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, members: Int? = nil, maxRaftState: Int? = nil,
-        isUnreliable: Bool = false, hasWeather: Bool = false, points: Int, timeLimit: Duration = .seconds(120),
+        isUnreliable: Bool = false, hasFaultProfile: Bool = false, points: Int, timeLimit: Duration = .seconds(120),
         file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (CurpCluster<Server, Clerk>) async throws -> Void
     ) {
         grade(
             CurpCluster<Server, Clerk>.self,
-            .init(servers: servers, members: members, maxRaftState: maxRaftState, hasWeather: hasWeather),
+            .init(servers: servers, members: members, maxRaftState: maxRaftState, hasFaultProfile: hasFaultProfile),
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
+    }
+
+    /// The former spelling, in which `hasFaultProfile` had another label.
+    @available(
+        *, deprecated,
+        renamed: "curp(_:_:servers:members:maxRaftState:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)"
+    )
+    public func curp<Server: CurpPeer, Clerk: CurpClerk>(
+        _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, members: Int? = nil, maxRaftState: Int? = nil,
+        isUnreliable: Bool = false, hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120),
+        file: StaticString = #filePath, line: UInt = #line,
+        _ body: @escaping @Sendable (CurpCluster<Server, Clerk>) async throws -> Void
+    ) {
+        self.curp(
+            server, clerk, servers: servers, members: members, maxRaftState: maxRaftState, isUnreliable: isUnreliable,
+            hasFaultProfile: hasWeather, points: points, timeLimit: timeLimit, file: file, line: line, body)
     }
 }
 
@@ -38,19 +54,19 @@ extension CurpCluster: Cluster {
         let servers: Int
         let members: Int
         let maxRaftState: Int?
-        let hasWeather: Bool
+        let hasFaultProfile: Bool
 
         /// - Parameters:
         ///   - servers: the number of servers.
         ///   - members: the number of initial members, or nil for all servers.
         ///   - maxRaftState: the size in bytes of Raft's state at which servers take a snapshot, or nil for no
         ///     snapshots.
-        ///   - hasWeather: whether the seed selects a fault profile. If false, every message takes 5 ms.
-        package init(servers: Int, members: Int? = nil, maxRaftState: Int? = nil, hasWeather: Bool = false) {
+        ///   - hasFaultProfile: whether the seed selects a fault profile. If false, every message takes 5 ms.
+        package init(servers: Int, members: Int? = nil, maxRaftState: Int? = nil, hasFaultProfile: Bool = false) {
             self.servers = servers
             self.members = members ?? servers
             self.maxRaftState = maxRaftState
-            self.hasWeather = hasWeather
+            self.hasFaultProfile = hasFaultProfile
         }
     }
 

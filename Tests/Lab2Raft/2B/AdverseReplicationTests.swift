@@ -413,7 +413,7 @@ final class AdverseReplicationTests: LabTestCase {
     /// later.
     func testOneLeaderAfterAnother() {
         raft(Raft.self, servers: 3, points: 5, stage: .replication, timeLimit: .seconds(600)) {
-            try await $0.runSuccession(elections: 120, crashes: false)
+            try await $0.runLeaderChurn(elections: 120, crashes: false)
         }
     }
 

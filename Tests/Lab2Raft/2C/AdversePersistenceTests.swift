@@ -169,7 +169,7 @@ final class AdversePersistenceTests: LabTestCase {
     /// entry may be lost.
     func testRestartsBetweenLeaders() {
         raft(Raft.self, servers: 5, points: 5, timeLimit: .seconds(400)) {
-            try await $0.runSuccession(elections: 70, crashes: true)
+            try await $0.runLeaderChurn(elections: 70, crashes: true)
         }
     }
 

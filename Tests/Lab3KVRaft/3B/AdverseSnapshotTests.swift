@@ -292,7 +292,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     func testSnapshotsOfOneLeaderAfterAnother() {
         raft(Raft.self, servers: 3, points: 4, timeLimit: .seconds(800)) { cluster in
             cluster.snapshotInterval = 2 + cluster.random(below: 3)
-            try await cluster.runSuccession(elections: 150, crashes: true)
+            try await cluster.runLeaderChurn(elections: 150, crashes: true)
         }
     }
 

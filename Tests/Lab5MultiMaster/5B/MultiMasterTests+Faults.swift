@@ -178,7 +178,7 @@ extension MultiMasterTests {
 
     /// Clients write and read at all replicas, under a fault profile that the seed selects. Every invariant must hold.
     func testClients() {
-        masters(Master.self, hasWeather: true, points: 5) { try await $0.use(rounds: 20) }
+        masters(Master.self, hasFaultProfile: true, points: 5) { try await $0.use(rounds: 20) }
     }
 
     /// Clients write and read while messages are lost and replicas are cut off one at a time. Every invariant must

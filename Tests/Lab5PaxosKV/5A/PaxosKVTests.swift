@@ -259,7 +259,7 @@ final class PaxosKVTests: LabTestCase {
     /// Five clients use three keys concurrently, under a fault profile that the seed selects. Their history must be
     /// linearizable.
     func testClients() {
-        paxos(PaxosServer.self, Clerk.self, hasWeather: true, points: 4) {
+        paxos(PaxosServer.self, Clerk.self, hasFaultProfile: true, points: 4) {
             try await $0.useKeys(clients: 5, operations: 12)
         }
     }
@@ -273,7 +273,7 @@ final class PaxosKVTests: LabTestCase {
 
     /// Four clients use three keys while servers crash one at a time. Their history must be linearizable.
     func testCrashes() {
-        paxos(PaxosServer.self, Clerk.self, hasWeather: true, points: 4) {
+        paxos(PaxosServer.self, Clerk.self, hasFaultProfile: true, points: 4) {
             try await $0.useKeys(clients: 4, operations: 12, crashes: true)
         }
     }

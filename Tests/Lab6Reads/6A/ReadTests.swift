@@ -134,7 +134,7 @@ final class ReadTests: LabTestCase {
     /// Clients use every mode under crashes, partitions and a fault profile that the seed selects. Their history must
     /// be linearizable.
     func testChaos() {
-        reads(ReadServer.self, Clerk.self, hasWeather: true, points: 7) {
+        reads(ReadServer.self, Clerk.self, hasFaultProfile: true, points: 7) {
             try await $0.useAtRandom(modes: modes, for: .seconds(6))
         }
     }

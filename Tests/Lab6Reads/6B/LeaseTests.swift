@@ -238,7 +238,7 @@ final class LeaseTests: LabTestCase {
     /// Clients read by lease under crashes, partitions, pauses, transfers and clock drift up to `clockError`. Their
     /// history must be linearizable.
     func testChaosInTime() {
-        reads(ReadServer.self, Clerk.self, hasWeather: true, points: 7) {
+        reads(ReadServer.self, Clerk.self, hasFaultProfile: true, points: 7) {
             try await $0.useAtRandom(modes: [.log, .readIndex] + modes, for: .seconds(6), isTimeWrong: true)
         }
     }

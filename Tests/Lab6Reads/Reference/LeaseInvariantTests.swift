@@ -15,7 +15,7 @@ final class LeaseInvariantTests: XCTestCase {
         let leases = Counter()
         for seed in 1...10 as ClosedRange<UInt64> {
             let result = Scenario(
-                ReadCluster<ReadServer, Clerk>.self, .init(servers: 5, hasWeather: true), timeLimit: .seconds(60)
+                ReadCluster<ReadServer, Clerk>.self, .init(servers: 5, hasFaultProfile: true), timeLimit: .seconds(60)
             ) { cluster in
                 async let load: Void = cluster.useAtRandom(modes: [.lease, .log], for: .seconds(5), isTimeWrong: true)
                 let end = cluster.world.now + .seconds(5)

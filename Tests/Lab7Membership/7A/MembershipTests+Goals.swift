@@ -147,7 +147,7 @@ extension MembershipTests {
     /// Changes the membership repeatedly during crashes, partitions and network faults. All invariants must hold, and
     /// the cluster must recover.
     func testChangesInChaos() {
-        members(MemberServer.self, servers: 6, hasWeather: true, points: 8) { cluster in
+        members(MemberServer.self, servers: 6, hasFaultProfile: true, points: 8) { cluster in
             try await cluster.changeAtRandom(
                 among: [
                     trio(0), trio(1), .majority([0, 1, 2, 3]), .majority([2, 3, 4]), .majority([0, 2, 3, 4, 5]),

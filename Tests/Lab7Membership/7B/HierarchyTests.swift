@@ -157,7 +157,7 @@ final class HierarchyTests: LabTestCase {
     /// Switches between hierarchies during crashes, partitions and network faults. All invariants must hold, and the
     /// cluster must recover.
     func testHierarchiesInChaos() {
-        members(MemberServer.self, servers: 9, first: nested, hasWeather: true, points: 6) { cluster in
+        members(MemberServer.self, servers: 9, first: nested, hasFaultProfile: true, points: 6) { cluster in
             try await cluster.changeAtRandom(
                 among: [
                     nested, flat, .most([.majority([0, 1, 2]), .majority([3, 4]), .majority([5])]),

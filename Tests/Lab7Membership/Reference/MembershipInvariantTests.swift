@@ -13,7 +13,7 @@ final class MembershipInvariantTests: XCTestCase {
         let looks = Counter()
         for seed in 1...5 as ClosedRange<UInt64> {
             let result = Scenario(
-                MemberCluster<MemberServer>.self, .init(servers: 6, hasWeather: true), timeLimit: .seconds(60)
+                MemberCluster<MemberServer>.self, .init(servers: 6, hasFaultProfile: true), timeLimit: .seconds(60)
             ) { cluster in
                 let voters = [[0, 1, 2], [3, 4, 5], [0, 1, 2, 3], [2, 3, 4], [0, 2, 3, 4, 5]].map {
                     Voters.majority($0)

@@ -126,7 +126,7 @@ final class RecoveryTests: LabTestCase {
 
     /// Four clients run during crashes, partitions and network faults. The history must be linearizable.
     func testChaos() {
-        curp(CurpServer.self, Clerk.self, hasWeather: true, points: 8) {
+        curp(CurpServer.self, Clerk.self, hasFaultProfile: true, points: 8) {
             try await $0.useAtRandom(clients: 4, for: .seconds(6), isChaotic: true)
         }
     }
@@ -134,7 +134,7 @@ final class RecoveryTests: LabTestCase {
     /// Five clients use five servers that take snapshots, during crashes, partitions and network faults. The history
     /// must be linearizable.
     func testChaosWithSnapshots() {
-        curp(CurpServer.self, Clerk.self, servers: 5, maxRaftState: 2000, hasWeather: true, points: 7) {
+        curp(CurpServer.self, Clerk.self, servers: 5, maxRaftState: 2000, hasFaultProfile: true, points: 7) {
             try await $0.useAtRandom(clients: 5, for: .seconds(6), isChaotic: true)
         }
     }
@@ -142,7 +142,8 @@ final class RecoveryTests: LabTestCase {
     /// Clients run during crashes, partitions and repeated changes to between two and four members. The history must be
     /// linearizable.
     func testChaosWithOtherMembers() {
-        curp(CurpServer.self, Clerk.self, servers: 5, members: 3, maxRaftState: 3000, hasWeather: true, points: 7) {
+        curp(CurpServer.self, Clerk.self, servers: 5, members: 3, maxRaftState: 3000, hasFaultProfile: true, points: 7)
+        {
             try await $0.useWhileMembersChange(clients: 4, for: .seconds(6))
         }
     }

@@ -241,7 +241,7 @@ extension RaftCluster {
     /// - Parameters:
     ///   - elections: the number of elections. Each takes up to 5 s of the test's time.
     ///   - crashes: whether servers restart now and then.
-    public func runSuccession(elections: Int, crashes: Bool) async throws {
+    public func runLeaderChurn(elections: Int, crashes: Bool) async throws {
         var number = 0
         defer { for server in 0..<size { setServicePause(nil, of: server) } }
         try await succession(crashes: crashes).run(elections: elections) { leader in
@@ -252,6 +252,12 @@ extension RaftCluster {
                 _ = submit("command \(number)", to: leader)
             }
         }
+    }
+
+    /// The former name of `runLeaderChurn(elections:crashes:)`.
+    @available(*, deprecated, renamed: "runLeaderChurn(elections:crashes:)")
+    public func runSuccession(elections: Int, crashes: Bool) async throws {
+        try await runLeaderChurn(elections: elections, crashes: crashes)
     }
 
     /// Leader churn among these servers, for a caller that has other work for them than commands.

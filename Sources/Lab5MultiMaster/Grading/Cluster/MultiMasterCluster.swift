@@ -56,7 +56,7 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
             let apply: ApplySlot = if platform.isTrial { { _, _ in } } else { self.newStore(of: me) }
             return setup.make(node, peers, me, apply)
         }
-        if setup.hasWeather {
+        if setup.hasFaultProfile {
             world.begin(oneOf: [.fair, .duplicates, .reordering, .crashes(0.01)], isTimed: false)
         } else {
             world.setLatency(latency...latency)

@@ -55,7 +55,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
             latest.clerk = clerk
             return clerk
         }
-        if setup.hasWeather {
+        if setup.hasFaultProfile {
             world.begin(oneOf: [.fair, .duplicates, .reordering, .crashes(0.01)], isTimed: false)
         } else {
             world.setLatency(latency...latency)

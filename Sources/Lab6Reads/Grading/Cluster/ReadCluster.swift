@@ -46,7 +46,7 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
             read index? Had it confirmed that there was no newer leader?
             """
         clients.sectionOfOrder = "8"
-        if setup.hasWeather {
+        if setup.hasFaultProfile {
             world.begin(oneOf: [.fair, .duplicates, .reordering, .powerFailures(0.004)], isTimed: false)
         } else {
             world.setLatency(latency...latency)

@@ -48,7 +48,7 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
         rules = servers.followMembers(from: first) { [unowned servers] server in
             Self.look(at: server, of: servers) { $0.membership() }
         }
-        if setup.hasWeather {
+        if setup.hasFaultProfile {
             world.begin(oneOf: [.fair, .duplicates, .reordering, .powerFailures(0.004)], isTimed: false)
         } else {
             world.setLatency(Self.latency...Self.latency)

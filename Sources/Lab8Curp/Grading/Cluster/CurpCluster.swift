@@ -59,7 +59,7 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
             writes to that key?
             """
         clients.sectionOfOrder = "3.2"
-        if setup.hasWeather {
+        if setup.hasFaultProfile {
             world.begin(oneOf: [.fair, .duplicates, .reordering, .powerFailures(0.004)], isTimed: false)
         } else {
             world.setLatency(latency...latency)

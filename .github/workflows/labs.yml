@@ -1,5 +1,5 @@
-# Runs the labs on each push, and shows the score on the run's page. Set the repository's variable LAB_ONLY (Settings, Actions,
-# Variables) to Lab2 or Lab2A while that is what you work at: then the run is green when that is done.
+# Runs the labs on each push, and shows the score in the run's summary. To grade only your current lab or part, set the
+# repository variable LAB_ONLY (Settings, Actions, Variables) to Lab2 or Lab2A. The run then passes when that work is done.
 name: labs
 on: [push, pull_request, workflow_dispatch]
 

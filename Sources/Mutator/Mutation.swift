@@ -7,19 +7,19 @@ struct Edit {
     static func insert(_ text: String, at place: Int) -> Edit { Edit(range: place..<place, text: text) }
 }
 
-/// What one mutant changes.
+/// The change that one mutant makes.
 struct Mutation {
     /// The kind of mistake, for the table.
     let kind: String
     let edits: [Edit]
-    /// What is changed and into what, if the lines in which the edits are don't say it best.
+    /// The original and mutated text, if the edited lines do not describe the change well.
     var original: String?
     var mutated: String?
 }
 
-/// One mutant, as the hunt knows it.
+/// One mutant, as `labs mutants` sees it.
 struct Mutant: Encodable {
-    /// What the environment variable is set to; it changes whenever the source does.
+    /// The value of the environment variable. It changes whenever the source does.
     let id: Int
     let file: String
     let line: Int
@@ -29,7 +29,7 @@ struct Mutant: Encodable {
     let mutated: String
 }
 
-/// One source file: its text in bytes, so that what the parser says of places can be used as it is.
+/// One source file, stored as bytes so that the parser's offsets can be used directly.
 struct Source {
     /// Its place in the solution, such as `Lab2Raft/Log.swift`.
     let name: String
@@ -71,7 +71,7 @@ struct Source {
         return (Self.folded(text(start..<end)), Self.folded(text(start..<end, with: edits)))
     }
 
-    /// The first line of a statement, which says which one is meant.
+    /// The first line of a statement, which identifies it.
     static func title(_ statement: String) -> String {
         let lines = statement.split(separator: "\n").filter { !$0.drop(while: \.isWhitespace).hasPrefix("//") }
         return folded(String(lines.first ?? "")) + (lines.count > 1 ? " ..." : "")

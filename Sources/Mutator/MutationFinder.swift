@@ -203,7 +203,7 @@ final class MutationFinder: SyntaxVisitor {
             || owner.is(WhileStmtSyntax.self) || owner.is(DeferStmtSyntax.self)
     }
 
-    /// What is logged is for people.
+    /// Log messages do not affect behaviour.
     private func isLogging(_ node: CodeBlockItemSyntax) -> Bool { node.trimmedDescription.hasPrefix("node.log(") }
 
     /// Without it a function that returns something would end without doing so.
@@ -220,7 +220,7 @@ final class MutationFinder: SyntaxVisitor {
         return target.map(region.type.unset.contains) ?? assignment.leftOperand.is(TupleExprSyntax.self)
     }
 
-    /// A body that ends before it should: after each of its statements, or at once with a value that says nothing.
+    /// Makes a body return early: after each of its statements, or immediately with a neutral value.
     private func addEarlyReturns(_ statements: CodeBlockItemListSyntax, returns type: String) {
         guard !region.isInitializer, statements.count > 1 else { return }
         func add(_ value: String, before statement: CodeBlockItemSyntax) {

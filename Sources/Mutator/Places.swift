@@ -1,7 +1,7 @@
 import SwiftSyntax
 
 extension SyntaxProtocol {
-    /// Where it stands in its file, without the spaces and comments around it.
+    /// The node's range in its file, without the surrounding spaces and comments.
     var place: Range<Int> { start..<end }
     var start: Int { positionAfterSkippingLeadingTrivia.utf8Offset }
     var end: Int { endPositionBeforeTrailingTrivia.utf8Offset }

@@ -1,7 +1,7 @@
 import SwiftSyntax
 
 extension Region {
-    /// Where a statement can stand that tells that a mutation's place was reached: before the innermost statement
+    /// The position for a probe, which records that a mutation was reached: before the innermost statement
     /// around it that may have a neighbour. A run that never gets there is the same with the mutant and without.
     /// - Returns: nil if the region has no statements.
     func probe(for mutation: Mutation) -> Int? {

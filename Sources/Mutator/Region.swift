@@ -36,7 +36,7 @@ struct Region {
     }
 }
 
-/// What matters of the type around a function.
+/// The relevant properties of the type that encloses a function.
 struct TypeInfo {
     var name = ""
     var isActor = false
@@ -184,7 +184,7 @@ extension FunctionDeclSyntax {
         return "\(name.text)(\(labels.joined()))"
     }
 
-    /// The same with the names of parameters that have no label, which tell overloads apart: `append(command:)`.
+    /// The same, with the names of unlabelled parameters, which distinguish overloads: `append(command:)`.
     fileprivate var fullTitle: String {
         let names = signature.parameterClause.parameters.map {
             ($0.firstName.text == "_" ? $0.secondName ?? $0.firstName : $0.firstName).text + ":"

@@ -19,8 +19,8 @@ struct Suspensions {
 
     // MARK: - Where
 
-    /// What suspending between two statements changes.
-    /// - Parameter isDirect: whether it can be done where it stands, or only in the method's twin.
+    /// The mutations that suspend between two statements.
+    /// - Parameter isDirect: whether the code can suspend in place, or only in the method's twin.
     func mutations(of region: Region) -> [(mutation: Mutation, isDirect: Bool)] {
         guard case .body(let statements, _) = region.shape else { return [] }
         let isTwin = isTwin(region)
@@ -109,7 +109,7 @@ struct Suspensions {
 
     // MARK: - Twins
 
-    /// The methods' calls in a region that can be calls of their twins, because they stand where one can wait.
+    /// The method calls in a region that can call the twins instead, because `await` is allowed there.
     func calls(in region: Region, isTwin: Bool) -> [(callee: String, edits: [Edit])] {
         guard case .body(let statements, _) = region.shape else { return [] }
         return Calls.all(in: statements).compactMap { call -> (String, [Edit])? in

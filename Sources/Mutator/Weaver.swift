@@ -76,7 +76,7 @@ struct Weaver {
         }
     }
 
-    /// Statements for the original, which tell whose places a run has reached.
+    /// Probes for the original code, which record the mutants that a run reaches.
     private func probes(in region: Region) -> [Edit] {
         let places = Dictionary(grouping: live(region)) { region.probe(for: $0.mutation) }
         return places.compactMap { place, numbered in
@@ -167,7 +167,7 @@ struct Weaver {
         return ids.subtracting(dropped)
     }
 
-    /// The mutants that can be active: those in a twin must be reached by somebody who waits.
+    /// The mutants that can be active. Those in a twin need an async caller.
     var reachable: Set<Int> {
         var ids: Set<Int> = []
         for (region, numbered) in regions {

@@ -1,5 +1,5 @@
 // Finds the mutants of Swift files and writes a copy of the files that holds them all. `labs mutants` builds and runs
-// it: it stands on the parser that comes with the compiler, which a program finds only if it is told where.
+// it: it uses the compiler's own parser, which a program can load only if it is given the path.
 //
 //   mutator [--into FOLDER] [--without IDS] FOLDER...
 //
@@ -13,7 +13,7 @@ func fail(_ message: String) -> Never {
     exit(2)
 }
 
-/// The switch, in each module, and what tells that it matters.
+/// The code in each module that selects the active mutant and records which mutants are reached.
 let activeMutant = """
     #if canImport(Glibc)
         import Glibc

@@ -1,5 +1,5 @@
-// Hidden tests go into folders beside this file, Tests/Hidden/<Name>/. Git ignores them; see HANDOUT.md, "Hidden
-// tests".
+// Put hidden tests in folders next to this file: Tests/Hidden/<Name>/. Git ignores them. Sources/Docs/teaching.md
+// describes them.
 //
-// SwiftPM remembers a manifest until its text or the environment changes. A folder that was added since is compiled
-// together with this file, so that its tests run all the same; from the next reading on it is a target of its own.
+// SwiftPM caches a manifest until its text or the environment changes. Until then, a new folder is compiled together
+// with this file, so its tests still run. When SwiftPM next reads the manifest, the folder becomes its own target.

@@ -13,7 +13,7 @@ package final class ClientConnection {
         (socket, self.address) = (try Socket.connecting(to: address), address)
         var descriptor = pollfd(fd: socket.descriptor, events: Int16(POLLOUT), revents: 0)
         guard poll(&descriptor, 1, Int32(timeout / .milliseconds(1))) == 1, descriptor.revents == POLLOUT else {
-            throw LiveError("cannot connect to \(address).")
+            throw LiveError("cannot connect to \(address). Check that the server is running.")
         }
     }
 
@@ -28,7 +28,7 @@ package final class ClientConnection {
         while true {
             var descriptors = try connections.map { try $0.write() }
             let now = uptime()
-            guard now < deadline else { throw LiveError("\(connections[0].address) did not answer in time.") }
+            guard now < deadline else { throw LiveError("\(connections[0].address) did not reply in time.") }
             poll(&descriptors, nfds_t(descriptors.count), Int32(clamping: (deadline - now) / 1_000_000 + 1))
             let ready = descriptors.indices.filter { Int32(descriptors[$0].revents) & ~POLLOUT != 0 }
             for index in ready { try connections[index].read() }

@@ -59,7 +59,7 @@ package final class RedisClient {
         case ("$", let length?) where length >= 0:
             guard let value = rest.take(Int(length) + 2) else { return nil }
             answer = .text(String(decoding: value.dropLast(2), as: UTF8.self))
-        default: throw LiveError("a server's answer is not in the Redis protocol.")
+        default: throw LiveError("a server's reply does not follow the Redis protocol.")
         }
         return (answer, bytes.count - rest.count)
     }

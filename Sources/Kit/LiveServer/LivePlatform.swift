@@ -53,7 +53,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
 
     /// This must not return: `Disk.load` would then report an undecodable disk as a new one.
     func refuse(_ message: String) {
-        Console.stop("\(message). If the types that you save have changed, start afresh with another --data.")
+        Console.stop("\(message). If the types that you save have changed, start again with another --data.")
     }
 
     func rejectMessage(from callee: Int?, because reason: String) {

@@ -55,7 +55,7 @@ extension Service {
     package func run() -> Never {
         guard let text = getenv(ServerSettings.variable),
             let settings = try? ServerSettings(encoded: String(cString: text))
-        else { Console.stop("this program is a part of labs: run labs serve --help.") }
+        else { Console.stop("this program is started by labs serve. Run labs help serve.") }
         if let supervisor = settings.supervisor, quorum_end_with_parent(supervisor) != 0 { exit(0) }
         // Both then show up as failed writes.
         signal(SIGPIPE, SIG_IGN)

@@ -2,7 +2,7 @@ import LabKit
 
 /// How a lab is served. Its `Serve/main.swift` describes one and calls `run()`.
 package struct Service {
-    /// What a server or a clerk is created from.
+    /// The inputs from which a server or a clerk is created.
     package struct Setup {
         package let node: Node
         /// All servers, by ID.
@@ -16,7 +16,7 @@ package struct Service {
         package var nearestFirst: [Peer] { Array(peers[me...] + peers[..<me]) }
     }
 
-    /// What `INFO` reports. The role is `leader`, or any other word.
+    /// The status that `INFO` reports. The role is `leader`, or any other word.
     package typealias Status = (role: String, term: Int, commitIndex: Int)
 
     /// The lab's server.

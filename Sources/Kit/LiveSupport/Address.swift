@@ -12,7 +12,7 @@ package struct Address: Codable, Hashable, Sendable, CustomStringConvertible {
         self.port = port
     }
 
-    /// Looks up `host:port` or `[host]:port`.
+    /// Resolves `host:port` or `[host]:port`.
     package init(resolving text: String) throws {
         guard let colon = text.lastIndex(of: ":"), colon != text.startIndex,
             let port = UInt16(text[text.index(after: colon)...]), port != 0
@@ -32,7 +32,7 @@ package struct Address: Codable, Hashable, Sendable, CustomStringConvertible {
 
     package var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
     package var isLoopback: Bool { host.hasPrefix("127.") || host == "::1" }
-    /// Whether it stands for every interface, so that nobody can connect to it.
+    /// Whether this is the wildcard address, which cannot be connected to.
     package var isWildcard: Bool { host == "0.0.0.0" || host == "::" }
 
     func withSocketAddress<Result>(_ body: (UnsafePointer<sockaddr>, socklen_t) throws -> Result) throws -> Result {

@@ -1,6 +1,6 @@
 import Wire
 
-/// Everything that `labs serve` tells one server process.
+/// The settings that `labs serve` passes to one server process.
 package struct ServerSettings: Codable, Sendable {
     /// The environment variable that carries the settings. Other users can read arguments, but not the environment.
     package static let variable: String = "QUORUM_SERVER"
@@ -13,9 +13,9 @@ package struct ServerSettings: Codable, Sendable {
     package var dataDirectory: String = ""
     /// The lab's own options, by name.
     package var options: [String: String]
-    /// What peers must prove that they know.
+    /// The shared secret with which peers authenticate.
     package var secret: [UInt8] = []
-    /// What clients must send with `AUTH`.
+    /// The password that clients must send with `AUTH`.
     package var password: [UInt8]?
     /// Added to every message between two nodes.
     package var delay: Duration = .zero

@@ -84,7 +84,7 @@ package final class Socket {
         setsockopt(descriptor, level, option, &value, socklen_t(MemoryLayout<Int32>.size))
     }
 
-    /// What a read found.
+    /// The result of a read.
     package enum Reading { case open, ended, failed }
 
     /// Appends what has arrived, up to about a megabyte.

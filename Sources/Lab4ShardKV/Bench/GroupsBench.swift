@@ -40,7 +40,7 @@ func useShards(of groups: Int, isChecked: Bool = false) -> BenchRun {
                 let client = cluster.makeClient()
                 tasks.addTask { try await writeAndRead(10 * groups, client, cluster) }
             }
-            // A group alone stays: there is nobody who could have its shards.
+            // The last group stays, because no other group could take its shards.
             let leaver = groups > 1 ? cluster.groupNumbers[0] : nil
             try await cluster.sleep(for: .seconds(10))
             if let leaver { try await cluster.leave(leaver) }

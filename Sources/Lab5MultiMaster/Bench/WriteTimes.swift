@@ -18,7 +18,7 @@ package final class Lab5MultiMasterBenchmark: Benchmark {
 /// How long writes take at each of three sites, in round trips between them, while nothing fails. A client is at a
 /// replica's site, and a message to that takes no time.
 struct WriteTimes {
-    /// What was measured.
+    /// The measurements.
     let name: String
     /// At R0, R1 and R2.
     let values: [Double]
@@ -43,7 +43,7 @@ struct WriteTimes {
     static func section(_ times: [WriteTimes]) -> String {
         let rows = times.map { times in [times.name] + times.values.map { String(format: "%.2f", $0) } }
         return """
-            <h2>5B: how long a client beside a replica waits, in round trips</h2>
+            <h2>5B: write latency for a client next to a replica, in round trips</h2>
             \(Page.table(["", "R0", "R1", "R2"], rows))
             """
     }
@@ -130,5 +130,5 @@ private final class RaftTimes: @unchecked Sendable {
 }
 
 private func report(_ result: RunResult) {
-    if let failure = result.failure { print("note: a run of the bench failed: \(failure.message)") }
+    if let failure = result.failure { print("note: a benchmark run failed: \(failure.message)") }
 }

@@ -20,14 +20,14 @@ package final class Lab5PaxosKVBenchmark: Benchmark {
 func proposersPlot() -> Plot {
     let counts = Array(1...8)
     return Plot(
-        title: "5A: proposers of one instance, until all have returned", xName: "proposers", yName: "round trips",
+        title: "5A: time until all proposers of one instance have returned", xName: "proposers", yName: "round trips",
         xs: counts,
         curves: Proposers.allCases.map { kind in
             Curve(name: kind.rawValue, values: counts.map { count in average(of: count, kind) })
         }, limit: DuelTime.limit)
 }
 
-/// Who proposes.
+/// The kind of proposer.
 private enum Proposers: String, CaseIterable {
     /// Proposers of the bench that try again at once.
     case impatient = "without backoff"
@@ -45,7 +45,7 @@ private func average(of count: Int, _ kind: Proposers) -> Double {
 
 /// One duel; used on the run's thread only.
 private final class DuelTime: @unchecked Sendable {
-    /// Who is not done after so many round trips counts as if it were then.
+    /// A proposer that has not finished after this many round trips counts as finishing then.
     static let limit = 200.0
 
     private var seconds = 0.0

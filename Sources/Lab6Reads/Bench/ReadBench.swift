@@ -3,7 +3,7 @@ import Lab6Reads
 import LabHarness
 import LabKit
 
-/// What a get costs in each mode.
+/// The cost of a get in each mode.
 package final class Lab6ReadsBenchmark: Benchmark {
     static func run() throws -> BenchResult {
         BenchResult(figures: try readCosts(), isPrinted: true)
@@ -14,7 +14,7 @@ package final class Lab6ReadsBenchmark: Benchmark {
 /// - Returns: the same as figures.
 func readCosts() throws -> [Figure] {
     let columns = ["messages", "round trips", "entries", "saves"]
-    print(row("each get, of its least:", columns.map { $0 }))
+    print(row("cost per get, of minimum:", columns.map { $0 }))
     return try [3, 5].flatMap { servers in
         print("\n\(servers) servers")
         let gets = ReadMode.allCases.map { ($0, 1) } + [(.readIndex, 10), (.readIndex, 100)]
@@ -51,12 +51,12 @@ private func measure(_ mode: ReadMode, _ servers: Int, _ count: Int) throws -> R
     .run(seed: 1)
     guard let cost = measured.cost else {
         throw CommandError(
-            "gets by \(mode.rawValue) can't be measured: \(result.failure?.message ?? "the run ended").", status: 1)
+            "gets by \(mode.rawValue) cannot be measured: \(result.failure?.message ?? "the run ended").", status: 1)
     }
     return cost
 }
 
-/// What a scenario has measured; used on the run's thread only.
+/// A scenario's measurements. Only the run's thread uses them.
 private final class Measured: @unchecked Sendable {
     var cost: ReadCost?
 }

@@ -18,7 +18,7 @@ func availability() -> [Figure] {
         ("majority of nine", Availability(of: .majority(Array(0..<9)), in: centres)),
         ("two of three in two of three", Availability(of: .most(centres.map { .majority($0) }), in: centres)),
     ]
-    print(row("so many servers are lost:", (3...6).map(String.init)))
+    print(row("servers lost:", (3...6).map(String.init)))
     var figures = shapes.flatMap { name, shape in
         let ways = (3...6).map { ($0, shape.ways(toLose: $0)) }
         print(row(name, ways.map { "\($1.survived) of \($1.all)" }))
@@ -26,7 +26,7 @@ func availability() -> [Figure] {
             Figure(name: "\(name), \($0) servers lost", value: Double($1.survived), unit: "of \($1.all) ways")
         }
     }
-    print("\nThe probability that nothing can be decided, if so many servers and data centres are down:")
+    print("\nThe probability of having no quorum, given the probabilities that a server and a data centre are down:")
     print(row("servers, data centres", shapes.map(\.0), width: 30))
     for (server, centre) in [(0.05, 0), (0.1, 0), (0.01, 0.01), (0.05, 0.01), (0.1, 0.01), (0.05, 0.05), (0.1, 0.1)] {
         let values = shapes.map { $1.unavailability(server: server, centre: centre) }

@@ -34,7 +34,7 @@ private func roundTrips(servers: Int) throws -> [CurpCase: Double] {
     ) { measured.times = try await $0.measureRoundTrips() }
     .run(seed: 1)
     guard !measured.times.isEmpty else {
-        throw CommandError("commands can't be measured: \(result.failure?.message ?? "the run ended").", status: 1)
+        throw CommandError("commands cannot be measured: \(result.failure?.message ?? "the run ended").", status: 1)
     }
     return measured.times
 }
@@ -52,11 +52,11 @@ private func tripsSection(_ trips: [(servers: Int, times: [CurpCase: Double])]) 
             }
     }
     return """
-        <h2>Round trips, case by case</h2>
+        <h2>Round trips for each case</h2>
         \(Page.table([""] + trips.map { "\($0.servers) servers" }, rows))
-        <p>The second number is what it takes with a leader that sends each entry at once. One that waits for the \
-        answer to
-        the last one takes longer where commands conflict. Through Raft's log every command takes two.</p>
+        <p>The second number is the cost with a leader that sends each entry immediately. A leader that waits for
+        the previous reply takes longer when commands conflict. With Raft alone, every command takes two round
+        trips.</p>
         """
 }
 
@@ -107,7 +107,7 @@ private struct WorkloadTimes {
         ]
     }
 
-    /// What was published of a store of this kind, with a client on the same machine as its three servers: seconds for
+    /// Published results for a similar store, with a client on the same machine as its three servers: seconds for
     /// a thousand uniform requests.
     private static let published = [["A", "6.7", "5.2"], ["B", "4.4", "1.2"], ["C", "4.1", "0.6"]]
 
@@ -121,26 +121,20 @@ private struct WorkloadTimes {
         return """
             <h2>YCSB: one client, a thousand requests</h2>
             \(Page.table(["workload", "Raft, s", "CURP, s", "CURP in one round trip, %"], rows))
-            <p>Measured in virtual time, with three servers unless it says otherwise. LAN: a round trip takes 0.58 ms, \
-            and a
-            follower 3 ms to save entries. WAN: 50 ms, and 1 ms. What witnesses keep on record takes them no time to \
-            save: on
-            a disk it would take 3 ms more in the LAN, and most of the gain there would be gone. With one of three \
-            servers down
-            every write waits for the log; now and then it also waits for the answer to a heartbeat, since our Raft \
-            has one
-            request at a time on its way to a follower.</p>
-            <h2>What was published</h2>
+            <p>Times are virtual, with three servers unless stated otherwise. In the LAN, a round trip takes 0.58 ms
+            and a follower takes 3 ms to save entries. In the WAN, these take 50 ms and 1 ms. Witnesses save their
+            records at no cost. With a disk they would need 3 ms more in the LAN, which would remove most of the
+            gain there. When one of three servers is down, every write waits for the log. Sometimes it also waits
+            for the reply to a heartbeat, because the reference Raft has only one request in flight to each
+            follower.</p>
+            <h2>Published results</h2>
             \(Page.table(["uniform, LAN", "Raft, s", "CURP, s"], published))
-            <p>These are figures of another store, on one laptop. The costs of our LAN were <b>fitted</b> to its times \
-            for reads
-            and for Raft, so that C agrees is no discovery. What is <b>measured</b> here is all else. Look where its \
-            gain comes
-            from: nearly all of it from <b>reads</b>, which Raft puts into its log and CURP doesn't. Its updates took \
-            no less
-            time than Raft's (9.6 and 9.2 ms in A), since it saved each value a second time before it answered, which \
-            took
-            5 ms. Ours does that later, and so A gains as much as C.</p>
+            <p>These results are for another store, on one laptop. The simulated LAN's costs were <b>fitted</b> to
+            its times for reads and for Raft, so workload C agrees by construction. Everything else is
+            <b>measured</b>. Nearly all of that store's gain comes from <b>reads</b>, which Raft puts into its log
+            and CURP does not. Its updates were no faster than Raft's (9.6 and 9.2 ms in A), because it saved each
+            value a second time before it replied, which took 5 ms. The reference saves it later, so A gains as much
+            as C.</p>
             """
     }
 }
@@ -178,12 +172,12 @@ private struct BusyTimes {
     /// The more clients there are, the more of them write the same keys at the same time.
     static func sections(_ all: [BusyTimes]) -> [String] {
         let share = Plot(
-            title: "Workload A, popular keys: in one round trip, of all requests", xName: "clients", yName: "%",
+            title: "Workload A, popular keys: share of requests that take one round trip", xName: "clients", yName: "%",
             xs: clients, curves: all.map { Curve(name: $0.costs.name, values: $0.curp.map { 100 * $0.fastShare }) },
             limit: 100)
         let rates = all.map { times in
             Plot(
-                title: "Workload A, popular keys, \(times.costs.name): requests a second", xName: "clients",
+                title: "Workload A, popular keys, \(times.costs.name): requests per second", xName: "clients",
                 yName: "requests/s", xs: clients,
                 curves: [("Raft", times.raft), ("CURP", times.curp)].map { name, results in
                     Curve(name: name, values: results.map { 1000 / $0.seconds })

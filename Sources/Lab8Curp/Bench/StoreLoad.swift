@@ -14,7 +14,7 @@ struct StoreLoad {
         case curp = "CURP"
     }
 
-    /// What takes time.
+    /// The network and disk latencies.
     struct Costs {
         let name: String
         /// How long a message takes.
@@ -29,7 +29,7 @@ struct StoreLoad {
         static let wan = Costs(name: "WAN", latency: .milliseconds(25), save: .milliseconds(1))
     }
 
-    /// What came of it.
+    /// The result of a run.
     struct Result {
         /// From the first request to the last answer.
         var seconds = 0.0
@@ -83,7 +83,7 @@ struct StoreLoad {
                 }
                 .run(seed: 1)
             }
-        if let failure = result.failure { print("note: a run of the bench failed: \(failure.message)") }
+        if let failure = result.failure { print("note: a benchmark run failed: \(failure.message)") }
         return measured.result
     }
 
@@ -103,7 +103,7 @@ struct StoreLoad {
         world.messages.delay(.replies(from: all, to: all), by: costs.save)
         let leader = try await cluster.checkOneLeader()
         if isFollowerDown { cluster.crash((leader + 1) % servers) }
-        // They find the leader, and nobody is busy any more when the clock starts.
+        // The clients find the leader, and all servers are idle when the measurement starts.
         for client in clients { try await ask(client, workload.next(using: &world.random)) }
         try await world.sleep(for: .seconds(1))
         let start = world.now

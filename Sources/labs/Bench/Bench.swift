@@ -37,7 +37,7 @@ private func benchmarks(of number: String?) throws -> [any Benchmark.Type] {
     let chosen = all.filter { number == nil ? $0.1.measuresSimulator : $0.0 == number }.map(\.1)
     guard let number, chosen.isEmpty else { return chosen }
     let names = Set(all.map(\.0)).sorted().joined(separator: ", ")
-    throw CommandError("\(number) has no benchmark here. These labs have one: \(names).", status: 2)
+    throw CommandError("\(number) has no benchmark. Choose one of these labs: \(names).", status: 2)
 }
 
 /// All tests, one seed each, in the built bundle: the wall time of the processes, one after the other for each lab and

@@ -1,6 +1,6 @@
 import Harness
 
-/// What a run, or several together, took and did.
+/// The time and work of one run, or the total of several.
 struct BenchRun {
     var wall = 0.0
     var virtualSeconds = 0.0
@@ -9,9 +9,9 @@ struct BenchRun {
 
     init() {}
 
-    /// What came of a scenario; says so if it failed.
+    /// The result of a scenario. Prints a note if it failed.
     init(_ result: RunResult) {
-        if let failure = result.failure { print("note: a run of the bench failed: \(failure.message)") }
+        if let failure = result.failure { print("note: a benchmark run failed: \(failure.message)") }
         wall = result.wallMilliseconds / 1000
         virtualSeconds = result.virtualSeconds
         rpcs = result.rpcs

@@ -9,7 +9,7 @@ extension Benchmark {
     static var measuresSimulator: Bool { false }
 }
 
-/// What a benchmark measured.
+/// The results of a benchmark.
 struct BenchResult {
     let figures: [Figure]
     /// Plots and tables for `--html`.
@@ -23,6 +23,6 @@ struct Figure: Encodable {
     let name: String
     let value: Double
     let unit: String
-    /// What it takes at least, where that is known.
+    /// The lower bound, if it is known.
     var least: Double?
 }

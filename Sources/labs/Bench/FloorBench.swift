@@ -2,8 +2,8 @@ import LabRPC
 import Simulation
 import Wire
 
-/// What a remote call takes at least, layer by layer: Swift's own tasks, the simulated network, and the coder. What a
-/// heartbeat of an idle cluster takes beyond these is the solution's, and the harness's that serves it.
+/// The minimum cost of an RPC, layer by layer: Swift's own tasks, the simulated network, and the coder. Any further
+/// cost of a heartbeat in an idle cluster comes from the solution and the harness.
 func floorFigures() throws -> [Figure] {
     let layers = [
         ("Swift alone: a job that resumes a continuation", resumeBare),

@@ -13,7 +13,7 @@ struct Growth {
         }
         figures = zip(sizes, speeds).map { Figure(name: "\(name($0)), RPCs", value: $1, unit: "RPCs/s") }
         plot = Plot(
-            title: "RPCs that one core simulates in a second", xName: "servers", yName: "RPCs/s", xs: sizes,
+            title: "Simulated RPCs per second on one core", xName: "servers", yName: "RPCs/s", xs: sizes,
             curves: [Curve(name: subject, values: speeds)], limit: .infinity)
     }
 }

@@ -14,13 +14,13 @@ struct Plot {
     let yName: String
     let xs: [Int]
     let curves: [Curve]
-    /// The largest value that can be; who reaches it may stand for more.
+    /// The largest possible value. A point at this value may represent a larger one.
     let limit: Double
 
     private static let colours = ["#c0392b", "#2471a3", "#1e8449"]
     private static let (width, height, margin) = (640.0, 400.0, 60.0)
 
-    /// What the scale ends with: four steps of a round number.
+    /// The end of the scale: four steps of a round number.
     private var top: Double {
         let step = min(limit, (curves.flatMap(\.values).compactMap(\.self).max() ?? 1) * 1.1) / 4
         let power = pow(10, log10(step).rounded(.down))

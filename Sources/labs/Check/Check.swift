@@ -36,12 +36,12 @@ struct CheckOptions {
         let budgetText = try arguments.option("--budget") ?? "10000000"
         guard let budget = Int(budgetText), budget > 0 else {
             throw CommandError(
-                "--budget \(budgetText) is not a number of steps; write a number from 1 on.", status: 2)
+                "--budget \(budgetText) is not a number of steps; write a positive integer.", status: 2)
         }
         self.budget = budget
         let html = try arguments.option("--html")
         files = try arguments.rest()
-        guard !files.isEmpty else { throw CommandError("a file to check is missing; labs --help says how.", status: 2) }
+        guard !files.isEmpty else { throw CommandError("a file to check is missing. Run labs help check.", status: 2) }
         pages = try html.map { [files] in try Self.pages(at: $0, for: files) } ?? [:]
     }
 
@@ -67,7 +67,8 @@ struct CheckOptions {
             let name = URL(fileURLWithPath: file).lastPathComponent + ".html"
             let page = isFolder ? root.appendingPathComponent(name) : root
             if let other = pages.filter({ $0.value == page }).keys.min() {
-                throw CommandError("\(other) and \(file) would have the same page \(page.path).", status: 2)
+                throw CommandError(
+                    "\(other) and \(file) would have the same page \(page.path). Check them separately.", status: 2)
             }
             if files.contains(where: { URL(fileURLWithPath: $0).standardizedFileURL == page.standardizedFileURL }) {
                 throw CommandError("--html \(out) would overwrite a history; name another file.", status: 2)
@@ -78,7 +79,7 @@ struct CheckOptions {
             let folder = isFolder ? root : root.deletingLastPathComponent()
             try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         } catch {
-            throw CommandError("--html \(out) is no folder, and can't be made one.", status: 2)
+            throw CommandError("--html \(out) is not a folder and cannot be created. Name another folder.", status: 2)
         }
         return pages
     }

@@ -1,7 +1,7 @@
 import Foundation
 import Linearizability
 
-/// What came of checking one file, as `labs check --format json` writes it.
+/// The result of checking one file, as `labs check --format json` writes it.
 struct CheckedFile: Encodable {
     /// Why it is not linearizable. Operations are named by their places in the history, from 0.
     struct Reasons: Encodable {
@@ -31,14 +31,14 @@ struct CheckedFile: Encodable {
     private(set) var steps: Int?
     /// The most memory that the process held while it was about this file.
     private(set) var peakBytes: Int?
-    /// The most that it ever held, where the operating system does not tell the other.
+    /// The peak memory of the process so far, used if the operating system does not report the other value.
     private(set) var processPeakBytes: Int?
     private(set) var evidence: Reasons?
-    /// What the times in `evidence` must be divided by, if the file has fractional times.
+    /// The divisor for the times in `evidence`, if the file has fractional times.
     private(set) var timeScale: Int?
     private(set) var skipped: ParsedHistory.Skipped?
     private(set) var warnings: [String]?
-    /// What is wrong with a malformed file, and in which line, if it is a matter of a line.
+    /// The error in a malformed file, and its line, if it has one.
     private(set) var line: Int?
     private(set) var reason: String?
 
@@ -90,7 +90,7 @@ struct CheckedFile: Encodable {
         }
         if isDirectory.boolValue { throw CommandError("this is a folder; name the files in it.", status: 2) }
         guard let handle = FileHandle(forReadingAtPath: file) else {
-            throw CommandError("the file can't be read; look at its permissions.", status: 2)
+            throw CommandError("the file cannot be read; check its permissions.", status: 2)
         }
         // A pipe has no size, so the limit is also checked while reading.
         let size = (try? FileManager.default.attributesOfItem(atPath: file)[.size] as? Int) ?? 0
@@ -139,11 +139,11 @@ struct CheckedFile: Encodable {
         do {
             try Data(text.utf8).write(to: page)
         } catch {
-            throw CommandError("its page \(page.path) can't be written.", status: 2)
+            throw CommandError("its page \(page.path) can't be written. Choose another path with --html.", status: 2)
         }
     }
 
-    /// Prints it; what is wrong with a malformed file goes to the standard error, as long as people read it.
+    /// Prints the result. In text format, the error of a malformed file goes to standard error.
     func print(_ format: CheckOptions.Format) {
         switch format {
         case .json:
@@ -165,7 +165,7 @@ struct CheckedFile: Encodable {
         }
     }
 
-    /// What was skipped, and the warnings.
+    /// The skipped input and the warnings.
     private var remarks: [String] {
         let counts = [(skipped?.nemesisOperations ?? 0, "nemesis operation"), (skipped?.lines ?? 0, "unrelated line")]
         let parts = counts.filter { $0.0 > 0 }.map { "\($0) \($1)\($0 == 1 ? "" : "s")" }

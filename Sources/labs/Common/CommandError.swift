@@ -1,6 +1,6 @@
 import Foundation
 
-/// What stops a command, for people: one sentence, and the status to exit with.
+/// An error that stops a command: a message for the user, and the exit status.
 package struct CommandError: Error {
     package let message: String
     /// 1: it ran and something was wrong; 2: it was called wrongly.

@@ -1,8 +1,8 @@
 import Foundation
 import Synchronization
 
-/// Ctrl-C, or a polite request to end: noted, so that what is known by then is still told. Programs that this one
-/// starts have process groups of their own, so the terminal's Ctrl-C doesn't reach them; who waits for one ends it.
+/// Records Ctrl-C or a termination request, so that partial results can still be reported. Child processes
+/// have their own process groups, so Ctrl-C does not reach them; the code that waits for one must end it.
 package enum Interruption {
     /// Thrown where work was given up.
     package struct Notice: Error {

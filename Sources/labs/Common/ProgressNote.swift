@@ -1,6 +1,6 @@
 import Foundation
 
-/// Shows what is taking so long, on the standard error stream. On a terminal that is one line that changes.
+/// Shows progress on standard error. On a terminal, it updates a single line.
 package final class ProgressNote: @unchecked Sendable {
     // @unchecked: the lock guards all of it.
 
@@ -56,7 +56,7 @@ package final class ProgressNote: @unchecked Sendable {
         }
     }
 
-    /// The work is done, and the line goes away.
+    /// Removes the line when the work is done.
     package func end() {
         lock.withLock {
             timer?.cancel()

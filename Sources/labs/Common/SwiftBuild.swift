@@ -2,7 +2,7 @@ import Foundation
 
 /// One call of `swift build`. It always asks for the native build system, whose products the commands know how to find.
 package struct SwiftBuild {
-    /// What is built, for the progress line.
+    /// The name of the build in the progress line.
     package let subject: String
     package let package: String
     /// The value of `--scratch-path`.
@@ -39,7 +39,7 @@ package struct SwiftBuild {
 
     package struct Outcome {
         package let isBuilt: Bool
-        /// What SwiftPM printed.
+        /// The output of SwiftPM.
         package let lines: [String]
 
         /// Why it failed: the first errors, or else the end of the output.

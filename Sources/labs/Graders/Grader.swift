@@ -50,7 +50,7 @@ package struct Grader {
         }
     }
 
-    /// What came of runs that were started together.
+    /// The results of runs that were started together.
     package struct Outcome {
         /// For each (test, seed), what came of it.
         package var results: [ResultLine] = []
@@ -114,7 +114,7 @@ package struct Grader {
             return resultsSoFar
         }
 
-        /// What came of each (test, seed) that has run.
+        /// The result of each (test, seed) pair that has run.
         package var resultsSoFar: [ResultLine] {
             var offset = 0
             return results(from: &offset)
@@ -161,7 +161,7 @@ package struct Grader {
         }
     }
 
-    /// Starts some tests in one process, which gets no workers: whoever starts it deals out the cores.
+    /// Starts some tests in one process without workers, because the caller distributes the cores.
     package func start(_ tests: [String], environment: [String: String] = [:]) throws -> Run {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
         let process = try process([tests.joined(separator: ",")], output: FileHandle.nullDevice)
@@ -182,7 +182,7 @@ package struct Grader {
         return tests
     }
 
-    /// What the lab's tests say about themselves, without running.
+    /// The metadata of the lab's tests, obtained without running them.
     package func survey() throws -> [SurveyLine] {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
         defer { try? FileManager.default.removeItem(at: file) }
@@ -212,7 +212,7 @@ package struct Grader {
 
     private func process(_ arguments: [String], output: Any) throws -> Process {
         guard FileManager.default.isExecutableFile(atPath: bundle) else {
-            throw CommandError("\(bundle) can't be run: there is no such program; build it first.", status: 2)
+            throw CommandError("\(bundle) cannot be run: there is no such program; build it first.", status: 2)
         }
         let process = Process()
         process.executableURL = URL(fileURLWithPath: bundle)

@@ -36,7 +36,7 @@ struct KitSearch {
         }
         guard let kit = around.first(where: Self.isKit) ?? Self.own else {
             throw CommandError(
-                "there is no Quorum kit here: go into a checkout, or name one with --kit DIR.", status: 2)
+                "there is no Quorum kit here: change to a checkout, or name one with --kit DIR.", status: 2)
         }
         return kit
     }

@@ -2,11 +2,11 @@
 /// other cores are busy, and compares the digests of what happened.
 func determinism(_ arguments: inout Arguments) throws {
     guard let bundle = try arguments.option("--graders") else {
-        throw CommandError("--graders BUNDLE is missing; labs --help says how.", status: 2)
+        throw CommandError("--graders BUNDLE is missing. Run labs help determinism.", status: 2)
     }
     let text = try arguments.option("--pairs") ?? "200"
     guard let wanted = Int(text), wanted > 0 else {
-        throw CommandError("--pairs \(text) is not a number of pairs; write a number from 1 on.", status: 2)
+        throw CommandError("--pairs \(text) is not a number of pairs; write a positive integer.", status: 2)
     }
     let lab = try arguments.option("--lab")
     try arguments.finish()
@@ -22,7 +22,7 @@ func determinism(_ arguments: inout Arguments) throws {
             let again = try grader.run(filter: pair.test, environment: ["LAB_SEED": "\(pair.seed)"])
             guard again.map(\.digest) == [pair.digest] else {
                 throw CommandError(
-                    "\(pair.test) with seed \(pair.seed) went differently: digest \(pair.digest), then "
+                    "\(pair.test) with seed \(pair.seed) was not deterministic: digest \(pair.digest), then "
                         + again.map(\.digest).joined(separator: ", ") + ".")
             }
         }

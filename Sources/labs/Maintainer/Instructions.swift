@@ -5,7 +5,7 @@ import Foundation
 /// one in a thousand.
 func instructions(_ arguments: inout Arguments) throws {
     guard let bundle = try arguments.option("--graders") else {
-        throw CommandError("--graders BUNDLE is missing.", status: 2)
+        throw CommandError("--graders BUNDLE is missing. Run labs help instructions.", status: 2)
     }
     let isNew = arguments.flag("--write")
     let prefix = try arguments.option("--lab") ?? ""
@@ -29,12 +29,12 @@ func instructions(_ arguments: inout Arguments) throws {
     if !isNew, !slower.isEmpty {
         throw CommandError(
             "\(slower.joined(separator: ", ")) took over \(Int(InstructionCounts.bound)) % more instructions than "
-                + "on file: "
-                + "make it cheaper, or write the new counts with --write and say in the commit what they buy.")
+                + "recorded: "
+                + "reduce the cost, or record the new counts with --write and justify them in the commit.")
     }
 }
 
-/// What the runs of a lab cost when somebody last looked, in `Tests/<Lab>/instructions.json`: tests, each with the
+/// The recorded cost of a lab's runs, in `Tests/<Lab>/instructions.json`: tests, each with the
 /// millions of instructions that its second seed takes. A new test begins with 0.
 private struct InstructionCounts {
     /// A run may take so many percent more. Two builds of one source differ by less.
@@ -65,7 +65,7 @@ private struct InstructionCounter {
         stripped = bundle + ".stripped"
         try Programs.require(["valgrind"])
         guard try Shell.run(["strip", "-g", "-o", stripped, bundle]).status == 0 else {
-            throw CommandError("\(bundle) can't be read: build it first.", status: 2)
+            throw CommandError("\(bundle) cannot be read: build it first.", status: 2)
         }
     }
 

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Threads that keep all cores but one busy, so that whatever is timed by the real clock goes differently.
+/// Threads that keep all cores but one busy, to disturb anything that depends on real time.
 final class Load: Sendable {
     /// How many cores are kept busy, at least one.
     let cores = max(1, ProcessInfo.processInfo.activeProcessorCount - 1)

@@ -69,7 +69,7 @@ final class LocalCluster {
     /// - Throws: if a server has ended by itself.
     func checkForCrashes() throws {
         for (id, server) in servers.enumerated() {
-            if let end = server.end, !end.isKill { throw CommandError("S\(id) \(end); its own message is above.") }
+            if let end = server.end, !end.isKill { throw CommandError("S\(id) \(end); see its message above.") }
         }
     }
 

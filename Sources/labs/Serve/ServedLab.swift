@@ -38,7 +38,7 @@ struct ServedLab {
         for (name, option) in options {
             guard let value = try arguments.option(name) else { continue }
             guard option.choices?.contains(value) ?? (Int(value) ?? 0 > 0) else {
-                let expected = option.choices.map { "one of \($0.joined(separator: ", "))" } ?? "a number from 1 on"
+                let expected = option.choices.map { "one of \($0.joined(separator: ", "))" } ?? "a positive integer"
                 throw CommandError("\(name) \(value) is not understood; write \(expected).", status: 2)
             }
             values[name] = value

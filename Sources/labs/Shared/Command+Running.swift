@@ -8,7 +8,7 @@ extension Command {
         var arguments = Arguments(words)
         try Profile.choose(from: &arguments)
         guard let name = arguments.next(), let body = bodies.compactMap({ $0[name] }).first else {
-            throw CommandError("this program is a part of labs. Run labs help.", status: 2)
+            throw CommandError("this program is started by labs. Run labs help.", status: 2)
         }
         // What tests the kit itself, or real servers, must not depend on a course.
         if try !named(name).followsCourse { setenv(Course.variable, "none", 1) }

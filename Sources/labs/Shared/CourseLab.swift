@@ -21,12 +21,12 @@ package struct CourseLab {
     /// For each earlier lab that it extends, the words that mark a mutant there as this lab's. They are looked for in
     /// the mutant's file name, function name and line.
     package let additions: [String: [String]]
-    /// How the tests' names begin that hunt mutants of its reference, if they aren't those of all its parts.
+    /// The name prefixes of the tests for mutants of its reference, if these are not all its tests.
     private let hunters: [String]?
 
-    /// What it is called for short, with all that belongs to it: `Lab4` is two labs.
+    /// The short name, which related labs share: `Lab4` covers two labs.
     package var number: String { Self.number(in: name) }
-    /// How the tests' names begin that hunt mutants of its reference.
+    /// The name prefixes of the tests for mutants of its reference.
     package var mutantsAreHuntedBy: [String] { hunters ?? [number] }
     /// Its part of the repository.
     package var folder: String { Kit.path("Sources/\(name)") }

@@ -18,7 +18,7 @@ package struct Fingerprint: CustomStringConvertible {
     package mutating func add(folder: String) throws {
         for name in try FileManager.default.subpathsOfDirectory(atPath: folder).sorted() {
             add(Data(name.utf8))
-            // A folder in it can't be read, and says nothing but its name.
+            // A subfolder has no contents to read, so only its name counts.
             if let data = FileManager.default.contents(atPath: folder + "/" + name) { add(data) }
         }
     }

@@ -45,7 +45,7 @@ package enum Memory {
     /// The most bytes that this process held since its peak was forgotten, or ever.
     package static var peak: Int { peak(of: "self") ?? Int(peakMegabytes(of: .this) * 1_048_576) }
 
-    /// The most bytes that a process ever held that still runs; nil where the operating system doesn't tell.
+    /// The peak memory of a running process in bytes, or nil if the operating system does not report it.
     package static func peak(of process: Int32) -> Int? { peak(of: "\(process)") }
 
     private static func peak(of process: String) -> Int? {

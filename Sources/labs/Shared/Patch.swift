@@ -35,7 +35,8 @@ package struct Patch {
                 continue
             }
             guard try section.apply(to: "\(folder)/\(name)") else {
-                throw CommandError("the patch no longer applies: \(name) lacks the code of a hunk, or has it twice.")
+                throw CommandError(
+                    "the patch no longer applies: \(name) lacks the code of a hunk, or contains it twice.")
             }
         }
         guard !rest.isEmpty else { return }

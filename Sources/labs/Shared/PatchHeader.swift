@@ -1,8 +1,8 @@
 import Foundation
 
-/// The first lines of a patch, which say what it is: `Name: text`, up to the first line of the diff.
+/// The header of a patch: lines of the form `Name: text`, up to the first line of the diff.
 package enum PatchHeader {
-    /// What stands after each name. A line that begins with two spaces goes on with the one before.
+    /// The text after each name. A line that begins with two spaces continues the previous line.
     package static func fields(_ names: [String], in text: String) -> [String: String] {
         var fields: [String: String] = [:]
         var last: String?

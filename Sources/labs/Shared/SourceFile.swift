@@ -34,7 +34,7 @@ package struct SourceFile {
         findDeclarations(in: code.indices, of: "")
     }
 
-    /// What counts when lines are compared: neither spaces nor comments.
+    /// The text by which lines are compared, without spaces and comments.
     package static func code(of line: String) -> [UInt8] {
         let bytes = Array(line.utf8.drop { $0 == 0x20 })
         guard !bytes.starts(with: "//".utf8) else { return [] }

@@ -1,7 +1,7 @@
 import Glibc
 import LiveSupport
 
-/// A real directory, locked for as long as this object or its process lives.
+/// A real directory, locked for the lifetime of this object or its process.
 final class DataDirectory: FileLayer {
     private static let remedy: String = "Check the disk and its free space, and start the server again."
 
@@ -26,7 +26,7 @@ final class DataDirectory: FileLayer {
         close(directory)
     }
 
-    /// Syncs each ancestor too, whoever created it: a power failure could otherwise take the whole directory away.
+    /// Syncs every ancestor too, even existing ones: otherwise a power failure could lose the whole directory.
     private static func create(_ path: String) throws {
         var parent = "/"
         for name in path.split(separator: "/") {

@@ -2,7 +2,7 @@ import LiveSupport
 
 /// The framing of the journal's records. Sources/Docs/serving.md describes the format.
 enum Record {
-    /// What is at an offset of a journal.
+    /// The contents of a journal at an offset.
     enum Reading: Equatable {
         case record(payload: ArraySlice<UInt8>, end: Int)
         /// The remains of an append that was never synced.

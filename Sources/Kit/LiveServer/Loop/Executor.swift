@@ -1,6 +1,6 @@
 import Glibc
 
-/// The serial executor of a server process. Its jobs run on the thread that created it, when the event loop says so.
+/// The serial executor of a server process. The event loop runs its jobs on the thread that created it.
 final class Executor: SerialExecutor, @unchecked Sendable {
     // @unchecked: other threads are turned away before they touch anything.
 

@@ -62,7 +62,7 @@ final class PeerChannel {
             connection.inputLimit = Limits.frameSize + 4
             onReady(handshake.peer)
         case .request, .reply:
-            guard handshake.isDone else { throw ProtocolError("a message came before the handshake") }
+            guard handshake.isDone else { throw ProtocolError("a message arrived before the handshake") }
             try onFrame(frame)
         }
     }

@@ -61,7 +61,9 @@ final class PeerLink {
     }
 
     private func receive(_ frame: Frame) throws(ProtocolError) {
-        guard case .reply(let id, let result) = frame else { throw ProtocolError("a request came the wrong way") }
+        guard case .reply(let id, let result) = frame else {
+            throw ProtocolError("a request arrived where a reply was expected")
+        }
         if let result { calls[id]?.finish(result) } else { fail(calls[id]) }
     }
 

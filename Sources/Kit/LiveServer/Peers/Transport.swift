@@ -37,7 +37,7 @@ final class Transport: @unchecked Sendable {
     ) async -> [UInt8]? {
         lastID += 1
         let (id, link, method, waiter) = (lastID, links[address], handlers.name(of: type), Waiter(on: loop))
-        // A clerk stands for a remote client, so it is as far from the server in its process as from the others.
+        // A clerk represents a remote client, so it has the same delay to the local server as to the others.
         let delay = link != nil || isFromClerk ? settings.delay : .zero
         let deliver = { [self] in
             if let link { return link.send(method, arguments, id: id, for: waiter) }
@@ -58,13 +58,13 @@ final class Transport: @unchecked Sendable {
     func accept(_ connection: Connection, onReady: @escaping () -> Void) {
         let channel = PeerChannel(connection, handshake: Handshake(settings))
         channel.onReady = { [self, unowned connection] peer in
-            // A peer that reconnects has given up its old connection, though we may never have been told.
+            // A peer that reconnects has abandoned its old connection, even if this server was never notified.
             incoming.updateValue(connection, forKey: peer)?.close()
             onReady()
         }
         channel.onFrame = { [self, weak channel] frame throws(ProtocolError) in
             guard case .request(let id, let method, let arguments) = frame else {
-                throw ProtocolError("a reply came the wrong way")
+                throw ProtocolError("a reply arrived where a request was expected")
             }
             answer(method, arguments, from: channel?.connection, delay: settings.delay) { [weak channel] in
                 channel?.send(.reply(id: id, result: $0))

@@ -1,16 +1,16 @@
-/// Lines in a row that are long enough together for nobody to write them twice by chance.
+/// Consecutive lines that together are too long to be written twice by chance.
 struct Passage {
     /// The first line's number.
     let line: Int
     let text: String
 
-    /// How many characters that takes, indentation left out. With fewer, idioms such as `guard let reply = …` would
+    /// The minimum number of characters, without indentation. With fewer, idioms such as `guard let reply = …` would
     /// count.
     private static let length = 70
 
-    /// The passages of a text, one for each line that it could begin with: if two texts have a passage in common, one
+    /// The passages of a text, one for each possible first line. If two texts have a passage in common, one
     /// of these is equal.
-    /// - Parameter isPatch: whether lines that are removed, and marks at the beginnings of the others, are left out.
+    /// - Parameter isPatch: whether to omit removed lines and the diff markers of the other lines.
     static func all(in text: String, isPatch: Bool) -> [Passage] {
         var lines: [(number: Int, text: Substring)] = []
         for (index, line) in text.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {

@@ -4,7 +4,7 @@ import RunRecord
 /// Tests that run in their order until one fails. A process runs its tests in an order of its own, so the first gets a
 /// process for itself, and each further process three times as many as the one before.
 final class Chase {
-    /// What one run may take, in seconds; what takes longer is stuck, in a way that no guard sees.
+    /// The time limit of one run, in seconds. A longer run is stuck in a way that no guard detects.
     private static let patience = 60.0
 
     /// The test that failed; nil if none has.
@@ -18,7 +18,7 @@ final class Chase {
     private let didEnd: (Chase) throws -> Void
     private var waiting: ArraySlice<String>
     private var run: Grader.Run?
-    /// What came of that process so far, and when the last of it did.
+    /// The results of that process so far, and the time of the latest one.
     private var results: [ResultLine] = []
     private var lastNews = Date()
     /// How many bytes of its results that was.
@@ -50,7 +50,7 @@ final class Chase {
         }
     }
 
-    /// Looks at the process, and starts the next if it is time.
+    /// Polls the process, and starts the next one when it is due.
     /// - Returns: false if the chase is over.
     private func goOn() throws -> Bool {
         if let run {
@@ -78,13 +78,13 @@ final class Chase {
         if !news.isEmpty { (results, lastNews) = (results + news, Date()) }
         let end: String
         if isOver {
-            // Whoever ended it from outside found nothing out about the mutant.
+            // A process that was killed from outside gives no information about the mutant.
             if run.wasInterrupted { throw Interruption.Notice() }
             if run.status == 0, results.count == run.tests.count * seeds { return nil }
             end = "the process ended with status \(run.status) after it"
         } else {
             guard Date().timeIntervalSince(lastNews) > Self.patience else { return nil }
-            end = "no end of the test after it"
+            end = "the next test did not finish"
         }
         return Verdict.Killer(test: results.last?.test ?? run.tests[0], seed: results.last?.seed ?? 1, property: end)
     }

@@ -2,13 +2,13 @@ import Foundation
 
 /// The mutants of which it is known why no test can kill them, or why none should: `Tests/<Lab>/MUTANTS.md`.
 ///
-/// A paragraph says why, and the lines after it that are set in by four spaces say of which mutants, as the hunt prints
-/// them.
+/// A paragraph gives the reason, and the lines after it, indented by four spaces, name the mutants as the command
+/// prints them.
 struct ExplainedSurvivors {
     private let files: [String]
     private var identities: [String] = []
 
-    /// - Throws: if a mutant stands there without a reason.
+    /// - Throws: if a mutant is listed without a reason.
     init(files: [String]) throws {
         self.files = files
         for file in files { try add(file) }
@@ -19,7 +19,9 @@ struct ExplainedSurvivors {
         let text = (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
             if line.hasPrefix("    ") {
-                guard hasReason else { throw CommandError("\(file): nothing says why '\(line.dropFirst(4))'.") }
+                guard hasReason else {
+                    throw CommandError("\(file): '\(line.dropFirst(4))' has no explanation. Add a paragraph above it.")
+                }
                 identities.append(String(line.dropFirst(4)))
             } else if !line.isEmpty {
                 hasReason = !line.hasPrefix("#")
@@ -30,8 +32,8 @@ struct ExplainedSurvivors {
     /// Whether something is said of a mutant.
     func explain(_ mutant: Mutant) -> Bool { identities.contains(mutant.identity) }
 
-    /// - Parameter isWhole: whether all mutants of the lab were hunted.
-    /// - Throws: if a mutant survived of which nothing is said, or something is said of one that didn't.
+    /// - Parameter isWhole: whether all mutants of the lab were tested.
+    /// - Throws: if a survivor has no explanation, or an explained mutant did not survive.
     func check(_ verdicts: [Verdict], isWhole: Bool) throws {
         let survivors = verdicts.filter { $0.killer == nil }.map(\.mutant)
         let unexplained = survivors.filter { !explain($0) }.map(\.identity)
@@ -42,8 +44,10 @@ struct ExplainedSurvivors {
         }
         let file = files.joined(separator: " or ")
         let complaint =
-            list("survived, and \(file) doesn't say why they may:", unexplained)
-            + list("explained in \(file), but they don't survive, or are no more:", stale)
-        guard complaint.isEmpty else { throw CommandError("not as they should be:\(complaint)") }
+            list("survived, but not explained in \(file):", unexplained)
+            + list("explained in \(file), but killed or no longer generated:", stale)
+        guard complaint.isEmpty else {
+            throw CommandError("the surviving mutants do not match their explanations:\(complaint)")
+        }
     }
 }

@@ -23,14 +23,14 @@ final class MutantHunt {
         for (mutant, test) in store.kills { order.note(test, killed: mutant) }
     }
 
-    /// Hunts those that are neither killed nor have survived as many seeds. What is known when it is interrupted is
-    /// kept.
+    /// Tests the mutants that are not killed and have not yet survived this many seeds. After an interruption, the
+    /// results are kept.
     /// - Parameter report: called for each that is killed.
     /// - Throws: if a test fails without any mutant.
     func run(_ mutants: [Mutant], seeds: Int, report: @escaping (Verdict) -> Void) throws {
         let waiting = mutants.filter { mutant in store[mutant].map { $0.killer == nil && $0.seeds < seeds } ?? true }
         guard !waiting.isEmpty else { return }
-        FileHandle.standardError.write(Data("hunting: \(waiting.count) mutants, seeds: \(seeds)\n".utf8))
+        FileHandle.standardError.write(Data("testing: \(waiting.count) mutants, seeds: \(seeds)\n".utf8))
         let surveyed = try survey(seeds: seeds)
         try Chase.forEach(waiting) { mutant in
             let tests = order.sorted(surveyed.filter { $0.reaches(mutant) }, for: mutant)
@@ -44,7 +44,7 @@ final class MutantHunt {
         }
     }
 
-    /// What came of mutants that were hunted.
+    /// The results of the mutants that were tested.
     func verdicts(_ mutants: [Mutant]) -> [Verdict] { mutants.compactMap { store[$0] } }
 
     /// Runs each test without a mutant, to see what it reaches and what it costs.

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What is mutated, and who hunts it.
+/// The code to mutate, and the tests to run against it.
 struct MutantLab {
     /// Where the reference is put together before it is mutated.
     static let reference = MutantMaker.home + "/reference"
@@ -10,7 +10,7 @@ struct MutantLab {
     let labs: [CourseLab]
     /// These, and the earlier labs to whose reference they add rules.
     let mutated: [CourseLab]
-    /// How the tests' names begin that hunt its mutants.
+    /// The name prefixes of the tests that run against its mutants.
     var graders: [String]
     private let course: [CourseLab]
 

@@ -64,7 +64,7 @@ struct MutantMaker {
         progress("building the mutator")
         let info = try Shell.run(["swiftc", "-print-target-info"])
         guard let target = try? JSONDecoder().decode(TargetInfo.self, from: Data(info.output.utf8)) else {
-            throw CommandError("swiftc doesn't say where its libraries are: \(info.output)")
+            throw CommandError("swiftc did not report the path of its libraries: \(info.output)")
         }
         let host = target.paths.runtimeResourcePath + "/host"
         let libraries = ["SwiftSyntax", "SwiftParser", "SwiftOperators"].map { "-l\($0)" }
@@ -108,7 +108,7 @@ struct MutantMaker {
 
     // MARK: - What doesn't compile
 
-    /// What the compiler refused, and for which sources.
+    /// The mutants that the compiler rejected, and the sources that this applies to.
     private struct Refusals: Codable {
         let sources: String
         let reasons: [Int: String]
@@ -157,7 +157,8 @@ struct MutantMaker {
             }
         }
         guard !refused.isEmpty else {
-            throw CommandError("it does not compile, and not for a mutant: \(built.errors.first ?? "see swift build")")
+            throw CommandError(
+                "the build failed, and no mutant caused the error: \(built.errors.first ?? "see swift build")")
         }
         return refused
     }

@@ -21,13 +21,13 @@ enum MutantTable {
                 .joined(separator: "\n")
         }
         let processor = Memory.processorSeconds(of: .children)
-        let times = String(format: "%.0f s, and %.0f s of the processors", hunt.seconds, processor)
+        let times = String(format: "%.0f s, and %.0f s of CPU time", hunt.seconds, processor)
         return """
 
             \(sections.joined(separator: "\n\n"))
 
             \(dropped.count) more do not compile\(reasons(dropped)).
-            This hunt took \(times), what was built included.
+            This run took \(times), including builds.
             """
     }
 

@@ -1,10 +1,10 @@
 import Foundation
 
-/// `labs mutants`: makes every small change to the reference that the usual operators know, and lets the graders hunt
-/// each.
+/// `labs mutants`: applies the standard mutation operators to the reference, and runs the graders against
+/// each mutant.
 func mutants(_ arguments: inout Arguments) throws {
     do { try hunt(&arguments) } catch is Interruption.Notice {
-        throw CommandError("interrupted: the next hunt goes on there.", status: 130)
+        throw CommandError("interrupted. Run the same command again to continue.", status: 130)
     }
 }
 
@@ -18,7 +18,7 @@ private func hunt(_ arguments: inout Arguments) throws {
     }
     let graders = try arguments.option("--graders")
     let json = try arguments.option("--json")
-    guard let name = arguments.next() else { throw CommandError("a lab is missing; labs --help says how.", status: 2) }
+    guard let name = arguments.next() else { throw CommandError("a lab is missing. Run labs help mutants.", status: 2) }
     try arguments.finish()
     var lab = try MutantLab(name)
     if let graders { lab.graders = [graders] }
@@ -55,7 +55,7 @@ private func hunt(_ arguments: inout Arguments) throws {
 
 /// One mutant, as `Sources/Mutator` finds it.
 struct Mutant: Codable {
-    /// What `LAB_MUTANT` is set to; it changes whenever the source does.
+    /// The value of `LAB_MUTANT`. It changes whenever the source does.
     let id: Int
     let file: String
     let line: Int
@@ -64,7 +64,7 @@ struct Mutant: Codable {
     let kind: String
     let original: String
     let mutated: String
-    /// Its place among those that look the same.
+    /// Its index among the mutants with the same description.
     var occurrence: Int?
 
     var place: String { "\(file):\(line)" }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What a test does when no mutant is active.
+/// The behaviour of a test when no mutant is active.
 struct SurveyedTest {
     let name: String
     /// The remote calls of an average run: what it costs, on any machine.
@@ -12,10 +12,10 @@ struct SurveyedTest {
     func reaches(_ mutant: Mutant) -> Bool { marks[mutant.id] != 0 }
 }
 
-/// Which tests to ask first: those that are cheap, and have killed what is near by. It decides how long a hunt takes
-/// and who is named as the killer, not whether a mutant is killed.
+/// Orders tests so that cheap ones that have killed nearby mutants run first. The order affects the running time
+/// and which test is reported as the killer, but not whether a mutant is killed.
 struct TestOrder {
-    /// What a run costs before its first call, in calls.
+    /// The start-up cost of a run, measured in calls.
     private static let setUp = 100
 
     /// For a part of the source, how many of its mutants each test has killed.
@@ -34,7 +34,7 @@ struct TestOrder {
         return prices.sorted(by: <).map(\.name)
     }
 
-    /// The parts that a mutant is in, with how much a kill there says of it.
+    /// The scopes that contain a mutant, each with the weight of a kill in that scope.
     private static func parts(around mutant: Mutant) -> [(part: String, weight: Int)] {
         [(mutant.identity, 1_000_000), (mutant.place, 100), (mutant.function, 10), (mutant.file, 1)]
     }

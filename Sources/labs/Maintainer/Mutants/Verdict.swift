@@ -1,6 +1,6 @@
 import Foundation
 
-/// What came of one mutant.
+/// The result for one mutant.
 struct Verdict: Codable {
     struct Killer: Codable {
         let test: String
@@ -10,16 +10,16 @@ struct Verdict: Codable {
     }
 
     var mutant: Mutant
-    /// Who found it; nil if it survived.
+    /// The test that killed it, or nil if it survived.
     var killer: Killer?
     /// Whether any test runs the statement that it changes.
     let isReached: Bool
-    /// With how many seeds it was hunted.
+    /// The number of seeds with which it was tested.
     let seeds: Int
 }
 
-/// The verdicts on disk, so that a hunt that was interrupted goes on. They count as long as nothing they depend on
-/// changes; after that they still tell which test to ask first.
+/// The verdicts on disk, which let an interrupted run continue. They are valid as long as nothing they depend on
+/// changes; after that they only determine which test runs first.
 final class VerdictStore {
     private struct Line: Codable {
         let fingerprint: String
@@ -44,7 +44,7 @@ final class VerdictStore {
         try handle.seekToEnd()
     }
 
-    /// Who has killed what, also in earlier hunts.
+    /// The test that killed each mutant, including in earlier runs.
     var kills: [(mutant: Mutant, test: String)] {
         lines.values.compactMap { line in line.verdict.killer.map { (line.verdict.mutant, $0.test) } }
     }

@@ -4,7 +4,7 @@ import GradePolicy
 /// `labs requirements`: holds the labs' requirements against their tests, their pages and the published profiles.
 func requirements(_ arguments: inout Arguments) throws {
     guard let bundle = try arguments.option("--graders") else {
-        throw CommandError("--graders BUNDLE is missing; labs --help says how.", status: 2)
+        throw CommandError("--graders BUNDLE is missing. Run labs help requirements.", status: 2)
     }
     let auditFile = try arguments.option("--audit")
     let isWriting = arguments.flag("--write")

@@ -16,7 +16,7 @@ struct RubricCheck {
     /// The lab's points in the standard profile.
     var points: Int { points(of: tests) }
 
-    /// What a safe and live solution can lose.
+    /// The points that a safe and live solution can lose.
     var slipPoints: Int {
         let names = rubric.requirements.filter(\.severity.isSlip).flatMap(\.tests)
         return points(of: tests.filter { names.contains(where: TestName($0.test).matches) })
@@ -55,7 +55,7 @@ struct RubricCheck {
         }
         return wrong
             + tests.filter { rubric.position(of: TestName($0.test)) == nil }.map {
-                "\($0.test) is about no requirement."
+                "\($0.test) checks no requirement."
             }
     }
 
@@ -69,7 +69,7 @@ struct RubricCheck {
         let known = Set(later.flatMap(\.allRequirements).flatMap(\.kinds))
         let general = Dictionary(grouping: rubric.requirements.filter(\.isGeneral).flatMap(\.kinds), by: \.self)
         return Set(raised).subtracting(known).sorted().map {
-            "no requirement of it or of a later lab has the kind \($0)."
+            "no requirement of this lab or a later one has the kind \($0)."
         }
             + general.filter { $0.value.count > 1 }.keys.sorted().map {
                 "several general requirements have the kind \($0)."

@@ -21,7 +21,8 @@ struct DelayedWorkloads {
         guard let data = FileManager.default.contents(atPath: path),
             let file = try? JSONDecoder().decode(File.self, from: data)
         else {
-            throw CommandError("\(path) holds no figures; write it with labs bench --lab LAB --json FILE.", status: 2)
+            throw CommandError(
+                "\(path) holds no measurements; write it with labs bench --lab LAB --json FILE.", status: 2)
         }
         return Dictionary(file.figures.map { ($0.name, $0.value) }) { $1 }
     }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What `labs bench-live` measures of a lab: the contents of `Sources/<Lab>/live-bench.json`.
+/// The measurements that `labs bench-live` makes for a lab: the contents of `Sources/<Lab>/live-bench.json`.
 struct LivePlan: Decodable {
     /// A load under which the lab is compared with etcd.
     struct Load: Decodable {

@@ -4,7 +4,7 @@ import LiveSupport
 
 /// A client of `labs serve --check`. It records its operations as the JSON lines that `labs check` reads.
 final class CheckClient {
-    /// Longer than any pause of a server, so that what a server says after a pause is recorded too.
+    /// Longer than any pause of a server, so that replies after a pause are recorded too.
     private static let patience: Duration = .seconds(4)
 
     private let addresses: [Address]
@@ -37,7 +37,7 @@ final class CheckClient {
         if Int.random(in: 0..<50) == 0 { connection = nil }
     }
 
-    /// A read without an answer says nothing, and is not recorded.
+    /// A read without a reply carries no information, and is not recorded.
     /// - Returns: whether it was answered.
     @discardableResult
     func read(key: Int) -> Bool {

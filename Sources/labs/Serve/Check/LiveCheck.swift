@@ -31,7 +31,7 @@ struct LiveCheck {
         // A page of a long history is large, so only a violation gets one.
         arguments = Arguments([history, "--budget", "1000000000", "--html", page])
         try checkSilently(history, &arguments)
-        print("The violation as a page: \(page)")
+        print("The timeline of the violation: \(page)")
         return status
     }
 

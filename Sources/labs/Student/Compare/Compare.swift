@@ -28,7 +28,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     return report.isWorse ? 1 : 0
 }
 
-/// Writes one picture of two runs with the same seed.
+/// Writes one timeline of two runs with the same seed.
 private func compareRuns(
     _ options: CompareOptions, _ bundles: (String, String), seed: String, _ note: ProgressNote
 ) throws -> Int32 {
@@ -45,7 +45,7 @@ private func compareRuns(
     try options.writePage(to: page) {
         try RunPage(of: SideBySide.record(of: records.0, and: records.1, marked: "ref ")).html
     }
-    print("both in one picture: \(page)")
+    print("both in one timeline: \(page)")
     return runs.0.failure == nil ? 0 : 1
 }
 
@@ -53,7 +53,7 @@ private func compareRuns(
 struct CompareOptions {
     /// `Lab2`, or with a seed the name of a test.
     let name: String
-    /// What it is compared with: `reference`, a solution's folder, or built graders.
+    /// The other solution: `reference`, a solution's folder, or built graders.
     let other: String
     let graders: String?
     let seeds: Int
@@ -79,14 +79,14 @@ struct CompareOptions {
         name = words[0]
         guard seed != nil || name.wholeMatch(of: /Lab[0-9]+[A-Z]?/) != nil else {
             throw CommandError(
-                "\(name) is no lab: write Lab2 and so on, or --seed S to compare runs of a test.", status: 2)
+                "\(name) is not a lab. Name a lab such as Lab2, or add --seed S to compare runs of a test.", status: 2)
         }
     }
 
-    /// The lab that is concerned; nil if the name of a test doesn't tell it.
+    /// The lab, or nil if the test's name does not identify it.
     var lab: String? { name.firstMatch(of: /Lab[0-9]+/).map { String($0.output) } }
 
-    /// What people call the other solution.
+    /// The display name of the other solution.
     var otherName: String {
         other == "reference" ? "the reference" : URL(fileURLWithPath: other).deletingPathExtension().lastPathComponent
     }

@@ -2,7 +2,7 @@ import GradePolicy
 import Experiments
 import Foundation
 
-/// The same as a page: for each figure two bars, and what likely makes the difference beside them.
+/// The comparison as an HTML page: two bars for each metric, and the likely causes of the differences.
 struct ComparePage {
     private static let (width, labels, bar) = (890.0, 360.0, 13.0)
 
@@ -32,7 +32,7 @@ struct ComparePage {
             </style></head><body>
             <h1>\(Self.escaped(title))</h1>
             <p><b class="yours">■ yours</b> &nbsp; <b class="other">■ \(Self.escaped(report.with))</b> &nbsp;
-            \(counted(report.seeds, "seed")) for each test. Less is better in all figures but points.</p>
+            \(counted(report.seeds, "seed")) for each test. Lower is better, except for points.</p>
             \(points)
             \(report.comparisons.map(section).joined(separator: "\n"))
             <p>\(Self.escaped(CompareReport.footnote))</p>
@@ -60,7 +60,7 @@ struct ComparePage {
             \(report.yours.caps.map { "<p>\(Self.escaped($0))</p>" }.joined())
             <table><tr><th>Part</th><th>yours</th><th>\(Self.escaped(report.with))</th></tr>
             \(rows.joined(separator: "\n"))</table>
-            \(failures.isEmpty ? "" : "<p>Tests that fail with yours only:</p><ul>\(failures.joined())</ul>")
+            \(failures.isEmpty ? "" : "<p>Tests that only your solution fails:</p><ul>\(failures.joined())</ul>")
             """
     }
 
@@ -69,8 +69,8 @@ struct ComparePage {
             let reading = Self.escaped(CompareReport.reading(finding))
             return "<li>\(Self.escaped(finding.sentence))<br><small>\(reading)</small></li>"
         }
-        let reasons = "<h3>What likely makes the difference</h3><ul>\(findings.joined(separator: "\n"))</ul>"
-        let problem = comparison.problem.map { "<p>Not all could be measured: \(Self.escaped($0))</p>" } ?? ""
+        let reasons = "<h3>Likely causes of the differences</h3><ul>\(findings.joined(separator: "\n"))</ul>"
+        let problem = comparison.problem.map { "<p>Some measurements are missing: \(Self.escaped($0))</p>" } ?? ""
         return """
             <h2>\(Self.escaped(comparison.subject))</h2>
             \(CompareTable(comparison).map(Self.table) ?? plot(of: comparison))
@@ -95,7 +95,7 @@ struct ComparePage {
         let height = step * Double(comparison.rows.count) + 8
         let bars = comparison.rows.enumerated().map { self.bars(for: $1, at: Double($0) * step + 8) }
         return """
-            <svg viewBox="0 0 \(Self.width) \(height)" role="img" aria-label="figures of both solutions">
+            <svg viewBox="0 0 \(Self.width) \(height)" role="img" aria-label="metrics of both solutions">
             <path class="grid" d="M\(Self.labels) 0V\(height)"/>
             \(bars.joined(separator: "\n"))
             </svg>

@@ -3,11 +3,11 @@ import Experiments
 import Foundation
 import RunRecord
 
-/// What `labs compare` tells: points, figures, and what likely makes the difference.
+/// The report of `labs compare`: points, metrics, and likely causes of the differences.
 struct CompareReport: Encodable {
     /// Which lab or part.
     let lab: String
-    /// What people call the solution that the learner's is compared with.
+    /// The display name of the other solution.
     let with: String
     /// How many seeds each test ran with.
     let seeds: Int
@@ -27,10 +27,10 @@ struct CompareReport: Encodable {
 
     var isWorse: Bool { !onlyYoursFail.isEmpty || comparisons.contains { $0.rows.contains(where: \.isWorse) } }
 
-    /// What is written below the figures.
+    /// The note below the metrics.
     static let footnote =
-        "Notably worse, and marked, is what takes more than \(Comparison.notable.formatted()) times as much, and by a "
-        + "difference that anybody would notice."
+        "A value is marked if it is more than \(Comparison.notable.formatted()) times the other solution's, and the "
+        + "absolute difference is large enough to matter."
 
     // MARK: - Text
 
@@ -66,7 +66,7 @@ struct CompareReport: Encodable {
                     isWorse: row.isWorse)
             }
         if let problem = comparison.problem {
-            lines += ColumnText.wrapped("Not all could be measured: \(problem)", to: 100).map { "  \($0)" }
+            lines += ColumnText.wrapped("Some measurements are missing: \(problem)", to: 100).map { "  \($0)" }
         }
         for finding in comparison.findings {
             lines.append("")
@@ -76,9 +76,9 @@ struct CompareReport: Encodable {
         return lines
     }
 
-    /// Where to read how to do it. A release for students has no reference.
+    /// The reading that explains the technique. Student releases have no reference.
     static func reading(_ finding: Comparison.Finding) -> String {
-        // Some labs have rules of their own, on their page of the hand-out.
+        // Some labs describe their protocol on their own page instead of citing a paper.
         let page = finding.file.split(separator: "/").prefix(2).joined(separator: "/") + "/HANDOUT.md"
         let isOfPaper = finding.section.first?.isNumber == true
         let section = isOfPaper ? "section \(finding.section) of the paper" : "\(finding.section) in \(page)"

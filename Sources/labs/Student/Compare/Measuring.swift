@@ -68,13 +68,13 @@ struct Measuring {
         var known: Set<String> = []
         return try firstTests().compactMap { test in
             note.say("measuring \(options.otherName)")
-            // One run tells what kind of cluster it is.
+            // One run identifies the kind of cluster.
             guard let probe = try measure(test, bundles.1, seeds: 1)?.measured,
                 known.insert(probe.yardstick.subject).inserted
             else { return nil }
             let seeds = min(options.seeds, Self.mostSeeds)
             guard let other = try measure(test, bundles.1, seeds: seeds)?.measured else { return nil }
-            note.say("measuring yours")
+            note.say("measuring your solution")
             guard let mine = try measure(test, bundles.0, seeds: seeds) else { return nil }
             return Comparison(
                 of: mine.measured ?? Measured(by: other.yardstick, samples: [:]), with: other, problem: mine.problem)

@@ -11,17 +11,17 @@ final class ExperimentPool: Sendable {
     ///   - bundle: the built graders.
     ///   - test: `Target.Class/method`.
     init(bundle: String, test: String) {
-        // Who writes to a process that has just died is told so, and not ended.
+        // Writing to a process that has just died must return an error instead of ending this process.
         signal(SIGPIPE, SIG_IGN)
         let cores = ProcessInfo.processInfo.activeProcessorCount
         workers = (0..<max(1, cores)).map { _ in Worker(bundle: bundle, test: test) }
     }
 
-    /// The most bytes that one of the processes ever held that run now; nil where the operating system doesn't tell.
+    /// The highest peak memory of the running processes in bytes, or nil if the operating system does not report it.
     var peakMemory: Int? { workers.compactMap(\.peakMemory).max() }
 
     /// Runs experiments, as many at once as there are cores.
-    /// - Parameter isEnough: hears what came of each, by its place, as soon as it is known. Once it is enough no other
+    /// - Parameter isEnough: receives each outcome and its index as soon as it is known. Once it returns true, no other
     ///   is begun.
     /// - Returns: what came of each that was run, in order.
     /// - Throws: `CommandError` if there is no such test.
@@ -74,7 +74,7 @@ private final class Worker: @unchecked Sendable {
 
     /// How many milliseconds one run may take. The process itself notices a blocked thread sooner.
     private static let patience: Int32 = 60_000
-    /// What the watchdog of a run ends its process with.
+    /// The exit status that a run's watchdog uses.
     private static let statusOfBlocked: Int32 = 70
 
     private let bundle: String
@@ -131,7 +131,7 @@ private final class Worker: @unchecked Sendable {
             searched = unread.count
             var request = pollfd(fd: running.outcomes.fileDescriptor, events: Int16(POLLIN), revents: 0)
             let ready = poll(&request, 1, Self.patience)
-            // Ctrl-C is noted elsewhere, and the run goes on to its end.
+            // Ctrl-C is recorded elsewhere, and the run continues to its end.
             if ready < 0, errno == EINTR { continue }
             guard ready > 0 else { return nil }
             let more = running.outcomes.availableData
@@ -140,7 +140,7 @@ private final class Worker: @unchecked Sendable {
         }
     }
 
-    /// Where the first unread line ends. One with choices is long and comes in many pieces, each looked through once.
+    /// The end of the first unread line. A line with choices is long and arrives in many pieces, each scanned once.
     private var endOfLine: Int? {
         unread.withUnsafeBytes { bytes in
             guard let start = bytes.baseAddress, searched < bytes.count else { return nil }
@@ -158,7 +158,7 @@ private final class Worker: @unchecked Sendable {
         end(running)
         let status = running.process.terminationStatus
         if !isStuck, running.process.terminationReason == .exit, status != Self.statusOfBlocked {
-            throw CommandError("\(bundle) has no test \(test), or can't run it (status \(status)).", status: 2)
+            throw CommandError("\(bundle) has no test \(test), or cannot run it (status \(status)).", status: 2)
         }
         return isStuck || status == Self.statusOfBlocked
             ? Outcome(failure: Outcome.Failure(rule: "blocked", message: "the run blocked its thread."))

@@ -7,7 +7,7 @@ package final class FailedRun {
     /// `Target.Class/method`.
     let test: String
     let seed: UInt64
-    /// What came of it, with the choices that it made.
+    /// The outcome of the run, with the choices that it made.
     package let original: Outcome
     let failure: Outcome.Failure
     private let bundle: String
@@ -48,15 +48,15 @@ package final class FailedRun {
         first.wantsScript = true
         original = try pool.run([first])[0]
         guard let failure = original.failure else {
-            print("\(test) passes with seed 0x\(String(seed, radix: 16)): there is no failure to look at.")
+            print("\(test) passes with seed 0x\(String(seed, radix: 16)): there is no failure to analyze.")
             return nil
         }
         self.failure = failure
         guard original.script != nil else {
             throw CommandError(
-                "\(name) takes its process down (\(failure.rule)), and other choices teach nothing about that. "
+                "\(name) stops its whole process (\(failure.rule)), so this command cannot analyze it. "
                     + "Run it with "
-                    + "'swift test': the lines above the report say where it happened.")
+                    + "'swift test': the lines above the report show where it happened.")
         }
     }
 
@@ -69,16 +69,16 @@ package final class FailedRun {
     }
 
     /// The run as it was, up to a step.
-    /// - Parameter events: how many of the last events are to be told.
+    /// - Parameter events: how many of the last events to return.
     func look(until step: Int, events: Int = 0) -> Experiment {
         var experiment = Experiment(seed: seed)
         (experiment.steps, experiment.events) = (max(2, step), events)
         return experiment
     }
 
-    /// Makes runs, and says on a terminal how many there were.
+    /// Runs experiments, and shows their count on a terminal.
     func run(_ experiments: [Experiment]) throws -> [Outcome] {
-        note.say("\(count) runs with other choices")
+        note.say("\(count) runs with different random choices")
         count += experiments.count
         return try pool.run(experiments)
     }
@@ -92,12 +92,14 @@ package final class FailedRun {
     package func shrink() throws -> (smallest: Shrinker.Run, outcome: Outcome) {
         var shrinker = Shrinker(seed: seed, original: original, run: run)
         let smallest = try shrinker.shrink()
-        // As whoever replays it will see it.
+        // Run it exactly as a replay will.
         var last = Experiment(seed: smallest.seed, plan: ChoicePlan(script: smallest.script))
         last.events = 1024
         let outcome = try run([last])[0]
         guard outcome.digest == smallest.outcome.digest else {
-            throw CommandError("the smallest run of \(name) went another way when it was made again.")
+            throw CommandError(
+                "the smallest run of \(name) changed when it was repeated. Check your code for nondeterminism."
+            )
         }
         return (smallest, outcome)
     }

@@ -3,9 +3,9 @@ import Foundation
 import RunRecord
 import Simulation
 
-/// What `labs why` tells of a run that was lost.
+/// The report of `labs why` for a failed run.
 struct MomentReport {
-    /// With less than this difference no moment stands out.
+    /// A smaller difference does not identify a moment.
     private static let leastRise = 0.05
     private static let widthOfCurve = 40
 
@@ -17,7 +17,7 @@ struct MomentReport {
     private let moments: [Moment]
 
     /// - Parameters:
-    ///   - failed: the run; some more looks at it are needed.
+    ///   - failed: the run, which is repeated a few more times.
     ///   - finding: when it was lost.
     init(_ failed: FailedRun, _ finding: MomentSearch.Finding) throws {
         (name, failure) = (failed.name, failed.failure)
@@ -31,20 +31,21 @@ struct MomentReport {
     var text: String {
         var lines = ["\(name): \(failure.rule) at \(end)", Terminal.folded("  \(failure.message)"), ""] + bars + [""]
         guard !moments.isEmpty else {
-            lines.append("  No moment stands out: whatever was chosen, the run failed like this.")
+            lines.append("  No single moment caused the failure: the run failed in this way with all random choices.")
             return lines.joined(separator: "\n")
         }
         lines += moments.map(\.sentence)
         if isNoticedLate {
             lines.append(
-                "  The test noticed it when it looked: the mistake may be much older. Begin with the message above.")
+                "  The test detected this in a later check, so the bug may be much earlier. Read the message above."
+            )
         }
         lines += ["", "  What happened around \(moments.count > 1 ? "these moments" : "that moment"):"]
         return (lines + Moment.events(of: moments)).joined(separator: "\n")
     }
 
-    /// A test may judge something long after it happened, such as what clients were told. Then the moment is the last
-    /// at which the test might have ended otherwise, and tells little of the mistake.
+    /// A test may check something long after it happened, such as the replies to clients. Then the moment is the last
+    /// at which the test could have ended differently, and reveals little about the bug.
     private var isNoticedLate: Bool {
         guard !failure.isOfRule, let sealed = moments.last?.time else { return false }
         return sealed >= curve[curve.count - 2].time
@@ -56,12 +57,12 @@ struct MomentReport {
             return "    \(column("\(time)", 12))  \(column(percent(share), 5))  \(bar)"
         }
         return [
-            "  Runs that went another way from a moment on, over networks that lose anything from nothing to all:",
-            "  so many of them had this very failure.",
+            "  The run was repeated from each moment with new random choices and 0 to 100 % message loss.",
+            "  Each bar shows the share of those runs that had the same failure.",
         ] + points
     }
 
-    /// The record of the run with the curve in its first line: the picture draws it above the lanes.
+    /// The record of the run with the curve in its first line. The timeline draws the curve above the lanes.
     func record(adding record: Data) -> [UInt8] {
         let steps = moments.flatMap { [($0.time, $0.jump.before.share), ($0.time, $0.jump.after.share)] }
         let points = (curve.map { ($0.time, $0.share) } + steps).sorted { $0 < $1 }
@@ -84,7 +85,7 @@ private struct Moment {
     let place: Int
     /// The events around it, by their numbers.
     private let events: [Int: String]
-    /// What was chosen in that step.
+    /// The choices made in that step.
     private let choices: [String]
 
     init(of jump: MomentSearch.Jump, in failed: FailedRun) throws {
@@ -110,9 +111,9 @@ private struct Moment {
     var sentence: String {
         let isCertain = jump.after.share == 1
         let shares = "\(percent(jump.before.share)) before, \(percent(jump.after.share)) after"
-        let text = marked("  At \(time) failing became \(isCertain ? "certain" : "likelier"): \(shares).")
+        let text = marked("  At \(time) the failure became \(isCertain ? "certain" : "more likely"): \(shares).")
         guard event == nil, !choices.isEmpty else { return text }
-        return text + "\n  What was chosen then: \(choices.joined(separator: "; "))."
+        return text + "\n  Random choices at that moment: \(choices.joined(separator: "; "))."
     }
 
     /// The events around some moments in their order, each once.
@@ -121,7 +122,7 @@ private struct Moment {
         let numbers = Set(events.keys).union(moments.map(\.place)).sorted()
         return zip([numbers[0]] + numbers, numbers).flatMap { last, number in
             let marks = moments.filter { $0.place == number }
-            let silent = marks.filter { $0.event == nil }.map { marked("  > \($0.time)  this was chosen") }
+            let silent = marks.filter { $0.event == nil }.map { marked("  > \($0.time)  a random choice was made") }
             let isMarked = marks.count > silent.count
             return (number > last + 1 ? ["    …"] : []) + silent
                 + (events[number].map { [isMarked ? marked("  > \($0)") : Terminal.folded("    \($0)")] } ?? [])

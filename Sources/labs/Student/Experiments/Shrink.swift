@@ -22,28 +22,28 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
         \(failed.name): \(failed.failure.rule) at \(VirtualTime(nanoseconds: failed.original.end))
         \(Terminal.folded("  \(failed.failure.message)"))
 
-          The smallest run that was found breaks the same rule at \(VirtualTime(nanoseconds: outcome.end)):
+          The smallest run that was found fails in the same way at \(VirtualTime(nanoseconds: outcome.end)):
         \(Terminal.folded("  \(found.message)"))
                          before  after
             steps      \(column(failed.original.steps))\(column(outcome.steps))
             events     \(column(failed.original.eventCount))\(column(outcome.eventCount))
-            odd choices\(column(failed.original.script?.oddChoices ?? 0))\(column(smallest.script.oddChoices))
+            non-default\(column(failed.original.script?.oddChoices ?? 0))\(column(smallest.script.oddChoices))
         \(leftOut(by: smallest.script))
         """)
     for event in outcome.events.suffix(30) { print(Terminal.folded("    \(event)")) }
-    print("\n  It is in \(path). Run it with:\nLAB_REPLAY=\(path) swift test --filter '\(failed.test)$'")
+    print("\n  The run is saved in \(path). Run it with:\nLAB_REPLAY=\(path) swift test --filter '\(failed.test)$'")
     return 0
 }
 
-/// What the test did less than it says, for people; an empty line if it did all.
+/// Describes the parts of the test that were omitted. Returns an empty line if there are none.
 private func leftOut(by script: ChoiceScript) -> String {
     let words = ["servers", "agreements", "commands", "operations", "faults", "waiting"].compactMap { thing in
         let list = script["\(Spare.purpose) \(thing)"]
         let count = thing == "servers" ? Int(list.first ?? 0) : list.count { $0 > 0 }
         guard count > 0 else { return String?.none }
-        return thing == "waiting" ? "a part of \(counted(count, "pause"))" : counted(count, String(thing.dropLast()))
+        return thing == "waiting" ? "part of \(counted(count, "pause"))" : counted(count, String(thing.dropLast()))
     }
-    return words.isEmpty ? "" : "\n  The test did without \(words.joined(separator: ", ")).\n"
+    return words.isEmpty ? "" : "\n  The smaller run omits \(words.joined(separator: ", ")).\n"
 }
 
 private func column(_ number: Int) -> String { column("\(number)", 8) }

@@ -3,7 +3,7 @@ import Foundation
 import RunRecord
 
 /// `labs why`: the moment at which a run was lost.
-/// - Returns: the status to exit with: 0 if it was told, 1 if the run passes.
+/// - Returns: the exit status: 0 if a report was printed, 1 if the run passes.
 func why(_ arguments: inout Arguments) throws -> Int32 {
     let html = try arguments.option("--html")
     guard let failed = try FailedRun(&arguments) else { return 1 }
@@ -19,6 +19,6 @@ func why(_ arguments: inout Arguments) throws -> Int32 {
     } catch {
         throw CommandError("--html \(html) can't be written: name a file in a folder that exists.", status: 2)
     }
-    print("\n  The picture, with this curve: \(html)")
+    print("\n  The timeline, with this curve: \(html)")
     return 0
 }

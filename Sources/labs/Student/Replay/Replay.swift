@@ -41,7 +41,7 @@ private func headline(of run: RecordedRun) -> String {
     return "\(test), seed \(seed), \(end)\n\(run.header["options"]?.text ?? "")\n"
 }
 
-/// What was wrong, as the report says it.
+/// The failure, as the report describes it.
 private func words(for failure: RecordValue) -> [String] {
     let section = failure["section"]?.text.map { "See section \($0) of \(failure["paper"]?.text ?? "the paper")." }
     let time = failure["t"]?.number.map { String(format: "%.6f s", Double($0) / 1e9) } ?? ""
@@ -80,7 +80,7 @@ func recordRun(
         ])
     let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     guard let file = files.first(where: { $0.hasSuffix(".jsonl") }) else {
-        throw CommandError("\(test) wrote no record; it said:\n\(output.suffix(2000))", status: 2)
+        throw CommandError("\(test) wrote no record. Its output was:\n\(output.suffix(2000))", status: 2)
     }
     return try Data(contentsOf: folder.appendingPathComponent(file))
 }

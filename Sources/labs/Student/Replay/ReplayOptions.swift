@@ -4,13 +4,13 @@ import RunRecord
 
 /// How `labs replay` was called.
 struct ReplayOptions {
-    /// What can be written besides the text.
+    /// The output formats other than text.
     enum Output: String, CaseIterable {
         case html, trace, shiviz, perfetto
 
         var what: String {
             switch self {
-            case .html: "the picture"
+            case .html: "the timeline"
             case .trace: "the record"
             case .shiviz: "the log for ShiViz"
             case .perfetto: "the trace for Perfetto"
@@ -28,7 +28,7 @@ struct ReplayOptions {
     let graders: String?
     /// Where to write what is asked for.
     let outputs: [Output: String]
-    /// Which events to print; nil if nobody chose any.
+    /// The events to print, or nil if no filter was given.
     let filter: RecordFilter?
 
     init(_ arguments: inout Arguments) throws {
@@ -41,7 +41,7 @@ struct ReplayOptions {
         let words = try arguments.rest()
         guard words.count == 1 else {
             throw CommandError(
-                "name one test, such as testReElection, or the file of a record; labs --help says how.", status: 2)
+                "name one test, such as testReElection, or a record file. Run labs help replay.", status: 2)
         }
         let isFile = FileManager.default.fileExists(atPath: words[0])
         let run = isFile ? try? RunFile(contentsOf: words[0]) : nil
@@ -49,7 +49,8 @@ struct ReplayOptions {
         (test, file) = isFile && run == nil ? (nil, words[0]) : (run?.test ?? words[0], nil)
         self.seed = seed ?? "1"
         guard !isFile || seed == nil else {
-            throw CommandError("\(words[0]) is a file: a record has its seed, leave out --seed.", status: 2)
+            throw CommandError(
+                "\(words[0]) is a record file, which already contains its seed. Leave out --seed.", status: 2)
         }
     }
 
@@ -87,12 +88,12 @@ struct ReplayOptions {
             return value
         }
         let levels = RecordLevel.allCases.map(\.rawValue).joined(separator: ",")
-        if let chosen = try option("--levels", "write some of \(levels)", levelsNamed) { filter.levels = chosen }
+        if let chosen = try option("--levels", "write one or more of \(levels)", levelsNamed) { filter.levels = chosen }
         if let names = try option("--server", "write names such as S0,S1", names) { filter.machines = names }
         filter.term = try option("--term", "write a number", Int.init)
         filter.index = try option("--index", "write a number", Int.init)
-        filter.text = try option("--text", "write a text") { $0 }
-        filter.last = try option("--last", "write how many events, such as 200") {
+        filter.text = try option("--text", "write the text to search for") { $0 }
+        filter.last = try option("--last", "write a number of events, such as 200") {
             Int($0).flatMap { $0 > 0 ? $0 : nil }
         }
         let advice = "write a time such as 12.3s or 450ms"
@@ -100,7 +101,7 @@ struct ReplayOptions {
         let to = try option("--to", advice, nanoseconds)
         if from != nil || to != nil {
             guard from ?? 0 <= to ?? .max else {
-                throw CommandError("--from is later than --to: nothing happens in between.", status: 2)
+                throw CommandError("--from is later than --to. Swap the two times.", status: 2)
             }
             filter.times = (from ?? 0)...(to ?? .max)
         }

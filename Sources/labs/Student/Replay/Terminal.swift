@@ -1,20 +1,20 @@
 import Foundation
 import RunRecord
 
-/// Who reads what a command prints.
+/// The terminal to which a command prints.
 enum Terminal {
     private static let isOutput = isatty(STDOUT_FILENO) == 1
 
     /// Whether to write colours: only on a terminal, and not where people have set `NO_COLOR` (no-color.org).
     static let isColoured = isOutput && ProcessInfo.processInfo.environment["NO_COLOR"]?.isEmpty != false
 
-    /// How many characters a line has; 120 where nobody knows.
+    /// The width in characters, or 120 if it is unknown.
     static var width: Int { measure("COLUMNS", \.ws_col) ?? 120 }
 
-    /// How many lines it shows; 40 where nobody knows.
+    /// The height in lines, or 40 if it is unknown.
     static var height: Int { measure("LINES", \.ws_row) ?? 40 }
 
-    /// A line that goes on below itself, further in, where the terminal ends. In files it stays whole.
+    /// Wraps a line at the terminal's width, with a hanging indent. Output to a file is not wrapped.
     static func folded(_ line: String) -> String {
         guard let width = measure("COLUMNS", \.ws_col), line.count > width else { return line }
         let indent = String(line.prefix { $0 == " " })

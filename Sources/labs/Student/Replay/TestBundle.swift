@@ -25,7 +25,7 @@ enum TestBundle {
         } else if let method = name.split(separator: "/").last, method.hasPrefix("test"),
             !Kit.swiftSources(in: Kit.path("Tests")).contains(where: { $0.localizedCaseInsensitiveContains(method) })
         {
-            throw CommandError("there is no test \(name); write for example testReElection.", status: 2)
+            throw CommandError("there is no test \(name). Name one test, such as testReElection.", status: 2)
         }
     }
 
@@ -40,7 +40,7 @@ enum TestBundle {
         if solution.hasSuffix(".xctest") { return solution }
         if solution == "reference", try !CourseLab.hasReference() {
             throw CommandError(
-                "there is no reference here: a release for students has none. Name another solution with --with DIR.",
+                "there is no reference here: student releases omit it. Name another solution with --with DIR.",
                 status: 2)
         }
         guard solution == "reference" || FileManager.default.fileExists(atPath: solution) else {
@@ -79,7 +79,7 @@ enum TestBundle {
             subject: subject, package: Kit.root, scratch: scratch, isRelease: isRelease, environment: environment)
         let outcome = try build.run(note)
         guard outcome.isBuilt else {
-            throw CommandError("the graders don't build:\n\(outcome.errors.joined(separator: "\n"))", status: 3)
+            throw CommandError("the graders do not build:\n\(outcome.errors.joined(separator: "\n"))", status: 3)
         }
         return build.graders
     }
@@ -95,7 +95,7 @@ enum TestBundle {
             let what =
                 found.isEmpty
                 ? "there is no test \(name)" : "\(name) may be one of \(found.prefix(8).joined(separator: ", "))"
-            throw CommandError("\(what); write for example testReElection.", status: 2)
+            throw CommandError("\(what). Name one test, such as testReElection.", status: 2)
         }
         return found[0]
     }

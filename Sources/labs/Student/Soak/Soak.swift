@@ -45,7 +45,7 @@ private func checkMemory(_ peaks: [Int?]) throws {
     func megabytes(_ bytes: Int) -> Int { bytes / 1_048_576 }
     guard Double(last) < 1.1 * Double(earlier) + 4 * 1_048_576 else {
         throw CommandError(
-            "memory grew from \(megabytes(earlier)) to \(megabytes(last)) MB: something is never freed.")
+            "memory grew from \(megabytes(earlier)) to \(megabytes(last)) MB, which suggests a leak.")
     }
 }
 
@@ -77,7 +77,7 @@ struct SoakOptions {
         return try Grader(bundle: bundle, lab: name).tests()
     }
 
-    /// All tests get some seeds before any gets many: who stops early knows something of each. Each round has nine
+    /// Every test gets some seeds before any gets many, so an interrupted soak covers them all. Each round has nine
     /// times as many as all before it.
     var rounds: [ClosedRange<UInt64>] {
         let ends = [seeds / 100, seeds / 10].filter { $0 >= 10 } + [seeds]

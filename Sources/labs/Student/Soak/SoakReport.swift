@@ -2,9 +2,9 @@ import Experiments
 import Foundation
 import RunRecord
 
-/// What `labs soak` tells when it is over: a line for each test, and each distinct failure.
+/// The final report of `labs soak`: a line for each test, and each distinct failure.
 struct SoakReport {
-    /// How many rules are told in words.
+    /// The number of failure kinds that are described in full.
     private static let most = 8
 
     let tallies: [Tally]
@@ -48,7 +48,7 @@ struct SoakReport {
     private var words: [String] {
         guard hasFailed else { return [] }
         let sorted = failures.sorted { ($0.value.steps, $0.value.path) < ($1.value.steps, $1.value.path) }
-        var lines = ["", "The shortest run of each failure is kept, and tried first the next time:"]
+        var lines = ["", "The shortest run of each failure is saved, and will run first next time:"]
         var rules: Set<String> = []
         for (name, failure) in sorted where rules.insert(name.rule).inserted {
             guard rules.count <= Self.most else { continue }
@@ -58,8 +58,10 @@ struct SoakReport {
             lines.append("  \(name.rule) in \(Self.method(of: name.test)), seed 0x\(seed)\(elsewhere)")
             lines += ColumnText.wrapped(failure.message, to: 110).prefix(3).map { "    \($0)" }
         }
-        if rules.count > Self.most { lines.append("  and \(rules.count - Self.most) more rules: see .labs/failures") }
+        if rules.count > Self.most {
+            lines.append("  and \(rules.count - Self.most) more kinds of failure: see .labs/failures")
+        }
         let chosen = graders.map { " --graders \($0)" } ?? ""
-        return lines + ["See the first of them:", "swift run labs replay \(sorted[0].value.path)\(chosen)"]
+        return lines + ["To replay the first failure, run:", "swift run labs replay \(sorted[0].value.path)\(chosen)"]
     }
 }

@@ -3,19 +3,19 @@ import Experiments
 import Foundation
 import Synchronization
 
-/// What many seeds of one test came to.
+/// The results of many seeds of one test.
 struct Tally: Sendable {
     /// `Target.Class/method`.
     let test: String
     private(set) var share = Proportion()
     /// How often each rule was broken.
     private(set) var rules: [String: Int] = [:]
-    /// What happened in the first run of seed 1.
+    /// The events of the first run of seed 1.
     private var digest: String?
 
     init(test: String) { self.test = test }
 
-    /// With so many failures the share is known well enough, and nobody learns anything from more of them.
+    /// This many failures estimate the failure rate well enough, so more runs add nothing.
     var isKnown: Bool { share.hits >= 50 }
 
     /// Counts a run. Seed 1 may come twice: then it is no further run, but must have gone the same way.
@@ -26,7 +26,8 @@ struct Tally: Sendable {
             guard digest != outcome.digest else { return nil }
             failure = Outcome.Failure(
                 rule: "nondeterminism",
-                message: "two runs of one seed went differently: look for what differs from run to run, such as "
+                message:
+                    "two runs with the same seed behaved differently. Check for sources of nondeterminism, such as "
                     + "Int.random without 'using: &node.random', Date(), or static variables.")
         } else {
             share.runs += 1
@@ -58,17 +59,17 @@ final class Sweep: Sendable {
     ///   - bundle: the built graders.
     ///   - tests: as `Target.Class/method`.
     ///   - folder: where each distinct failure is kept.
-    ///   - note: says how far it is.
+    ///   - note: shows the progress.
     init(bundle: String, tests: [String], keepingIn folder: String, _ note: ProgressNote) {
         (self.bundle, self.tests, self.note) = (bundle, tests, note)
         state = Mutex(State(tallies: tests.map { Tally(test: $0) }, failures: KeptFailures(in: folder)))
     }
 
-    /// What came of each test until now.
+    /// The results of each test so far.
     var tallies: [Tally] { state.withLock { $0.tallies } }
     /// Each distinct failure that happens now.
     var failures: [KeptFailures.Name: KeptFailures.Known] { state.withLock { $0.failures.known } }
-    /// The most bytes that a process held which ran some of the seeds; nil where the operating system doesn't tell.
+    /// The peak memory of any worker process in bytes, or nil if the operating system does not report it.
     var peakMemory: Int? { state.withLock { $0.peakMemory } }
 
     /// Runs what failed earlier.
@@ -114,7 +115,7 @@ final class Sweep: Sendable {
                 do {
                     try state.failures.keep(failure, of: tests[place], seed: seed, steps: outcome.steps)
                 } catch {
-                    state.problem = CommandError("a failure can't be kept: \(error.localizedDescription)")
+                    state.problem = CommandError("a failure cannot be saved: \(error.localizedDescription)")
                 }
             }
             let tally = state.tallies[place]

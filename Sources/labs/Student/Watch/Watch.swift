@@ -34,7 +34,7 @@ func watch(_ arguments: inout Arguments) throws -> Int32 {
     return screen.haveAllPassed ? 0 : 1
 }
 
-/// Runs what failed the last time, and then the other tests, as long as nobody saves anything.
+/// Runs the tests that failed last time, and then the others, until a file is saved.
 private func test(_ grader: Grader, _ screen: inout WatchScreen, while isCurrent: () -> Bool) throws {
     let tests = try grader.tests()
     screen.tests = tests

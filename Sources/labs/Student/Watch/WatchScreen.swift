@@ -2,13 +2,13 @@ import GradePolicy
 import Foundation
 import RunRecord
 
-/// What `labs watch` shows: one screen on a terminal, else some lines for each time that the tests are over.
+/// The display of `labs watch`: one screen on a terminal, or otherwise a few lines after each test run.
 struct WatchScreen {
     let lab: String
     let seeds: Int
     /// All tests of the lab.
     var tests: [String] = []
-    /// What is known since the last save.
+    /// The results since the last save.
     private(set) var results: [ResultLine] = []
     /// The tests that failed the last time that they ran.
     private(set) var failedBefore: Set<String> = []
@@ -45,11 +45,11 @@ struct WatchScreen {
     func end(with problem: String?) {
         let seconds = Int(Date().timeIntervalSince(start))
         let lines = problem.map { ["\(lab)"] + $0.split(separator: "\n").map(String.init) } ?? text
-        let last = "\(problem == nil ? "tested in \(seconds) s; " : "")waiting for the next save, Ctrl-C ends"
+        let last = "\(problem == nil ? "tested in \(seconds) s; " : "")waiting for the next save (Ctrl-C quits)"
         draw(lines + ["", last], isOver: true)
     }
 
-    /// Nobody watches any more.
+    /// Ends the display.
     func leave() { if Self.isOnTerminal { print() } }
 
     // MARK: - Lines

@@ -1,4 +1,4 @@
-/// A piece of text in place of another.
+/// A replacement of one piece of text.
 struct Edit {
     /// Where, in bytes from the beginning of the file.
     let range: Range<Int>
@@ -31,7 +31,7 @@ struct Mutant: Encodable {
 
 /// One source file, stored as bytes so that the parser's offsets can be used directly.
 struct Source {
-    /// Its place in the solution, such as `Lab2Raft/Log.swift`.
+    /// Its path in the solution, such as `Lab2Raft/Log.swift`.
     let name: String
     private let bytes: [UInt8]
 
@@ -46,7 +46,7 @@ struct Source {
     func text(_ range: Range<Int>, with edits: [Edit] = []) -> String {
         var result: [UInt8] = []
         var place = range.lowerBound
-        // Of several at one place the first comes first.
+        // Edits at the same offset keep their order.
         for (_, edit) in edits.enumerated().sorted(by: { Self.precedes($0, $1) }) {
             result += bytes[place..<edit.range.lowerBound]
             result += Array(edit.text.utf8)
@@ -59,7 +59,7 @@ struct Source {
         (left.element.range.lowerBound, left.offset) < (right.element.range.lowerBound, right.offset)
     }
 
-    /// The number of the line at a place, from 1.
+    /// The line number of an offset, counted from 1.
     func line(at place: Int) -> Int { 1 + bytes[..<place].count { $0 == Self.newline } }
 
     /// The lines in which these edits are, before and after them, each as one line of text.

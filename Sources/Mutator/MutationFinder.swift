@@ -146,7 +146,7 @@ final class MutationFinder: SyntaxVisitor {
                 for value in ["true", "false"] { add("condition", element.condition, value) }
             }
         }
-        // Where a name is bound the condition can't be true without, but it can fail.
+        // A condition that binds a name cannot be replaced with `true`, but it can be made to fail.
         if conditions.allSatisfy(\.bindsNames) {
             mutations.append(Mutation(kind: "condition", edits: [.insert("false, ", at: conditions.start)]))
         }

@@ -6,7 +6,7 @@ extension SyntaxProtocol {
     var start: Int { positionAfterSkippingLeadingTrivia.utf8Offset }
     var end: Int { endPositionBeforeTrailingTrivia.utf8Offset }
 
-    /// The innermost of the things around it that `wanted` is true of, up to a limit.
+    /// The innermost ancestor that satisfies `wanted`, up to a limit.
     func enclosing<Wanted: SyntaxProtocol>(_ type: Wanted.Type) -> Wanted? {
         var node = parent
         while let here = node {

@@ -11,7 +11,7 @@ struct Region {
     }
 
     let shape: Shape
-    /// The function or property, for people.
+    /// The display name of the function or property.
     let name: String
     let isAsync: Bool
     let isInitializer: Bool
@@ -24,7 +24,7 @@ struct Region {
         }
     }
 
-    /// The `return` that Swift lets people leave out.
+    /// The `return` that is implicit in a single expression.
     var impliedReturn: CodeBlockItemSyntax? {
         guard case .body(let statements, let type?) = shape, statements.count == 1, type != "Void",
             let only = statements.first, !only.item.is(ReturnStmtSyntax.self)

@@ -2,8 +2,8 @@ import SwiftSyntax
 
 /// The mistake that this course is about: something else runs between two statements of an actor's method.
 ///
-/// `await` may stand only in functions that are async. So each method of an actor that isn't, and that no protocol asks
-/// for, gets a twin in the mutated copy that is; and whoever calls it and is async itself calls the twin while such a
+/// `await` is allowed only in async functions. So each synchronous method of an actor that no protocol requires
+/// gets an async twin in the mutated copy. Its async callers call the twin while such a
 /// mutant is active. All else is untouched, and without an active mutant nothing ever suspends that doesn't in the
 /// original.
 struct Suspensions {
@@ -12,7 +12,7 @@ struct Suspensions {
     static func twin(_ name: String) -> String { name + "__suspending" }
 
     /// How a mutant suspends: for two milliseconds, in which messages arrive and no time-out passes. That is what a
-    /// student's `await` of another server costs. Who has no clock gives way to what is due at the same instant.
+    /// student's `await` of another server costs. An actor without a clock yields to the tasks that are due now.
     private var pause: String {
         actor.hasNode ? "try? await node.clock.sleep(for: .milliseconds(2))" : "await Task.yield()"
     }
@@ -129,7 +129,7 @@ struct Suspensions {
         guard let token = name?.baseName else { return nil }
         let labels = call.arguments.map { ($0.label?.text ?? "_") + ":" }.joined()
         let method = actor.methods.first { method in
-            // What a trailing closure is called can't be seen.
+            // The label of a trailing closure is not visible in the syntax.
             method.name.text == token.text
                 && (call.trailingClosure != nil || method.title == "\(token.text)(\(labels))")
         }

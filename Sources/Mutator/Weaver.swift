@@ -4,7 +4,7 @@ import SwiftSyntax
 
 /// A file with its mutants, and how to write them all into one copy of it: mutant schemata. In the copy each function
 /// holds its body once for each mutant and chooses by a number, so that all mutants are compiled at once; and each is
-/// compiled as if somebody had written it, so that one that doesn't compile troubles no other.
+/// compiled as ordinary code, so that a mutant that does not compile affects no other.
 struct Weaver {
     private struct Numbered {
         let id: Int

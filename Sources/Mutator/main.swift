@@ -31,7 +31,7 @@ let activeMutant = """
         return Int(bitPattern: mmap(nil, Int(lseek(file, 0, SEEK_END)), PROT_WRITE, MAP_SHARED, file, 0))
     }()
 
-    /// Whether somebody wants to know whose places are reached.
+    /// Whether this run records which mutants are reached.
     let isSurveyed = marks != 0
 
     func reach(_ mutant: Int) { UnsafeMutablePointer<UInt8>(bitPattern: marks)?[mutant] = 1 }

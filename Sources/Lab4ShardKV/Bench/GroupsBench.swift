@@ -52,7 +52,7 @@ func useShards(of groups: Int, isChecked: Bool = false) -> BenchRun {
     return BenchRun(scenario.run(seed: 1))
 }
 
-/// Asks for one of so many keys every 100 ms.
+/// Requests one of the keys every 100 ms.
 private func writeAndRead(
     _ keys: Int, _ client: KVClient<Lab4.Clerk>, _ cluster: ShardCluster<Lab4>
 ) async throws {

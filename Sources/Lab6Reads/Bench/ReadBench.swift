@@ -10,7 +10,7 @@ package final class Lab6ReadsBenchmark: Benchmark {
     }
 }
 
-/// `labs bench --lab Lab6`: prints what a get costs in each mode, and beside it what it takes at least.
+/// `labs bench --lab Lab6`: prints the cost of a get in each mode, next to its lower bound.
 /// - Returns: the same as figures.
 func readCosts() throws -> [Figure] {
     let columns = ["messages", "round trips", "entries", "saves"]

@@ -5,7 +5,7 @@ struct Growth {
 
     /// - Parameters:
     ///   - sizes: numbers of servers.
-    ///   - name: what a figure calls a size.
+    ///   - name: the label of a size.
     init(of subject: String, sizes: [Int], name: (Int) -> String, run: (Int) -> BenchRun) {
         let speeds = sizes.map { size in
             let median = medianRun { _ in run(size) }

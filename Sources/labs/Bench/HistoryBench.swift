@@ -63,7 +63,7 @@ private func checking<Object: Model>(
     return Figure(name: "check \(name)", value: times.sorted()[2], unit: "ms")
 }
 
-/// A user's model: what it must have, and the partitions.
+/// A minimal user-defined model: the required members, and the partitions.
 private struct Plain: Model {
     let initialState = ""
 

@@ -38,9 +38,9 @@ struct MadeHistory {
 
     /// Gets, appends and puts of one key, each of which writes something else.
     /// - Parameters:
-    ///   - puts: one operation in so many is a put; none if it is 0.
-    ///   - gets: one of the others in so many is a get.
-    ///   - isFaulty: whether one of the last gets finds what one in the middle found.
+    ///   - puts: one in this many operations is a put; 0 means none.
+    ///   - gets: one in this many of the other operations is a get.
+    ///   - isFaulty: whether one of the last gets returns a stale value from the middle of the history.
     func texts(
         puts: Int, gets: Int = 2, isFaulty: Bool = false
     ) -> [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>] {

@@ -24,7 +24,7 @@ struct Page {
 
     /// A table, for one of the sections.
     /// - Parameters:
-    ///   - head: what the columns are.
+    ///   - head: the column titles.
     ///   - rows: the cells; the first of each row names it.
     static func table(_ head: [String], _ rows: [[String]]) -> String {
         func row(_ cells: [String], _ tag: String) -> String {

@@ -3,7 +3,7 @@ import Foundation
 /// One line of a plot.
 struct Curve {
     let name: String
-    /// One for each place; nil where nothing was measured.
+    /// One value for each x, or nil where nothing was measured.
     let values: [Double?]
 }
 

@@ -3,7 +3,7 @@ import Linearizability
 
 /// The result of checking one file, as `labs check --format json` writes it.
 struct CheckedFile: Encodable {
-    /// Why it is not linearizable. Operations are named by their places in the history, from 0.
+    /// Why it is not linearizable. Operations are identified by their indices in the history, from 0.
     struct Reasons: Encodable {
         let partition: String
         let words: String

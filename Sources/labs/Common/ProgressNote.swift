@@ -18,7 +18,7 @@ package final class ProgressNote: @unchecked Sendable {
     package init() {}
 
     /// Shows a text on a terminal, once a second has passed.
-    /// - Parameter text: what is being done now.
+    /// - Parameter text: the current activity.
     package func say(_ text: String) {
         lock.withLock {
             self.text = text

@@ -4,7 +4,7 @@ import Foundation
 package enum Shell {
     /// Runs a program, and waits for it.
     /// - Parameter watch: gets the end of the output now and then, while the program runs.
-    /// - Returns: its status, and what it said.
+    /// - Returns: its exit status and its output.
     /// - Throws: `Interruption.Notice` if it was given up, `CommandError` if there is no such program.
     package static func run(
         _ words: [String], in directory: String = ".", environment: [String: String] = [:],

@@ -52,7 +52,7 @@ package struct Grader {
 
     /// The results of runs that were started together.
     package struct Outcome {
-        /// For each (test, seed), what came of it.
+        /// The result of each (test, seed) pair.
         package var results: [ResultLine] = []
         /// The processes that ended before they had run all that they should, each in a few words. A crash or a blocked
         /// thread of lab code is no such death: it is a result like any other.
@@ -100,13 +100,13 @@ package struct Grader {
         /// Whether it has ended.
         package var isOver: Bool { !process.isRunning }
 
-        /// Whether somebody has asked it to end, and it did.
+        /// Whether the process ended because it was asked to.
         package var wasInterrupted: Bool {
             process.terminationReason == .uncaughtSignal && [SIGTERM, SIGINT].contains(status)
         }
 
         /// Waits for its end.
-        /// - Returns: what came of each (test, seed).
+        /// - Returns: the result of each (test, seed) pair.
         /// - Throws: `Interruption.Notice` if it was given up.
         package func finish() throws -> [ResultLine] {
             defer { try? FileManager.default.removeItem(at: file) }
@@ -120,7 +120,7 @@ package struct Grader {
             return results(from: &offset)
         }
 
-        /// Those of them that it has written after so many bytes; `offset` moves behind them.
+        /// The results that it has written after `offset`, which then advances past them.
         package func results(from offset: inout Int) -> [ResultLine] {
             let (newline, bytes) = (UInt8(ascii: "\n"), (try? Data(contentsOf: file))?.dropFirst(offset) ?? Data())
             // A process that died, or still writes, may have left half a line.
@@ -131,7 +131,7 @@ package struct Grader {
             }
         }
 
-        /// Ends it whatever it does, and doesn't wait for that. Nothing is known of it then.
+        /// Kills the process without waiting for it. Its result is then unknown.
         package func kill() {
             if !isOver { Foundation.kill(process.processIdentifier, SIGKILL) }
             try? FileManager.default.removeItem(at: file)

@@ -37,7 +37,7 @@ func instructions(_ arguments: inout Arguments) throws {
 /// The recorded cost of a lab's runs, in `Tests/<Lab>/instructions.json`: tests, each with the
 /// millions of instructions that its second seed takes. A new test begins with 0.
 private struct InstructionCounts {
-    /// A run may take so many percent more. Two builds of one source differ by less.
+    /// The allowed increase, in percent. Two builds of the same source differ by less.
     static let bound = 5.0
 
     private let file: URL

@@ -7,7 +7,7 @@ package struct MarkdownPage {
     private let path: String
     private let name: String
 
-    /// - Parameter name: what messages call the file.
+    /// - Parameter name: the file's name in messages.
     package init(_ path: String, name: String) {
         (self.path, self.name) = (path, name)
         links = Self.prose(of: path).filter { $0.text.contains("](") }.flatMap { number, text in

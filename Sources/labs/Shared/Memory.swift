@@ -30,7 +30,7 @@ package enum Memory {
         return seconds(usage.ru_utime) + seconds(usage.ru_stime)
     }
 
-    /// Begins a new peak of this process at what it holds now.
+    /// Resets the peak memory of this process to its current use.
     /// - Returns: whether the operating system can do that.
     package static func forgetPeak() -> Bool {
         #if os(Linux)

@@ -29,7 +29,7 @@ struct ExplainedSurvivors {
         }
     }
 
-    /// Whether something is said of a mutant.
+    /// Whether a mutant has an explanation.
     func explain(_ mutant: Mutant) -> Bool { identities.contains(mutant.identity) }
 
     /// - Parameter isWhole: whether all mutants of the lab were tested.

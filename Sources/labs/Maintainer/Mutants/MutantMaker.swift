@@ -29,7 +29,7 @@ struct MutantMaker {
     }
 
     /// Builds the graders with the mutated copy.
-    /// - Returns: the bundle, in a place of its own.
+    /// - Returns: the path of a separate copy of the bundle.
     mutating func build() throws -> String {
         try buildMutator()
         let files = FileManager.default
@@ -106,7 +106,7 @@ struct MutantMaker {
         ids.sorted().map { "\($0)" }.joined(separator: ",")
     }
 
-    // MARK: - What doesn't compile
+    // MARK: - Mutants that do not compile
 
     /// The mutants that the compiler rejected, and the sources that this applies to.
     private struct Refusals: Codable {

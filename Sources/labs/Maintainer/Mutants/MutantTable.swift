@@ -1,6 +1,6 @@
 import Foundation
 
-/// The table of what came of mutants.
+/// The table of the mutants' results.
 enum MutantTable {
     static func row(_ verdict: Verdict) -> String {
         let mutant = verdict.mutant

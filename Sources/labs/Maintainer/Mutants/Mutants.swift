@@ -70,7 +70,7 @@ struct Mutant: Codable {
     var place: String { "\(file):\(line)" }
     var change: String { "\(original) => \(mutated)" }
 
-    /// By what it is known again when the source has changed elsewhere.
+    /// A key that still identifies the mutant after unrelated changes to the source.
     var identity: String {
         "\(file) [\(kind)] \(change)" + (occurrence.map { $0 > 1 ? " (\($0))" : "" } ?? "")
     }

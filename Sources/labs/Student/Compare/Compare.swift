@@ -3,7 +3,7 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// `labs compare`: what the learner's solution takes, beside what another takes for the same.
+/// `labs compare`: compares the costs of the learner's solution with those of another solution.
 /// - Returns: the status to exit with: 0 if nothing is notably worse, 1 if something is.
 func compare(_ arguments: inout Arguments) throws -> Int32 {
     let options = try CompareOptions(&arguments)
@@ -91,7 +91,7 @@ struct CompareOptions {
         other == "reference" ? "the reference" : URL(fileURLWithPath: other).deletingPathExtension().lastPathComponent
     }
 
-    /// Writes a page, if somebody wants one.
+    /// Writes a page, if one was requested.
     func writePage(to path: String? = nil, _ page: () throws -> [UInt8]) throws {
         guard let path = path ?? html else { return }
         let bytes = try page()

@@ -89,7 +89,7 @@ struct Measuring {
         }
     }
 
-    /// - Returns: what was measured, and why not all of it; nil if this test's cluster can't be measured.
+    /// - Returns: the measurements, and why any are missing; nil if this test's cluster cannot be measured.
     private func measure(
         _ test: String, _ bundle: String, seeds: Int
     ) throws -> (measured: Measured?, problem: String?)? {

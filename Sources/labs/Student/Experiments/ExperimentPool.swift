@@ -22,8 +22,8 @@ final class ExperimentPool: Sendable {
 
     /// Runs experiments, as many at once as there are cores.
     /// - Parameter isEnough: receives each outcome and its index as soon as it is known. Once it returns true, no other
-    ///   is begun.
-    /// - Returns: what came of each that was run, in order.
+    ///   experiment starts.
+    /// - Returns: the outcome of each experiment that ran, in order.
     /// - Throws: `CommandError` if there is no such test.
     @discardableResult
     func run(
@@ -95,7 +95,7 @@ private final class Worker: @unchecked Sendable {
         self.running = running
         try? running.orders.write(contentsOf: JSONEncoder().encode(experiment) + Data("\n".utf8))
         while let line = line(from: running) {
-            // What else is written there is the code's own.
+            // Any other output comes from the solution.
             if let outcome = try? JSONDecoder().decode(Outcome.self, from: line) { return outcome }
         }
         return try outcome(ofEnd: running)

@@ -15,11 +15,11 @@ package final class FailedRun {
     private let note: ProgressNote
     private var count = 0
 
-    /// As people write it.
+    /// The display name of the run.
     var name: String { "\(test), seed 0x\(String(seed, radix: 16))" }
 
     /// Takes `TEST --seed S [--graders BUNDLE]`, and makes that run.
-    /// - Returns: nil if it passes; then that is said.
+    /// - Returns: nil, after printing a note, if the run passes.
     /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
     convenience init?(_ arguments: inout Arguments) throws {
         let seed = try Self.seed(in: arguments.option("--seed"))
@@ -38,7 +38,7 @@ package final class FailedRun {
     /// - Parameters:
     ///   - test: `Target.Class/method`.
     ///   - bundle: the built graders.
-    /// - Returns: nil if it passes; then that is said.
+    /// - Returns: nil, after printing a note, if the run passes.
     /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
     package init?(of test: String, seed: UInt64, in bundle: String, _ note: ProgressNote) throws {
         (self.test, self.seed, self.bundle, self.note) = (test, seed, bundle, note)
@@ -87,7 +87,7 @@ package final class FailedRun {
     func record() throws -> Data { try recordRun(of: test, seed: "\(seed)", in: bundle, note) }
 
     /// Makes the run smaller.
-    /// - Returns: the smallest run that breaks the same rule, and what came of it when it was made once more, with its
+    /// - Returns: the smallest run that fails in the same way, and the outcome of repeating it, with its
     ///   last events.
     package func shrink() throws -> (smallest: Shrinker.Run, outcome: Outcome) {
         var shrinker = Shrinker(seed: seed, original: original, run: run)

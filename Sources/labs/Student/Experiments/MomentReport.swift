@@ -13,7 +13,7 @@ struct MomentReport {
     private let failure: Outcome.Failure
     private let end: VirtualTime
     private let curve: [(time: VirtualTime, share: Double)]
-    /// When the failure became likely, if that was at one moment, and when certain; none for what every run does.
+    /// The moments at which the failure became likely, if there is one, and certain. Empty if every run fails.
     private let moments: [Moment]
 
     /// - Parameters:

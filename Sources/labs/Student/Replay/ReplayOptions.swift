@@ -26,7 +26,7 @@ struct ReplayOptions {
     let shrunk: String?
     let seed: String
     let graders: String?
-    /// Where to write what is asked for.
+    /// The paths of the requested outputs.
     let outputs: [Output: String]
     /// The events to print, or nil if no filter was given.
     let filter: RecordFilter?

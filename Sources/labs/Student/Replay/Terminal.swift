@@ -5,7 +5,7 @@ import RunRecord
 enum Terminal {
     private static let isOutput = isatty(STDOUT_FILENO) == 1
 
-    /// Whether to write colours: only on a terminal, and not where people have set `NO_COLOR` (no-color.org).
+    /// Whether to write colours: only on a terminal, and only if `NO_COLOR` is not set (no-color.org).
     static let isColoured = isOutput && ProcessInfo.processInfo.environment["NO_COLOR"]?.isEmpty != false
 
     /// The width in characters, or 120 if it is unknown.

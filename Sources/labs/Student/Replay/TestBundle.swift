@@ -18,7 +18,7 @@ enum TestBundle {
         return try build("the graders", environment: environment, note)
     }
 
-    /// Refuses what certainly names no test, before minutes go into a build.
+    /// Rejects a name that cannot be a test, before a build that takes minutes.
     static func check(_ name: String) throws {
         if name.wholeMatch(of: /Lab[0-9]+[A-Z]?/) != nil {
             try Kit.check(lab: name)

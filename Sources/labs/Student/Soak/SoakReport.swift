@@ -9,7 +9,7 @@ struct SoakReport {
 
     let tallies: [Tally]
     let failures: [KeptFailures.Name: KeptFailures.Known]
-    /// The graders that somebody chose.
+    /// The graders that the user chose.
     let graders: String?
 
     var runs: Int { tallies.reduce(0) { $0 + $1.share.runs } }

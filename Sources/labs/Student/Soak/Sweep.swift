@@ -18,7 +18,7 @@ struct Tally: Sendable {
     /// This many failures estimate the failure rate well enough, so more runs add nothing.
     var isKnown: Bool { share.hits >= 50 }
 
-    /// Counts a run. Seed 1 may come twice: then it is no further run, but must have gone the same way.
+    /// Counts a run. A second run of seed 1 is not counted, but must behave like the first.
     /// - Returns: what was wrong.
     mutating func add(_ outcome: Outcome, seed: UInt64) -> Outcome.Failure? {
         var failure = outcome.failure
@@ -72,7 +72,7 @@ final class Sweep: Sendable {
     /// The peak memory of any worker process in bytes, or nil if the operating system does not report it.
     var peakMemory: Int? { state.withLock { $0.peakMemory } }
 
-    /// Runs what failed earlier.
+    /// Repeats the runs that failed earlier.
     /// - Returns: one line about it; nil if nothing was kept of these tests.
     func tryKept() throws -> String? {
         let runs = state.withLock { $0.failures.runs }.filter { tests.contains($0.run.test) }
@@ -91,11 +91,11 @@ final class Sweep: Sendable {
             + "fail\(failed == 1 ? "s" : "")"
     }
 
-    /// Runs these seeds of each test that has not failed often enough, until somebody types Ctrl-C.
+    /// Runs these seeds of each test that has not failed often enough, until Ctrl-C.
     func run(_ seeds: ClosedRange<UInt64>) throws {
         for place in tests.indices where !Interruption.isAsked {
             guard !state.withLock({ $0.tallies[place].isKnown }) else { continue }
-            // Once more at the end, in a process that has run others: so it shows what differs from run to run.
+            // Repeating it at the end, in a process that has run other seeds, reveals nondeterminism.
             let numbers = Array(seeds) + (seeds.lowerBound == 1 ? [1] : [])
             let pool = ExperimentPool(bundle: bundle, test: tests[place])
             try pool.run(numbers.map { Experiment(seed: $0) }) { number, outcome in
@@ -126,7 +126,7 @@ final class Sweep: Sendable {
         }
     }
 
-    /// One line: what so many seeds of each test came to.
+    /// A one-line summary of the results for this number of seeds.
     /// - Parameter wanted: how many were wanted, if that may be more.
     func summary(seeds: Int, of wanted: Int? = nil) -> String {
         let failed = tallies.filter { $0.share.hits > 0 }.count

@@ -2,8 +2,8 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// `labs watch`: tests again whenever a file of the solution is saved, what failed first, then the rest.
-/// - Returns: the status to exit with once somebody types Ctrl-C: 0 if all tests passed last, 1 if they didn't.
+/// `labs watch`: reruns the tests whenever a file of the solution is saved, starting with those that failed.
+/// - Returns: the exit status after Ctrl-C: 0 if all tests passed in the last run, otherwise 1.
 func watch(_ arguments: inout Arguments) throws -> Int32 {
     let text = try arguments.option("--seeds") ?? "\(Course.current.seeds ?? 10)"
     guard let seeds = Int(text), (1...10_000).contains(seeds) else {
@@ -68,7 +68,7 @@ private func test(_ grader: Grader, _ screen: inout WatchScreen, while isCurrent
     screen.end(with: nil)
 }
 
-/// The files of the solution, which somebody edits.
+/// The files of the solution, which the user edits.
 struct WatchedFiles {
     private let folders: [String]
 

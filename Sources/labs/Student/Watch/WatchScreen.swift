@@ -20,13 +20,13 @@ struct WatchScreen {
     /// Whether each test has run since the last save, and none failed.
     var haveAllPassed: Bool { !tests.isEmpty && Set(results.map(\.test)).count == tests.count && failures.isEmpty }
 
-    /// Somebody has saved something.
+    /// Called when a file is saved.
     mutating func begin() {
         (results, start) = ([], Date())
         draw(["\(lab)   building ..."])
     }
 
-    /// More results have come.
+    /// Called when more results arrive.
     mutating func show(_ results: [ResultLine]) {
         guard results.count != self.results.count else { return }
         self.results = results
@@ -94,7 +94,7 @@ struct WatchScreen {
 
     private func draw(_ lines: [String], isOver: Bool = false) {
         if Self.isOnTerminal {
-            // Home, each line over the old one, and nothing of the old below them: so it doesn't flicker.
+            // To avoid flicker, move the cursor home, overwrite each line, and then clear the rest of the screen.
             let shown = lines.prefix(Terminal.height - 1).map { "\($0)\u{1b}[K" }
             print("\u{1b}[H" + shown.joined(separator: "\n") + "\u{1b}[J", terminator: "")
         } else if isOver {

@@ -445,6 +445,9 @@ func program(_ name: String, in folder: String, imports: [String]) -> Target {
 
 let launcher: Target = program("labs", in: "Launcher", imports: ["BuildLayout", "CBuildSettings", "CommandCore"])
 
+/// The project's tests run this program, so that they need not build each tool a second time.
+let allTools: Target = program("labs-all", in: "Main", imports: tools["all"] ?? [])
+
 // MARK: - The package
 
 /// A target for each folder of Tests/Kit. One that `LAB_ONLY` names is built with only the modules that it mentions.
@@ -484,7 +487,7 @@ let wanted: [Target] =
     } else if allLabs.isEmpty {
         kitTargets.filter { libraries[$0.name] != nil }
     } else {
-        [launcher] + testTargets + guestTargets
+        [launcher] + testTargets + guestTargets + (isProject ? [allTools] : [])
     }
 
 /// The given targets with everything that they import.

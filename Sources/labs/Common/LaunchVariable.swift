@@ -7,4 +7,6 @@ package enum LaunchVariable: String {
     case scratch = "QUORUM_SCRATCH"
     /// `release` if the launcher was built in that configuration.
     case configuration = "QUORUM_CONFIGURATION"
+    /// A `labs-all` that the launcher runs instead of building a tool. The project's tests set it.
+    case tools = "QUORUM_TOOLS"
 }

@@ -37,6 +37,9 @@ extension Tool {
 
     /// A program that was built from the same sources: in this kit, in the launcher's own, or for installation.
     private func prebuilt(for kit: String) -> String? {
+        if let named = ProcessInfo.processInfo.environment[LaunchVariable.tools.rawValue], !named.isEmpty {
+            return named
+        }
         let sources = Self.sources(of: kit)
         if let prefix = KitSearch.prefix, let own = KitSearch.own, Self.sources(of: own) == sources {
             return "\(prefix)/libexec/quorum/labs-all"

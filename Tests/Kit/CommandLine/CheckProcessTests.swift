@@ -1,0 +1,93 @@
+import Foundation
+import XCTest
+
+/// `labs check`: the verdict is the exit status.
+final class CheckProcessTests: ProcessTestCase {
+    override func setUpWithError() throws {
+        try super.setUpWithError()
+        let put = #"{"client":1,"op":"put","key":"x","value":"a","call":1,"end":2}"#
+        // It has more operations than a small budget has steps.
+        let long = (1...6).flatMap {
+            [
+                #"{"client":\#($0),"op":"cas","old":1,"new":1,"output":false,"call":1,"end":9}"#,
+                #"{"client":\#($0),"op":"write","value":\#($0 % 2),"call":10,"end":19}"#,
+            ]
+        }
+        let files: [String: [String]] = [
+            "good.jsonl": [put],
+            "bad.jsonl": [put, #"{"client":2,"op":"get","key":"x","output":"","call":3,"end":4}"#],
+            "broken.jsonl": [put, #"{"client":2,"op":"get","key":"#],
+            "good.log": ["INFO  jepsen.util - 1\t:invoke\t:read\tnil", "INFO  jepsen.util - 1\t:ok\t:read\tnil"],
+            "good.txt": [#"{:process 1, :type :invoke, :f :get, :key "x", :value nil}"#],
+            "long.jsonl": long,
+            "short.jsonl": [#"{"client":1,"op":"read","output":5,"call":1,"end":2}"#],
+            "empty": [],
+            "folder/empty": [],
+        ]
+        for (name, lines) in files { try write(lines.map { $0 + "\n" }.joined(), to: name) }
+    }
+
+    func testVerdicts() throws {
+        try expect(
+            labs: "check",
+            [
+                (["good.jsonl"], 0, "good.jsonl: linearizable"),
+                (["good.log"], 0, "good.log: linearizable"),
+                (["good.txt"], 0, "good.txt: linearizable"),
+                (["bad.jsonl"], 1, "it must see everything"),
+                (["--budget", "3", "long.jsonl"], 4, "undecided"),
+                (["empty"], 0, "empty: linearizable (no model needed, 0 operations"),
+                (["--model", "key-value", "empty"], 0, "empty: linearizable (no model needed"),
+            ])
+    }
+
+    func testTheWorstVerdictIsTheStatus() throws {
+        try expect(
+            labs: "check",
+            [
+                (["--budget", "3", "long.jsonl", "short.jsonl"], 1, "undecided"),
+                (["broken.jsonl", "bad.jsonl"], 2, "broken.jsonl:2: "),
+            ])
+    }
+
+    func testJSON() throws {
+        try expect(
+            labs: "check",
+            [
+                (["--format", "json", "bad.jsonl"], 1, #""verdict":"not linearizable""#),
+                (["--format", "json", "broken.jsonl"], 2, #""line":2"#),
+                (["--format", "json", "empty"], 0, #""verdict":"linearizable""#),
+                (["--format", "json", "good.log", "empty"], 0, #""peakBytes":"#),
+            ])
+    }
+
+    func testTimelines() throws {
+        try expect(
+            labs: "check",
+            [
+                (["bad.jsonl", "--html", "page.html"], 1, "not linearizable"),
+                (["bad.jsonl", "good.log", "--html", "pages"], 1, "not linearizable"),
+                (["--html", "good.log", "good.log"], 2, "would overwrite"),
+                (["--html", "/dev/null/page.html", "good.log"], 2, "/dev/null"),
+            ])
+        for page in ["page.html", "pages/bad.jsonl.html", "pages/good.log.html"] {
+            try expect(file: page, contains: "</html>")
+        }
+        try expect(file: "good.log", contains: "INFO  jepsen.util")
+    }
+
+    func testWrongUsage() throws {
+        try expect(
+            labs: "check",
+            [
+                (["--model", "cas-register", "good.jsonl"], 2, "cas-register"),
+                (["nowhere"], 2, "no such file"),
+                (["folder"], 2, "is a folder"),
+                ([], 2, "is missing"),
+                (["--speed", "good.log"], 2, "'--speed' is not an option"),
+                (["--model", "queue", "good.log"], 2, "cas-register or key-value"),
+                (["--format", "xml", "good.log"], 2, "text or json"),
+                (["--budget", "0", "good.log"], 2, "--budget 0 is not"),
+            ])
+    }
+}

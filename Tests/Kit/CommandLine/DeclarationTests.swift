@@ -1,0 +1,66 @@
+import Foundation
+import XCTest
+
+@testable import CommandCore
+@testable import CommandSupport
+
+/// The declared options and variables are those that the sources read.
+final class DeclarationTests: XCTestCase {
+    private func code(in folders: [String]) -> String {
+        folders.flatMap { Kit.swiftSources(in: "\(repository)/\($0)") }.joined(separator: "\n")
+    }
+
+    /// The options that code takes from its arguments.
+    private func optionsRead(by code: String) throws -> Set<String> {
+        let call = #"\b(?:options?|flag|choice|number|duration|secret)\(\s*"(--[a-z-]+)""#
+        let text = NSString(string: code)
+        let matches = try NSRegularExpression(pattern: call)
+            .matches(in: code, range: NSRange(location: 0, length: text.length))
+        return Set(matches.map { text.substring(with: $0.range(at: 1)) })
+    }
+
+    func testOnlyCallsCountAsReading() throws {
+        let code = #"try arguments.option("--to"); arguments.flag("--quick"); run(["git", "--quiet"])"#
+        XCTAssertEqual(try optionsRead(by: code), ["--to", "--quick"])
+    }
+
+    func testEachToolReadsExactlyItsDeclaredOptions() throws {
+        for tool in Set(Command.all.map(\.tool)) {
+            let source = code(in: ["Sources/labs/\(tool.rawValue.capitalized)"])
+            let declared = Set(Command.all.filter { $0.tool == tool }.flatMap(\.options).map(\.name))
+            let undeclared = try optionsRead(by: source).subtracting(declared.union(Command.common.map(\.name)))
+            XCTAssertEqual(undeclared, [], "the \(tool) tool reads options that are not declared")
+            // labs replay derives these from the cases of an enumeration.
+            let unread = declared.subtracting(["--trace", "--shiviz", "--perfetto"]).filter {
+                !source.contains("\"\($0)\"")
+            }
+            XCTAssertEqual(unread, [], "the \(tool) tool does not read these options")
+        }
+    }
+
+    func testEveryDocumentedVariableIsRead() throws {
+        let source = try code(in: ["Sources/Kit"]) + read("\(repository)/Package.swift")
+        let names = Variable.all.map { String($0.example.prefix { $0 != "=" }) }
+        XCTAssertEqual(names.filter { !source.contains("\"\($0)\"") }, [])
+    }
+
+    /// Scripts written against a release depend on these. Only add to the lists.
+    func testReleasedCommandsAndOptionsAreStillDeclared() {
+        func words(_ text: String) -> Set<String> { Set(text.split(whereSeparator: \.isWhitespace).map(String.init)) }
+        let commands = words(
+            """
+            bench cheats check compare determinism grade instructions merge mutants release replay shrink soak watch
+            why zoo
+            """)
+        let options = words(
+            """
+            --afresh --allow --around --budget --build-seconds --class --floor --format --from --graders --help
+            --hidden --hidden-tells --home --html --index --isolate --jobs --json --lab --last --levels --list
+            --minutes --model --only --out --pairs --perfetto --points-by-rate --quick --release --require-sandbox
+            --seed --seeds --seeds-file --server --shard --shiviz --shrink --solution --strict --term --text --to
+            --trace --unexplained --with --without-screen --write
+            """)
+        XCTAssertEqual(commands.subtracting(Command.all.map(\.name)), [])
+        XCTAssertEqual(options.subtracting((Command.all.flatMap(\.options) + Command.common).map(\.name)), [])
+    }
+}

@@ -1,0 +1,62 @@
+import Foundation
+import Harness
+import XCTest
+
+/// A scenario that fails, so that the commands for failures need no build with a wrong solution.
+final class FailingScenario: LabTestCase {
+    /// It does not begin with `LAB_`, because `labs why` removes those variables.
+    static let variable = "RUN_FAILING_SCENARIO"
+
+    override func setUpWithError() throws {
+        guard ProcessInfo.processInfo.environment[Self.variable] != nil else {
+            throw XCTSkip("run by FailureProcessTests")
+        }
+    }
+
+    func testFails() {
+        simulate { cluster in
+            try await cluster.world.sleep(for: .seconds(1))
+            throw LabFailure(.init(rawValue: "planted"), message: "This scenario always fails.")
+        }
+    }
+}
+
+/// The students' commands, with a test that fails.
+final class FailureProcessTests: ProcessTestCase {
+    private let test = "CommandLineTests.FailingScenario/testFails"
+    private let enabled = [FailingScenario.variable: "1"]
+
+    private func expect(command words: [String], _ status: Int32, _ text: String, line: UInt = #line) throws {
+        let words = [labs] + words + ["--graders", graders]
+        try expect(words, status, text, environment: enabled, file: #filePath, line: line)
+    }
+
+    private func expectFailure(replaying file: String, line: UInt = #line) throws {
+        let environment = enabled.merging(["LAB_REPLAY": file]) { $1 }
+        try expect([graders, test], 1, "testFails failed: planted", environment: environment, line: line)
+    }
+
+    func testWhy() throws {
+        try expect(command: ["why", test, "--seed", "1"], 0, "failure")
+    }
+
+    func testAShrunkRunFailsAgain() throws {
+        try expect(command: ["shrink", test, "--seed", "1", "--to", "smallest.json"], 0, "LAB_REPLAY=smallest.json")
+        try expectFailure(replaying: "smallest.json")
+        try expect(command: ["replay", "smallest.json"], 1, "planted")
+    }
+
+    func testSoakKeepsAFailureAndTriesItFirst() throws {
+        try expect(command: ["soak", test, "--seeds", "5"], 1, "planted")
+        let kept = try FileManager.default.contentsOfDirectory(atPath: "\(folder)/.labs/failures")
+        let file = try XCTUnwrap(kept.first { $0.hasSuffix("testFails-planted.json") }, "\(kept)")
+        try expect(command: ["soak", test, "--seeds", "5"], 1, "1 still fails")
+        try expectFailure(replaying: ".labs/failures/\(file)")
+    }
+
+    func testTheSummaryOfALogShowsTheReport() throws {
+        let script = "\(repository)/Sources/Scripts/summarize.sh"
+        try expect([script, "whole.log", graders, test], 1, "This scenario always fails.", environment: enabled)
+        try expect(file: "whole.log", contains: "Test Suite")
+    }
+}

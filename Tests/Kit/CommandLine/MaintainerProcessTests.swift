@@ -1,0 +1,43 @@
+import Foundation
+import XCTest
+
+/// `labs requirements` and `labs mutants`.
+final class MaintainerProcessTests: ProcessTestCase {
+    func testRequirementsFindsPlantedMistakes() throws {
+        try copyKit()
+        // The audit of one test leaves other bounds unenforced, so the command fails even before anything is planted.
+        let count = try selection("Lab2BTests", endingIn: "/testCount")
+        try expect([graders, count], 0, environment: ["LAB_SEEDS": "1", "LAB_AUDIT": "\(folder)/audit"])
+        let command = [labs, "requirements", "--graders", graders, "--audit", "audit", "--kit", "kit"]
+        let before = try expect(command, 1, "slips can cost")
+
+        try edit("kit/Tests/Project/Profiles/strict-1.txt", replacing: "/testReElection ", with: "/testReElection 9")
+        try edit("kit/Sources/Lab2Raft/HANDOUT.md", replacing: "| 2A.1 |", with: "| 2A.99 |")
+        try edit(
+            "kit/Tests/Lab2Raft/2A/ElectionTests.swift", replacing: "final class ",
+            with: "// LabFailure(.noSuchKind, message: \"\")\nfinal class ")
+        try edit("audit", replacing: #""bound":"30 RPCs""#, with: #""bound":"31 RPCs""#)
+        let after = try expect(command, 1, "states 30, which no test enforces")
+        let findings = [
+            "the profile strict 1 differs", "Lab2Raft/HANDOUT.md is out of date", "has the kind noSuchKind",
+            "testCount enforces 31 RPCs",
+        ]
+        XCTAssertEqual(findings.filter { before.contains($0) }, [])
+        XCTAssertEqual(findings.filter { !after.contains($0) }, [])
+    }
+
+    func testMutantsOfASmallFileAreListedAndCompile() throws {
+        let sample = "\(repository)/Tests/Project/Mutants"
+        // The first call also reports that it builds the mutator.
+        let listed = try expect([labs, "mutants", "--list", sample], 0)
+        XCTAssertEqual(
+            listed.replacingOccurrences(of: "building the mutator\n", with: ""), try read("\(sample)/expected.txt"))
+        try expect(["\(repository)/.build/mutants/mutator", "--into", "copy", sample], 0)
+        let compiler = [
+            "swiftc", "-typecheck", "-swift-version", "6", "-enable-upcoming-feature", "NonisolatedNonsendingByDefault",
+            "-suppress-warnings", "-module-name", "Mutants", "-I", "\(products)/Modules",
+        ]
+        let files = try FileManager.default.contentsOfDirectory(atPath: "\(folder)/copy/Mutants")
+        try expect(compiler + files.filter { $0.hasSuffix(".swift") }.map { "copy/Mutants/\($0)" }, 0)
+    }
+}

@@ -1,0 +1,100 @@
+import Foundation
+import XCTest
+
+/// The students' commands, with tests that pass.
+final class StudentProcessTests: ProcessTestCase {
+    func testReplay() throws {
+        let run = ["testReElection", "--seed", "2", "--graders", graders]
+        try write(#"{"client":1,"op":"read","output":5,"call":1,"end":2}"# + "\n", to: "history.jsonl")
+        try expect(
+            labs: "replay",
+            [
+                (run, 0, "LEADER"),
+                (run + ["--trace", "run.jsonl"], 0, "run.jsonl"),
+                (["run.jsonl", "--levels", "roles", "--last", "100"], 0, "LEADER"),
+                (["run.jsonl", "--html", "run.html"], 0, "run.html"),
+                (["run.jsonl", "--shiviz", "run.log", "--perfetto", "run.json"], 0, "ShiViz"),
+                (["testNoSuchThing", "--graders", graders], 2, "there is no test testNoSuchThing"),
+                (["testBasic", "--graders", graders], 2, "testBasicAgree"),
+                (["history.jsonl"], 2, "history.jsonl"),
+                (["run.jsonl", "--levels", "words"], 2, "--levels words"),
+                (["run.jsonl", "--server", "S9"], 2, "S0, S1, S2"),
+                (["run.jsonl", "--from", "5s", "--to", "3s"], 2, "--from is later than --to"),
+                (["--help"], 0, "--around"),
+            ])
+        try expect(file: "run.html", contains: "</html>")
+        try expect(file: "run.log", contains: "S0")
+        try expect(file: "run.json", contains: "S0")
+    }
+
+    func testSoak() throws {
+        try expect(
+            labs: "soak",
+            [
+                (["testInitialElection", "--seeds", "20", "--graders", graders], 0, "95 % confidence"),
+                (["Lab99", "--graders", graders], 2, "Lab99"),
+                (["--seeds", "0", "--graders", graders], 2, "--seeds 0 is not"),
+            ])
+    }
+
+    func testCompare() throws {
+        let same = ["--graders", graders, "--with", graders]
+        try expect(
+            labs: "compare",
+            [
+                (
+                    ["Lab2A", "--seeds", "1", "--html", "a.html", "--json", "a.json"] + same, 0,
+                    "a command is committed"
+                ),
+                (["testReElection", "--seed", "2", "--html", "both.html"] + same, 0, "both.html"),
+                (["Raft", "--graders", graders], 2, "Lab2"),
+                (["Lab2A", "--with", "nowhere", "--graders", graders], 2, "no folder nowhere"),
+            ])
+        try expect(file: "a.html", contains: "</svg>")
+        try expect(file: "a.json", contains: #""isWorse" : false"#)
+        try expect(file: "both.html", contains: "</html>")
+    }
+
+    func testWhyNeedsAFailedRun() throws {
+        try expect(
+            labs: "why",
+            [
+                (["testInitialElection", "--seed", "1", "--graders", graders], 1, "passes with seed 0x1"),
+                (["testInitialElection", "--graders", graders], 2, "one test and its seed"),
+            ])
+    }
+
+    func testWatchTestsAgainAfterEachSave() throws {
+        // The temporary folder is the kit, so that no file of the repository is touched.
+        try write("", to: "Labs/Saved.swift")
+        let watch = try start(
+            [tools, "watch", "Lab2A", "--seeds", "1", "--graders", graders], environment: ["QUORUM_KIT": folder])
+        defer { if watch.isRunning { kill(watch.processIdentifier, SIGKILL) } }
+        func rounds() throws -> Int { try contents(of: "output").components(separatedBy: "the next save").count - 1 }
+        for round in 1...2 {
+            if round == 2 { try write("// Changed.\n", to: "Labs/Saved.swift") }
+            let deadline = Date() + 180
+            while try rounds() < round, watch.isRunning, Date() < deadline { usleep(100_000) }
+            let output = try contents(of: "output")
+            guard try rounds() >= round else { return XCTFail("round \(round) did not end:\n\(output)") }
+        }
+        watch.interrupt()
+        let deadline = Date() + 30
+        while watch.isRunning, Date() < deadline { usleep(100_000) }
+        guard !watch.isRunning else { return XCTFail("Ctrl-C did not end it") }
+        XCTAssertEqual(watch.terminationStatus, 0)
+        try expect(file: "output", contains: " 0 failed")
+    }
+
+    func testBashCompletesCommandsOptionsAndLabs() throws {
+        try write(try expect([labs, "completion", "bash"], 0), to: "completion.sh")
+        let script = #". ./completion.sh; COMP_WORDS=(labs "$@"); COMP_CWORD=$#; _labs; echo "<${COMPREPLY[*]}>""#
+        let path = products + ":" + (ProcessInfo.processInfo.environment["PATH"] ?? "")
+        let rows: [([String], String)] = [
+            (["gr"], "<grade>"), (["grade", "--sol"], "<--solution>"), (["grade", "Lab2"], "<Lab2 Lab2A Lab2B Lab2C>"),
+        ]
+        for (words, offered) in rows {
+            try expect(["bash", "-c", script, "bash"] + words, 0, offered, environment: ["PATH": path])
+        }
+    }
+}

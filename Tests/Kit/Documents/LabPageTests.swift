@@ -1,0 +1,90 @@
+import Foundation
+import XCTest
+
+/// The labs' pages have one shape, and what the pages say about the repository is true.
+final class LabPageTests: XCTestCase {
+    private let headings = [
+        "Goal", "The interface", "Steps", "Common mistakes", "Differences from MIT", "Requirements and tests",
+    ]
+
+    private func matches(_ pattern: String, in text: String) -> [[String]] { Pattern(pattern).matches(in: text) }
+
+    // MARK: - The shape of a page
+
+    /// - Parameter tests: the names of the graded tests.
+    private func problems(of page: Document, tests: Set<String>) -> [String] {
+        var problems: [String] = []
+        let found = matches("^## (.*)$", in: page.text).map { $0[1] }.filter { headings.contains($0) }
+        if found != headings { problems.append("its headings must include \(headings), in this order") }
+        let steps = matches(#"^###+ (Step \w+)[\s\S]*?(?=^##+ |\z)"#, in: page.text)
+        if steps.isEmpty { problems.append("it has no steps") }
+        for step in steps {
+            let commands = matches(#"^```sh\n([\s\S]*?)^```"#, in: step[0]).map { $0[1] }
+            if !commands.contains(where: { $0.contains("swift test") || $0.contains("labs ") }) {
+                problems.append("\(step[1]) has no command")
+            }
+            let named = matches(#"\btest[A-Z0-9]\w*"#, in: commands.joined()).map { $0[0] }
+            // A filter may give only the beginning of a name.
+            let unknown = named.filter { name in !tests.contains { $0.hasPrefix(name) } }
+            problems += unknown.map { "\(step[1]) names \($0), which does not exist" }
+        }
+        return problems.map { "\(page.path): \($0)" }
+    }
+
+    func testEveryLabPageHasTheCommonShape() throws {
+        let graders = Document.course.filter(\.isGrader).map(\.text).joined()
+        let tests = Set(matches(#"func (test\w+)\("#, in: graders).map { $0[1] })
+        XCTAssertFalse(Document.labs.isEmpty)
+        for lab in Document.labs {
+            assertNone(problems(of: try Document(reading: "Sources/\(lab)/HANDOUT.md"), tests: tests))
+        }
+    }
+
+    func testAWrongShapeIsFound() {
+        let steps = "### Step 1: a\n```sh\nswift test --filter '(testA|testB)$'\n```\n### Step 2: b\nText.\n"
+        let found = problems(of: Document("a", "## Goal\n## Steps\n" + steps), tests: ["testA"])
+        XCTAssertEqual(found.count, 3)
+        XCTAssertEqual(found.suffix(2), ["a: Step 1 names testB, which does not exist", "a: Step 2 has no command"])
+    }
+
+    // MARK: - README's table
+
+    /// - Parameter counts: each lab's tests, points, bugs and correct alternatives, by its number.
+    private func wrongRows(in readme: String, counts: [String: [Int]]) -> [String] {
+        counts.sorted { $0.key < $1.key }.compactMap { lab, numbers -> String? in
+            let end = "| " + numbers.map { String($0) }.joined(separator: " | ") + " |"
+            let rows = matches(#"^\| \[?(?:Lab )?\#(lab)\b.*$"#, in: readme)
+            return rows.contains { $0[0].hasSuffix(end) } ? nil : "the row of Lab \(lab) must end with \(end)"
+        }
+    }
+
+    func testTheTableOfLabsIsRight() throws {
+        let profile = try Document(reading: "Tests/Project/Profiles/standard-1.txt").text
+        var counts: [String: [Int]] = [:]
+        for (number, labs) in Dictionary(
+            grouping: Document.labs, by: { String($0.dropFirst(3).prefix(while: \.isNumber)) })
+        {
+            let points = matches(#"^Lab\#(number)[A-Z]\S* (\d+)"#, in: profile).compactMap { Int($0[1]) }
+            let variants = ["Bugs", "Alternatives"].map { kind -> Int in
+                labs.flatMap { Document.names(in: "Tests/\($0)/\(kind)") }.filter { $0.hasSuffix(".edit") }.count
+            }
+            counts[number] = [points.count, points.reduce(0, +)] + variants
+        }
+        assertNone(wrongRows(in: try Document(reading: "README.md").text, counts: counts))
+    }
+
+    func testAWrongRowIsFound() {
+        let readme = "| 2, Raft | 1 | 2 |\n| 3, a store | 1 | 2 |\n"
+        XCTAssertEqual(
+            wrongRows(in: readme, counts: ["2": [1, 2], "3": [1, 5], "4": [1, 2]]),
+            ["the row of Lab 3 must end with | 1 | 5 |", "the row of Lab 4 must end with | 1 | 2 |"])
+    }
+
+    // MARK: - The example of a hidden test
+
+    func testInstructorsSeeTheHiddenTestThatIsTested() throws {
+        let example = try Document(reading: "Tests/Project/HiddenExample/Lab2AHiddenLeaderTests.swift")
+        let page = try Document(reading: "Sources/Docs/teaching.md")
+        XCTAssert(page.text.contains(example.text), "\(page.path) must show \(example.path) word for word")
+    }
+}

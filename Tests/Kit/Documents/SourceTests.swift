@@ -1,0 +1,45 @@
+import Foundation
+import XCTest
+
+/// Conventions for Swift files that the formatter does not check.
+final class SourceTests: XCTestCase {
+    private let longLine = "^.{121,}$"
+    private let labName = "(?i)raft|shard|paxos|curp"
+
+    private func occurrences(of pattern: String, in files: [Document]) -> [String] {
+        let pattern = Pattern(pattern)
+        return files.flatMap { file in pattern.matches(in: file.text).map { "\(file.path): \($0[0])" } }
+    }
+
+    /// Where the kit or the command line names a file of a lab's Bench folder.
+    private func mentionsOfBenchmarks(in files: [Document]) -> [String] {
+        let benchmark = Pattern(#"^Sources/Lab\w+/Bench/(\w+Bench)\.swift$"#)
+        let names = files.flatMap { benchmark.matches(in: $0.path) }.map { $0[1] }
+        guard !names.isEmpty else { return ["no lab has a benchmark in its Bench folder"] }
+        let shared = files.filter { $0.isIn("Package.swift", "Sources/Kit/", "Sources/labs/") }
+        return occurrences(of: #"\b(?:\#(names.joined(separator: "|")))\b"#, in: shared)
+    }
+
+    /// The formatter leaves comments and literals alone.
+    func testNoLineIsOver120Columns() {
+        assertNone(occurrences(of: longLine, in: Document.all.filter(\.isSwift)))
+    }
+
+    func testTheHarnessKnowsNoLab() {
+        let harness = Document.all.filter { $0.isIn("Sources/Kit/Harness/", "Sources/Kit/SimulatedWorld/") }
+        XCTAssertFalse(harness.isEmpty)
+        assertNone(occurrences(of: labName, in: harness))
+    }
+
+    func testOnlyALabNamesItsBenchmark() {
+        assertNone(mentionsOfBenchmarks(in: Document.all))
+    }
+
+    func testEachMistakeIsFound() {
+        let lines = [120, 121].map { Document("A.swift", String(repeating: "é", count: $0) + "\n") }
+        XCTAssertEqual(occurrences(of: longLine, in: lines).count, 1)
+        XCTAssertEqual(occurrences(of: labName, in: [Document("A.swift", "let peer: RaftPeer")]), ["A.swift: Raft"])
+        let paths = ["Sources/Lab9Toy/Bench/ToyBench.swift", "Sources/labs/Bench/All.swift"]
+        XCTAssertEqual(mentionsOfBenchmarks(in: paths.map { Document($0, "ToyBench()") }), ["\(paths[1]): ToyBench"])
+    }
+}

@@ -54,3 +54,19 @@ profile_file=$PWD/Tests/Project/Profiles/standard-1.txt
 
 # extends TABLE STORED: a class's table is the stored one, with columns for the profile and the severity.
 extends() { sed -E 's/,(profile,severity|strict 1,)\r$/\r/' "$1" | cmp - "$2"; }
+
+# borrow_build [FOLDER...]: lets a script build something else in .build/reference, where the kit is already compiled,
+# and create these folders. On exit, the folders are removed, and the test bundle and the launcher are restored.
+borrow_build() {
+    local folder
+    for folder in "$@"; do
+        if [ -e "$folder" ]; then
+            echo "error: this test needs the name $folder. Rename or remove that folder."
+            exit 1
+        fi
+    done
+    temporary_folders=("$@")
+    mkdir -p "$work/saved"
+    cp -p .build/reference/debug/{labs,QuorumPackageTests.xctest} "$work/saved"
+    trap 'rm -rf "${temporary_folders[@]}"; mv "$work"/saved/* .build/reference/debug' EXIT
+}

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# toy.sh: adds the lab of Tests/Project/ToyLab to a copy of this repository, by its files alone, as Sources/README.md says, and
-# sees that everything finds it. Needs the reference's build of labs; ends with 0 if all is well.
+# Adds the lab in Tests/Project/ToyLab to a copy of this repository, as Sources/README.md describes, and checks that
+# its files alone are enough. Needs the project's build in .build/reference.
 set -eu
 cd "$(dirname "$0")/../.."
 labs=$PWD/.build/reference/debug/labs
@@ -19,12 +19,14 @@ cp -R Tests/Project/ToyLab/. "$copy/"
 git -c core.excludesFile=.releaseignore check-ignore --no-index Sources/Lab9Counter/Reference
 cd "$copy"
 export LAB_ONLY=Lab9
+# The zoo builds in the same place, so the kit is compiled once.
+swift_test=(swift test --disable-swift-testing --build-system native --scratch-path "$PWD/.build/zoo/build")
 
 # The reference passes, and has its points.
-LAB_SOLUTION=reference swift test --disable-swift-testing --filter Lab9A | tee log
+LAB_SOLUTION=reference "${swift_test[@]}" --filter Lab9A | tee log
 grep -F 'Lab9A: 10 of 10 points, 1 of 1 test' log
-# The skeleton fails, and is told where to begin.
-if swift test --disable-swift-testing --filter Lab9A >log; then exit 1; fi
+# The skeleton fails, and the report says where to begin.
+if "${swift_test[@]}" --filter Lab9A >log; then exit 1; fi
 tr '\n' ' ' <log | tr -s ' ' | grep -F 'begin in Lab9Counter/Counter.swift'
 grep -F 'Lab9A: 0 of 10 points' log
 grep -F 'safety, 9A.1 (miscounted): A count survives a crash.' log

@@ -1,0 +1,179 @@
+# The targets that need the reference solution or the project's tests. The top-level Makefile includes this file.
+
+# The folders of the labs that are meant: Lab4 is two.
+FOLDERS = $(sort $(notdir $(patsubst %/,%,$(dir $(wildcard Tests/Lab*/$(patsubst Lab%,%,$(or $(LAB),[0-9]))*)))))
+# A file for the table as data.
+JSON ?=
+# BENCH_JSON and ZOO_JSON are deprecated forms of JSON. Make exports them, and labs reads them.
+
+REFERENCE = LAB_ONLY= LAB_SOLUTION=reference
+# The recipes below expect the native build system's layout. LAB_ONLY=Lab leaves out the kit's own tests.
+BUILD = LAB_ONLY=Lab LAB_SOLUTION=reference swift build --build-system native
+BUILD_GRADERS = $(BUILD) --build-tests --scratch-path .build/reference
+BUILD_LABS = $(REFERENCE) swift build --build-system native --product labs --scratch-path .build/reference
+# Release builds of tests need this to see what @testable imports.
+RELEASE = -c release -Xswiftc -enable-testing
+# make docs compiles nothing if the reference's build is up to date.
+DOCS_VARIABLES = LAB_ONLY=Lab LAB_SOLUTION=reference
+DOCS_SCRATCH = .build/reference
+
+help::
+	@echo
+	@echo "For maintainers:"
+	@echo "make check              Run the unit tests, and the graders with one seed"
+	@echo "make test               Also lint, and test the command line, a course and compatibility"
+	@echo "make test-builds        Run the tests that need further builds"
+	@echo "make lint               Run swift format, shellcheck and eslint"
+	@echo "make reference [LAB=Lab2A] [SEEDS=N] [VERBOSE=1]"
+	@echo "                        Grade the reference solution"
+	@echo "make soak [LAB=Lab2] [SEEDS=2000]"
+	@echo "                        Run the reference with many seeds"
+	@echo "make determinism [LAB=Lab2] [PAIRS=200]"
+	@echo "                        Check that runs repeat exactly, in debug and release builds"
+	@echo "make requirements [LAB=Lab2] [WRITE=1]"
+	@echo "                        Check the requirements; WRITE updates the pages' tables"
+	@echo "make zoo [LAB=Lab2 | ZOO=DIR] [QUICK=1] [SHRINK=1] [AFRESH=1] [JSON=FILE]"
+	@echo "                        Check that the graders catch known bugs"
+	@echo "make right [LAB=Lab2 | RIGHT=DIR] [SEEDS=500]"
+	@echo "                        Check that the correct alternatives pass"
+	@echo "make mutants [LAB=Lab2] [JSON=FILE]"
+	@echo "                        Check that the graders catch small changes to the reference"
+	@echo "make calibration [SEEDS=10]"
+	@echo "                        Check the points of typical student solutions"
+	@echo "make scores             Test labs grade with many kinds of submission"
+	@echo "make shards             Test grading with Slurm and GNU parallel, if installed"
+	@echo "make cheats [CHEATS=DIR]"
+	@echo "                        Test the sandbox with hostile submissions"
+	@echo "make poor               Test labs compare with correct but inefficient Rafts"
+	@echo "make bench [JSON=FILE] [HTML=FILE]"
+	@echo "                        Measure the simulator's speed and memory"
+	@echo "make bench-live [SVG=FILE]"
+	@echo "                        Measure real clusters, side by side with etcd"
+	@echo "make instructions [LAB=Lab2] [WRITE=1]"
+	@echo "                        Compare the instruction counts of fixed runs with the record"
+	@echo "make pictures           Take the documentation's screenshots again"
+
+# --- The project's tests
+
+.PHONY: check
+check:
+	@Tests/Project/run.sh check
+
+.PHONY: test
+test:
+	@Tests/Project/run.sh test
+
+.PHONY: test-builds
+test-builds:
+	@Tests/Project/run.sh test-builds
+
+.PHONY: lint
+lint:
+	swift format lint --strict --recursive --parallel Package.swift Sources Labs Tests
+	@Tests/Project/lint.sh
+
+.PHONY: reference
+reference: check-lab
+	@$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') LAB_ONLY=$(or $(LAB),$${LAB_ONLY:-Lab}) LAB_SOLUTION=reference \
+	    $(if $(VERBOSE),,Sources/Scripts/summarize.sh .build/reference.log) \
+	    $(SWIFT_TEST) --build-system native --scratch-path .build/reference --filter '$(or $(LAB),Lab[0-9])'
+
+# --- Measurements
+
+.PHONY: bench
+bench:
+	$(BUILD_GRADERS)
+	$(BUILD_LABS) -c release
+	.build/reference/release/labs bench --graders .build/reference/debug/QuorumPackageTests.xctest $(JSON:%=--json '%') $(HTML:%=--html '%')
+	@if command -v valgrind >/dev/null; then $(MAKE) --no-print-directory instructions; \
+	    else echo "note: there is no valgrind, so no instructions are counted."; fi
+
+# The simulator's figures for Lab 8 are printed beside those of real processes.
+.PHONY: bench-live
+bench-live:
+	$(BUILD_LABS)
+	$(REFERENCE) .build/reference/debug/labs bench --lab Lab8 --json .build/prediction.json >/dev/null
+	$(REFERENCE) .build/reference/debug/labs bench-live --prediction .build/prediction.json $(SVG:%=--svg '%')
+
+# Unlike seconds, instruction counts show a slowdown even on a busy machine.
+.PHONY: instructions
+instructions:
+	$(BUILD_GRADERS)
+	$(BUILD_LABS)
+	.build/reference/debug/labs instructions --graders .build/reference/debug/QuorumPackageTests.xctest $(LAB:%=--lab %) $(if $(WRITE),--write)
+
+.PHONY: soak
+soak:
+	$(BUILD) $(RELEASE) --build-tests --scratch-path .build/soak
+	$(BUILD_LABS)
+	.build/reference/debug/labs soak $(LAB) --seeds $(or $(SEEDS),2000) \
+	    --graders .build/soak/release/QuorumPackageTests.xctest
+
+.PHONY: determinism
+determinism:
+	$(BUILD_GRADERS)
+	$(BUILD_LABS)
+	$(BUILD) $(RELEASE) --build-tests --scratch-path .build/soak
+	@echo "debug:" && .build/reference/debug/labs determinism $(LAB:%=--lab %) --pairs $(or $(PAIRS),200) \
+	    --graders .build/reference/debug/QuorumPackageTests.xctest
+	@echo "release:" && .build/reference/debug/labs determinism $(LAB:%=--lab %) --pairs $(or $(PAIRS),200) \
+	    --graders .build/soak/release/QuorumPackageTests.xctest
+
+# The labs' bugs, or a folder of your own.
+ZOO ?= $(wildcard $(FOLDERS:%=Tests/%/Bugs) $(FOLDERS:%=Sources/%/BugZoo))
+
+.PHONY: zoo
+zoo:
+	$(BUILD_LABS)
+	.build/reference/debug/labs zoo $(ZOO) $(if $(QUICK),--quick) $(if $(SHRINK),--shrink) $(if $(AFRESH),--afresh) \
+	    $(JSON:%=--json '%')
+
+# The labs' correct alternatives, which must pass with many seeds.
+RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives) $(FOLDERS:%=Sources/%/RightSolutions))
+
+.PHONY: right
+right:
+	$(BUILD_LABS)
+	LAB_SEEDS='$(or $(SEEDS),500)' .build/reference/debug/labs zoo $(RIGHT) --release $(if $(AFRESH),--afresh)
+
+.PHONY: mutants
+mutants:
+	$(BUILD_LABS)
+	.build/reference/debug/labs mutants $(or $(LAB),Lab2) $(JSON:%=--json '%')
+
+.PHONY: requirements
+requirements:
+	$(BUILD_GRADERS)
+	$(BUILD_LABS)
+	.build/reference/debug/labs requirements $(LAB) --graders .build/reference/debug/QuorumPackageTests.xctest $(if $(WRITE),--write)
+
+.PHONY: calibration
+calibration:
+	Tests/Project/calibration.sh --all $(or $(SEEDS),10)
+
+.PHONY: scores
+scores:
+	$(BUILD_LABS)
+	Tests/Project/grade.sh
+
+.PHONY: shards
+shards:
+	$(BUILD_LABS)
+	Tests/Project/shards.sh
+
+# Hostile submissions, and honest ones.
+CHEATS ?= Tests/Project/Cheats
+
+.PHONY: cheats
+cheats:
+	$(BUILD_LABS)
+	.build/reference/debug/labs cheats $(CHEATS)
+
+.PHONY: poor
+poor:
+	$(BUILD_GRADERS)
+	Tests/Project/poor.sh
+
+.PHONY: pictures
+pictures:
+	Tests/Project/pictures.sh

@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# A folder that is added to Tests/Hidden runs with the other tests and carries points, even while SwiftPM has cached the
+# manifest without it. Needs the project's build in .build/reference.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+work=$PWD/.build/hidden-check
+target=Lab2ATemporaryExample
+rm -rf "$work"
+borrow_build "Tests/Hidden/$target"
+export LAB_SOLUTION=reference LAB_ONLY=Lab2A,HiddenTests LAB_SEEDS=1 LAB_RESULTS=$work/results.jsonl
+# A new cache, because the user's may hold the manifest of an earlier run.
+swift_test=(swift test --build-system native --disable-swift-testing --scratch-path .build/reference
+    --cache-path "$work/cache" --filter Lab2A)
+
+# carries_points TARGET: the hidden test ran as a part of this target, and earned its points.
+carries_points() { grep -qE '"passed":true,"points":10,.*"test":"'"$1"'.Lab2AHiddenLeaderTests/' "$LAB_RESULTS"; }
+
+expect 0 "Lab2A: " "${swift_test[@]}"
+cp -R Tests/Project/HiddenExample "Tests/Hidden/$target"
+expect 0 "Lab2A: " "${swift_test[@]}"
+holds "with the cached manifest, its class's name selects it" carries_points HiddenTests
+expect 0 "Lab2A: " "${swift_test[@]}" --manifest-cache none
+holds "without the cache, it is a target of its own" carries_points "$target"

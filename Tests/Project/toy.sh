@@ -29,7 +29,7 @@ grep -F 'Lab9A: 10 of 10 points, 1 of 1 test' log
 if "${swift_test[@]}" --filter Lab9A >log; then exit 1; fi
 tr '\n' ' ' <log | tr -s ' ' | grep -F 'begin in Lab9Counter/Counter.swift'
 grep -F 'Lab9A: 0 of 10 points' log
-grep -F 'safety, 9A.1 (miscounted): A count survives a crash.' log
+grep -F 'Not started yet' log
 # Its bug is killed, and make knows it.
 "$labs" zoo Tests/Lab9Counter/Bugs | tee log
 grep -F 'killed at seed 1 by testCrashes (miscounted)' log

@@ -41,10 +41,10 @@ package struct CourseLab {
 
     /// All labs, by name.
     /// - Throws: `CommandError` if a lab.json is malformed, or there is none.
-    package static func all() throws -> [CourseLab] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: Kit.path("Sources"))) ?? []
+    package static func all(in kit: String = Kit.root) throws -> [CourseLab] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(kit)/Sources")) ?? []
         let labs = try names.sorted().compactMap { name -> CourseLab? in
-            let path = Kit.path("Sources/\(name)/lab.json")
+            let path = "\(kit)/Sources/\(name)/lab.json"
             guard let data = FileManager.default.contents(atPath: path) else { return nil }
             guard let file = try? JSONDecoder().decode(File.self, from: data) else {
                 throw CommandError("\(path) is not of the form { \"uses\": [\"Lab2Raft\"] }.", status: 2)
@@ -55,7 +55,7 @@ package struct CourseLab {
                 hunters: file.mutantsAreHuntedBy)
         }
         guard !labs.isEmpty else {
-            throw CommandError("the kit in \(Kit.root) has no lab: name another with --kit DIR.", status: 2)
+            throw CommandError("the kit in \(kit) has no lab: name another with --kit DIR.", status: 2)
         }
         return labs
     }

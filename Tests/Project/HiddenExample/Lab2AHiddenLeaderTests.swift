@@ -16,8 +16,8 @@ final class Lab2AHiddenLeaderTests: LabTestCase {
             if last != leader {
                 throw LabFailure(
                     .unstableTerm, nodes: [leader, last],
-                    message: "S\(last) leads though S\(leader) never failed: does a restarted server start an election "
-                        + "before it had time to hear from the leader?")
+                    message: "S\(last) became the leader, although S\(leader) never failed.",
+                    question: "Does a restarted server wait for a full election timeout?")
             }
         }
     }

@@ -68,7 +68,7 @@ open class LabTestCase: XCTestCase {
         let environment = LabEnvironment.current
         guard environment.share == nil else { return false }
         Logbook.prepare()
-        if environment.replay != nil || SelectedTests.isPicked(test) { return true }
+        if environment.replay != nil || environment.order != nil || SelectedTests.isPicked(test) { return true }
         ScoreObserver.excluder = excluder
         print("\(TestName(test).method) is left out: it is not in \(excluder)")
         return false

@@ -1,0 +1,141 @@
+import Foundation
+import GradePolicy
+import XCTest
+
+@testable import InstructorCommands
+
+let repository = URL(fileURLWithPath: #filePath).pathComponents.dropFirst().dropLast(4).map { "/" + $0 }.joined()
+
+/// A folder that is removed when the test ends.
+extension XCTestCase {
+    func folder(with files: [String: String]) throws -> String {
+        let root = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(at: root, withIntermediateDirectories: true)
+        addTeardownBlock { try? FileManager.default.removeItem(at: root) }
+        for (path, text) in files {
+            let file = root.appendingPathComponent(path)
+            try FileManager.default.createDirectory(
+                at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try text.write(to: file, atomically: true, encoding: .utf8)
+        }
+        return root.path
+    }
+}
+
+final class CourseFileTests: XCTestCase {
+    private func catalogue() throws -> TestCatalogue {
+        TestCatalogue(
+            kit: try folder(with: [
+                "Tests/Lab2Raft/2A/A.swift": """
+                final class Election: LabTestCase {
+                    /// A leader
+                    /// is elected.
+                    ///
+                    /// More.
+                    func testElection() {}
+                    // func testCommentedOut() {}
+                    func testHelper(_ size: Int) {}
+                }
+                """,
+                "Tests/Lab3KV/3A/A.swift": "class Plain: LabTestCase {\n    func testSpeed() {}\n}",
+                "Tests/Lab3KV/3B/B.swift": "class Snapshots: LabTestCase {\n    func testSpeed() {}\n}",
+                "Tests/Hidden/Exam/E.swift": "class Lab2AExam: LabTestCase {\r\n\tfunc testSecret() {}\r\n}",
+            ]))
+    }
+
+    private func read(_ text: String, as encoding: String.Encoding = .utf8) throws -> Course {
+        try CourseReader.read(XCTUnwrap(text.data(using: encoding)), named: "course.ini", against: catalogue())
+    }
+
+    private let text = """
+        name = Systèmes #2
+        labs = Lab3A Lab2   # Raft last
+        profile = mit
+        safety-cap = 60 %
+        seeds = 3
+
+        [points]
+        Lab2A = 30
+        testSpeed = 7
+        testSecret = off
+        """
+
+    func testTheCatalogueFindsTestsWithTheirParts() throws {
+        let tests = try catalogue().tests()
+        XCTAssertEqual(
+            tests.map(\.key), ["Lab2A/testElection", "Lab3A/testSpeed", "Lab3B/testSpeed", "Lab2A/testSecret"])
+        XCTAssertEqual(tests[0].summary, "A leader is elected.")
+        XCTAssertEqual(tests.map(\.isHidden), [false, false, false, true])
+    }
+
+    func testEverySettingIsRead() throws {
+        let course = try read(text)
+        XCTAssertEqual(course.name, "Systèmes #2")
+        XCTAssertEqual(course.parts(of: try catalogue().parts), ["Lab3A", "Lab2A"])
+        XCTAssertEqual([course.safetyCap, course.seeds, course.partPoints["Lab2A"]], [60, 3, 30])
+        XCTAssertEqual(course.profile, .mit)
+        let points = [
+            "Lab3ATests.Plain/testSpeed", "Lab3BTests.Snapshots/testSpeed", "Lab2ATests.Election/testElection",
+            "Exam.Lab2AExam/testSecret", "Exam.General/testOther",
+        ].map { course.points(of: TestName($0), usually: 5) }
+        XCTAssertEqual(points, [7, nil, 5, nil, 5])
+    }
+
+    func testEditorsDoNotChangeTheMeaning() throws {
+        let windows = text.replacing("\n", with: "\r\n\r\n")
+        for encoding in [String.Encoding.utf8, .utf16, .utf16LittleEndian, .windowsCP1252] {
+            XCTAssertEqual(try read(windows, as: encoding), try read(text), "\(encoding)")
+        }
+        XCTAssertEqual(try read("\u{feff}" + text), try read(text))
+    }
+
+    func testAMistakeNamesItsLineAndTheRemedy() throws {
+        let mistakes = [
+            "\nprofil = mit": "course.ini:2: 'profil' is not a setting. The nearest valid name is 'profile'.",
+            "profile = strikt": "'strict'", "labs = Lab2, lab3": "The nearest valid name is 'Lab3'",
+            "labs = Lab3, Lab3B": "'Lab3B' repeats 'Lab3'", "labs = ,": "names no lab", "seeds = 0": "from 1 to 10000",
+            "seeds = 99999999999999999999": "from 1 to 10000", "safety-cap = 101": "from 0 to 100",
+            "seeds: 3": "Write NAME = VALUE", "seeds =": "has no value",
+            "seeds = 1\nseeds = 2": "already set on line 1",
+            "format = 2": "reads format 1", "[point]": "'[points]'", "Lab2A = 3": "below a line [points]",
+            "[points]\nseeds = 3": "above [points]", "[points]\ntestElektion = 3": ":2: 'testElektion' is not a test",
+            "[points]\ntestCommentedOut = 3": "is not a test", "[points]\nLab3 = 50": "Write Lab3A or Lab3B",
+            "[points]\ntestSpeed = 1": "Write Lab3A/testSpeed or Lab3B/testSpeed",
+            "[points]\ntestElection = 2.5": "whole number", "[points]\nLab2A = off": "remove it from",
+            "[points]\ntestElection = 1\nLab2A/testElection = off": "already set on line 2",
+            "labs = Lab2\n[points]\nLab3A/testSpeed = 1": "Lab3A is not in this course",
+        ]
+        for (text, message) in mistakes {
+            XCTAssertThrowsError(try read(text), text) { XCTAssert("\($0)".contains(message), "\(text): \($0)") }
+        }
+    }
+
+    func testAKitWithoutACourseFileChangesNothing() throws {
+        let kit = try folder(with: ["other.ini": "seeds = 2"])
+        XCTAssertEqual(try Course(ofKit: kit, override: nil), Course())
+        XCTAssertEqual(try Course(ofKit: kit, override: "\(kit)/other.ini").seeds, 2)
+        XCTAssertThrowsError(try Course(ofKit: kit, override: "\(kit)/missing.ini"))
+        XCTAssertEqual(try Course(ofKit: folder(with: ["course.ini": "seeds = 2"]), override: "none"), Course())
+    }
+
+    func testStudentsLearnNothingOfHiddenTestsOrLaterParts() throws {
+        let course = try read(text)
+        XCTAssertEqual(try read(course.text(for: .instructor)), course)
+        let released = course.released(parts: ["Lab2A"], tests: try catalogue().tests()).text(for: .student)
+        XCTAssertEqual(try read(released).partPoints, ["Lab2A": 30])
+        XCTAssertFalse(released.contains("testSecret") || released.contains("Lab3"), released)
+    }
+
+    func testPartsAreScaledBeforeTheCap() {
+        func totals(isUnsafe: Bool) -> Totals {
+            let items = [("Lab2A", 69, 69), ("Lab2A", 0, 2), ("Lab2B", 10, 10)].map { part, earned, worth in
+                Totals.Item(
+                    part: part, earned: earned, worth: worth, isPassed: earned > 0, isUnsafe: isUnsafe, isMITs: false)
+            }
+            return Totals(items, profile: .standard, safetyCap: 50, scales: ["Lab2A": 30])
+        }
+        XCTAssertEqual(totals(isUnsafe: false).parts.map(\.earned), [29, 10])
+        XCTAssertEqual(totals(isUnsafe: false).total.line, "all: 39 of 40 points, 2 of 3 tests")
+        XCTAssertEqual(totals(isUnsafe: true).total.earned, 20)
+    }
+}

@@ -1,0 +1,87 @@
+import Foundation
+import GradePolicy
+import XCTest
+
+@testable import InstructorCommands
+
+/// Tests/Project/course.sh builds and merges real releases.
+final class ReleaseTests: XCTestCase {
+    private func scope(_ labs: [String]?, through last: String?) throws -> ReleaseScope {
+        var course = Course()
+        course.labs = labs
+        return try ReleaseScope(
+            course: course, through: last, catalogue: TestCatalogue(kit: repository),
+            labs: CourseLab.all(in: repository))
+    }
+
+    private func list(extraFiles: [String] = []) throws -> AllowList {
+        AllowList(
+            scope: try scope(["Lab2", "Lab3"], through: "Lab3A"), manifest: #"kitTarget("Harness")"#,
+            folders: ["Sources/Kit/Harness", "Sources/Kit/Submissions"], extraFiles: extraFiles)
+    }
+
+    func testAReleaseFollowsTheOrderOfTheCourse() throws {
+        let first = try scope(["Lab5", "Lab8A", "Lab3"], through: "Lab5")
+        XCTAssertEqual(first.parts, ["Lab5A", "Lab5B"])
+        XCTAssertEqual(first.contracts, ["Lab2Raft", "Lab3KVRaft"])
+        let second = try scope(["Lab5", "Lab8A", "Lab3"], through: "Lab8")
+        XCTAssertEqual(second.labs.map(\.name).suffix(3), ["Lab2Raft", "Lab7Membership", "Lab8Curp"])
+        XCTAssertEqual(second.laterParts, ["Lab3A", "Lab3B"])
+        XCTAssertThrowsError(try scope(["Lab2"], through: "Lab3"))
+    }
+
+    /// A release that lacks a contract would not build. Types are compared by name, in the labs' own folders.
+    func testEachLabNamesTheContractsThatItUses() throws {
+        let labs = try CourseLab.all(in: repository)
+        func code(_ lab: String, _ folders: [String]) -> [Substring] {
+            folders.flatMap { Kit.swiftSources(in: "\(repository)/Sources/\(lab)/\($0)") }
+                .flatMap { $0.split(separator: "\n") }.filter { !$0.drop { $0 == " " }.hasPrefix("//") }
+        }
+        let protocols = labs.map { lab in
+            let lines = code(lab.name, ["Contract"]).filter { $0.hasPrefix("public protocol ") }
+            return (lab.name, lines.map { $0.dropFirst(16).prefix(while: \.isLetter) })
+        }
+        for part in TestCatalogue(kit: repository).parts {
+            let scope = try scope([part], through: nil)
+            let shipped = scope.labs.map(\.name) + scope.contracts
+            let words = Set(shipped.flatMap { code($0, ["Contract"]) }.flatMap { $0.split { !$0.isLetter } })
+            for (lab, names) in protocols where !shipped.contains(lab) {
+                XCTAssertEqual(
+                    names.filter(words.contains), [], "\(part) needs \(lab) in the contracts of its lab.json")
+            }
+        }
+    }
+
+    func testOnlyListedFilesShip() throws {
+        let list = try list()
+        let shipped = [
+            "Labs/Lab3KVRaft/Clerk.swift", "Sources/Kit/Harness/Grading/Report.swift", "Tests/Lab3KVRaft/3A/A.swift",
+            "Sources/Lab2Raft/Grading/Cluster/A.swift", "Sources/Docs/debugging.md", "Tests/Hidden/NewFolders.swift",
+        ]
+        let leftOut = [
+            "Submissions/alice/Lab2Raft/Raft.swift", "Grades/scores.csv", "exam.seeds", "Tests/Hidden/Exam/A.swift",
+            "Tests/Hidden/Loose.swift", "Tests/Exam/A.swift", "Tests/Lab2Raft/Exam/A.swift", "Tests/Lab2Raft/2A/seeds",
+            "Tests/Lab2Raft/2A/Exam/A.swift", "Labs/Lab2Raft/marks.csv", "Labs/Lab2Raft/alice/Raft.swift",
+            "Labs/alice/Raft.swift", "Sources/Kit/Submissions/Raft.swift", "Sources/Kit/Harness/notes.md",
+            "Sources/Docs/teaching.md", "Sources/Docs/answers.md", "Sources/Lab2Raft/Reference/Raft.swift",
+            "Sources/Lab2Raft/Answers/Raft.swift", "Tests/Lab3KVRaft/3B/A.swift", "Labs/Lab4ShardKV/Clerk.swift",
+            "Sources/Lab4ShardKV/HANDOUT.md", ".github/workflows/grade.yml", "course.ini",
+        ]
+        XCTAssertEqual((shipped + leftOut).filter(list.allows), shipped)
+    }
+
+    func testACourseCanAddItsOwnFilesButNoSecrets() throws {
+        let files = ["Slides/1.pdf", "Slides2/exam.pdf", "Tests/Hidden/Exam/A.swift"]
+        XCTAssertEqual(files.filter(try list(extraFiles: ["Slides/"]).allows), ["Slides/1.pdf"])
+        XCTAssertNoThrow(try list(extraFiles: ["Slides"]).checkExtraFiles(among: files))
+        for extra in ["Tests", "Slide"] {
+            XCTAssertThrowsError(try list(extraFiles: [extra]).checkExtraFiles(among: files), extra)
+        }
+    }
+
+    func testLinksToFilesThatAreLeftOutBecomeText() throws {
+        let root = try folder(with: ["a.md": "[Lab 4](gone.md#steps), [here](a.md), [typo](nowhere.md)\n"])
+        let text = try MarkdownPage("\(root)/a.md", name: "a.md").text { $0.hasSuffix("/gone.md") }
+        XCTAssertEqual(text, "Lab 4, [here](a.md), [typo](nowhere.md)\n")
+    }
+}

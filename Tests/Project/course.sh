@@ -1,0 +1,117 @@
+#!/usr/bin/env bash
+# course.sh LABS: a course from labs init, through two releases and a student's merge, to a gradebook. LABS is the
+# program to run. Sources/Docs/teaching.md shows the same steps, and $work/transcript keeps their output.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+labs=$(realpath "$1")
+top=$PWD
+work=$top/.build/course
+export GIT_{AUTHOR,COMMITTER}_NAME=test GIT_{AUTHOR,COMMITTER}_EMAIL=test@localhost
+unset LAB_COURSE
+
+# Builds are kept, so that a second run is quick.
+for folder in course students alice; do
+    mkdir -p "$work/$folder"
+    find "$work/$folder" -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
+done
+rm -rf "$work/transcript" "$work/Submissions" "$work/Grades" "$work/leaky"
+git archive "$(snapshot)" | tar --extract --directory "$work/course"
+cd "$work/course"
+rm -f course.ini
+git init --quiet
+commit() { git add --all && git commit --quiet --message "$1"; }
+# shown STATUS TEXT COMMAND...: as expect, for the steps on the instructor's page.
+shown() { expect "$@" && { echo "\$ ${*:3}" && cat "$work/output"; } >>"$work/transcript"; }
+
+# --- The course, with private files where an instructor might put them
+
+shown 0 "The course has Lab1A, Lab2A, Lab3A, Lab3B." "$labs" init Lab1 Lab2A Lab3 --name "Distributed Systems"
+sed -i 's/^seeds = 10/seeds = 2 /' course.ini
+printf '%s\r\n' 'Lab2A = 30' 'testReElection = 12' 'testManyElection = off' >>course.ini
+shown 2 "The nearest valid name is 'testManyElections'" "$labs" init
+sed -i 's/testManyElection /testManyElections /' course.ini
+mkdir -p Tests/Hidden/Exam Submissions/bob Grades
+cp Tests/Project/HiddenExample/*.swift Tests/Hidden/Exam
+echo 'testLeaderSurvivesOthersComingAndGoing = 5' >>course.ini
+cp -R Labs/Lab2Raft Submissions/bob
+echo private | tee exam.seeds Grades/scores.csv Sources/Docs/answers.md >/dev/null
+git add --force Tests/Hidden/Exam
+commit "Set up the course"
+
+# A piece of the reference and a dead link stop a release.
+tail -n 20 Sources/Lab2Raft/Reference/RaftCore.swift >>Sources/Lab2Raft/Grading/Exports.swift
+echo 'See [there](nowhere.md).' >>HANDOUT.md
+expect 1 "repeats Sources/Lab2Raft/Reference/RaftCore.swift" "$labs" release --to ../leaky
+holds "a dead link is reported" grep -q "links to nowhere.md" "$work/output"
+holds "it is not committed" test ! -e ../leaky/.git
+git checkout --quiet .
+expect 2 "holds files that would be lost" "$labs" release --to Sources
+
+# --- The first week
+
+shown 0 "is ready" "$labs" release --through Lab1 --to ../students
+holds "what is left out is listed" grep -q 'exam.seeds' "$work/output"
+holds "no private file ships" test -z "$(git -C ../students ls-files | grep -E 'Exam|seeds$|^Submissions|^Grades|answers|teaching|Lab[23]')"
+cd "$work/alice"
+git init --quiet --initial-branch=main
+git remote add -t main origin ../students
+git pull --quiet origin main
+git branch --quiet --set-upstream-to origin/main
+"$top/Tests/Project/tutorial.sh" "$PWD"
+while read -r command; do
+    status=0
+    [[ $command != "swift test"* ]] || status=1
+    expect "$status" "" bash -c "$command"
+done < <(sed -n '/^```sh/,/^```$/{/^```/!p}' README.md)
+expect 0 "make grade" make help
+holds "make lists nothing for maintainers" lacks "make zoo"
+sed -i '1s|.*|// Alice was here.|' Labs/Lab1Warmup/*.swift
+commit "Do Lab 1"
+
+# --- The second week. The instructor has changed the same lines as the student.
+
+cd "$work/course"
+sed -i '1i // Corrected.' Labs/Lab1Warmup/*.swift
+shown 0 "Labs/Lab1Warmup/ stays as it was released" "$labs" release --through Lab2 --to ../students
+expect 2 "already holds Lab2A" "$labs" release --through Lab1 --to ../students
+cd "$work/alice"
+shown 0 "Merge made" git pull --no-rebase --no-edit --no-stat
+page=Sources/Lab2Raft/HANDOUT.md
+holds "the page follows the course" grep -q '^| .testReElection. | 12 |' "$page"
+holds "it omits a test that is off" test -z "$(grep '^| .testManyElections' "$page")"
+holds "the course file names no hidden test" test -z "$(grep testLeaderSurvives course.ini)"
+expect 1 "Lab2A: 0 of 30 points" swift test --filter Lab2A
+holds "Lab 3 is not built" test ! -e .build/debug/Lab3KVRaft.build
+expect 1 "Lab2A: 0 of 30 points" swift test --skip-build --filter Lab2A
+tests=$(grep -c "^Test Case .* started" "$work/output")
+holds "a first run is short" test "$(wc -l <"$work/output")" -le $((60 + 3 * tests))
+cp "$top"/Sources/Lab2Raft/Reference/*.swift Labs/Lab2Raft
+shown 0 "Lab2A: 30 of 30 points" swift test --filter Lab2A
+holds "the course's seeds are used" grep -q "with 2 seeds" "$work/output"
+shown 0 "submission.zip" swift run labs pack Lab2
+
+# --- Grading. Bob hands in the skeleton with a course file of his own, and Carol hands in nothing.
+
+mkdir -p "$work/Submissions" "$work/bob/Labs"
+mv submission.zip "$work/Submissions/adamsalice_101_9001_submission.zip"
+cp -R "$top/Labs/Lab2Raft" "$work/bob/Labs"
+printf '[points]\nLab2A = 1000\n' >"$work/bob/course.ini"
+tar --create --gzip --file "$work/Submissions/brownbob_LATE_102_9002_lab2.tar.gz" --directory "$work" bob
+cat >"$work/canvas.csv" <<'CSV'
+Student,ID,SIS User ID,SIS Login ID,Section,Lab2A (77)
+    Points Possible,,,,,30
+"Adams, Alice",101,s1,alice,A,
+"Brown, Bob",102,s2,bob,A,
+"Clark, Carol",103,s3,carol,A,
+CSV
+cd "$work/course"
+grade=("$labs" grade Lab2A --class ../Submissions --roster ../canvas.csv)
+shown 0 "Clark, Carol" "${grade[@]}" --dry-run
+expect 2 "Lab4 is not in this course" "$labs" grade Lab4 --solution ../alice
+shown 0 "2 graded" "${grade[@]}" --to ../Grades
+shown 0 '"Adams, Alice",101,s1,alice,A,30' cat ../Grades/gradebook.csv
+holds "Bob has earned nothing" grep -q '^"Brown, Bob",102,s2,bob,A,0' "$work/output"
+holds "Bob's course file is ignored" grep -q ': 0 of 30 points, with 2 seeds' ../Grades/reports/brownbob*
+holds "the hidden test counts as the course says" grep -q 'testLeaderSurvivesOthersComingAndGoing (5)' ../Grades/reports/brownbob*
+holds "the test that is off does not run" test -z "$(grep -l testManyElections ../Grades/records/*)"

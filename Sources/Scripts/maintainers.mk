@@ -61,7 +61,7 @@ check:
 
 .PHONY: test
 test:
-	@Tests/Project/run.sh test
+	@Tests/Project/run.sh test $(ALSO)
 
 .PHONY: test-builds
 test-builds:

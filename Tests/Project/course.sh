@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# course.sh LABS: a course from labs init, through two releases and a student's merge, to a gradebook. LABS is the
-# program to run. Sources/Docs/teaching.md shows the same steps, and $work/transcript keeps their output.
+# course.sh: a course from labs init, through two releases and a student's merge, to a gradebook.
+# Sources/Docs/teaching.md shows the same steps, and $work/transcript keeps their output.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
-labs=$(realpath "$1")
+labs=$PWD/.build/reference/debug/labs
 top=$PWD
 work=$top/.build/course
 export GIT_{AUTHOR,COMMITTER}_NAME=test GIT_{AUTHOR,COMMITTER}_EMAIL=test@localhost

@@ -87,6 +87,10 @@ enum TestBundle {
     /// The whole name of a test, `Target.Class/method`, of which a part may be given.
     /// - Throws: `CommandError` if there is none, or several.
     static func find(_ name: String, in bundle: String) throws -> String {
+        // A whole name may be that of a test outside the labs.
+        if name.contains("/"), (try? Grader(bundle: bundle, lab: name).listedTests())?.contains(name) == true {
+            return name
+        }
         let tests = try Grader(bundle: bundle).listedTests()
         if tests.contains(name) { return name }
         let exact = tests.filter { $0.hasSuffix("/" + name) }

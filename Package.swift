@@ -1,6 +1,6 @@
 // swift-tools-version: 6.2
 //
-// Quorum: the MIT 6.824 labs in Swift. Sources/Docs/layout.md describes the modules.
+// Quorum: the MIT 6.824 labs in Swift. Sources/Docs/maintaining.md describes the modules.
 //
 // No lab is named here. A folder of Sources that holds a lab.json is a lab, and that file names the labs it uses.
 //

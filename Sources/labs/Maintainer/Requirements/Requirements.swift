@@ -22,7 +22,8 @@ func requirements(_ arguments: inout Arguments) throws {
     let rubrics = survey.compactMap(\.rubric).sorted { $0.lab < $1.lab }
     if let test = survey.first(where: { line in rubrics.contains { $0.lab == line.lab && $0.buildsOn.isEmpty } })?.test
     {
-        throw CommandError("\(test) has only the kit's requirements: give its cluster a rubric (Sources/README.md).")
+        throw CommandError(
+            "\(test) has only the kit's requirements: give its cluster a rubric (Sources/Docs/maintaining.md).")
     }
     let audit = try auditFile.map(bounds(in:)) ?? bounds(of: grader)
     if let published { try PublishedProfile(published, survey).write() }

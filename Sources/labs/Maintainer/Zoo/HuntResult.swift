@@ -47,7 +47,7 @@ struct HuntResult: Codable {
     init(_ variant: Variant, outcome: Grader.Outcome = .init(), seconds: Double = 0, problem: String? = nil) {
         bug = variant.name
         description = variant.description
-        expectedTest = if case .caught(let test) = variant.promise { test } else { nil }
+        expectedTest = variant.expectedTest
         self.seconds = seconds
         let runs = Dictionary(grouping: outcome.results, by: \.test)
         tests = runs.count

@@ -1,36 +1,47 @@
 import Foundation
 
-/// Builds one patched copy of the reference after the other.
-struct VariantBuilder {
-    static let home = Kit.path(".build/zoo")
-    /// The patched reference, relative to the kit.
+/// Builds the graders with one solution after another, in one place, so that only what differs is compiled.
+final class VariantBuilder {
+    static let home: String = Kit.path(".build/zoo")
+    /// Relative to the kit.
     private static let solution: String = ".build/zoo/solution"
+
+    /// A copy of the test program, which is removed when nothing needs it any more.
+    final class Program {
+        let path: String
+
+        fileprivate init(copying original: String, to path: String) throws {
+            self.path = path
+            try? FileManager.default.removeItem(atPath: path)
+            try FileManager.default.copyItem(atPath: original, toPath: path)
+        }
+
+        deinit { try? FileManager.default.removeItem(atPath: path) }
+    }
+
+    enum Outcome {
+        case built(Program)
+        case failed(SwiftBuild.Outcome)
+    }
+
     /// `debug`, or `release` for many seeds.
-    let configuration: String
-    /// Which of two places the latest bundle is in: one runs while the next is made.
-    private var place = 0
+    private let configuration: String
+    private var count: Int = 0
 
     init(configuration: String) {
         self.configuration = configuration
     }
 
-    /// - Returns: the bundle of the graders on the patched reference. It stays until the next but one is built.
-    /// - Throws: `CommandError` that says why there is none.
-    mutating func build(_ variant: Variant, from tree: SourceTree) throws -> String {
+    /// - Parameter name: what the solution is, for the progress line.
+    func build(_ tree: SourceTree, named name: String, for lab: String) throws -> Outcome {
         try tree.write(to: Kit.path(Self.solution))
-        // Only the lab concerned is built: another Raft need not offer what the reference of a later lab asks of it.
+        // Only this lab is built: another Raft need not offer what the reference of a later lab asks of it.
         let build = SwiftBuild(
-            subject: "\(variant.lab) with \(variant.name)", package: Kit.root, scratch: absolute(Self.home + "/build"),
-            isRelease: configuration == "release",
-            environment: ["LAB_SOLUTION": Self.solution, "LAB_ONLY": variant.lab])
+            subject: "\(lab) with \(name)", package: Kit.root, scratch: absolute(Self.home + "/build"),
+            isRelease: configuration == "release", environment: ["LAB_SOLUTION": Self.solution, "LAB_ONLY": lab])
         let outcome = try build.run()
-        guard outcome.isBuilt else {
-            throw CommandError("it does not compile: \(outcome.errors.first ?? "see swift build")")
-        }
-        place = 1 - place
-        let bundle = "\(Self.home)/graders-\(place).xctest"
-        try? FileManager.default.removeItem(atPath: bundle)
-        try FileManager.default.copyItem(atPath: build.graders, toPath: bundle)
-        return bundle
+        guard outcome.isBuilt else { return .failed(outcome) }
+        count += 1
+        return .built(try Program(copying: build.graders, to: "\(Self.home)/graders-\(count).xctest"))
     }
 }

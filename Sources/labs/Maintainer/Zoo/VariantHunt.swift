@@ -1,89 +1,99 @@
 import Foundation
 
-/// Lets the graders hunt one variant, while the next is built.
+/// Has the graders hunt variants, on all cores, while the next program is built.
 struct VariantHunt {
-    private var builder: VariantBuilder
     private var records: HuntRecords
+    private let configuration: String
     private let isAfresh: Bool
     private let isQuick: Bool
     private let isShrinking: Bool
-    private var hunt: Hunt?
-
-    /// A variant whose graders run.
-    private struct Hunt {
-        let variant: Variant
-        let grader: Grader
-        let runs: [Grader.Run]
-        let start: Date
-    }
+    /// By the variant's number, which counts from 1.
+    private var running: [Int: RunningHunt] = [:]
+    private var ended: [Int: (result: HuntResult, isKept: Bool)] = [:]
+    private var reported: Int = 0
 
     /// - Parameters:
-    ///   - isAfresh: whether to hunt what an earlier hunt knows the end of.
-    ///   - isQuick: whether the test that a bug names goes first, and the others only after what it misses.
+    ///   - isAfresh: whether to ignore the results of earlier hunts.
+    ///   - isQuick: whether the test that a bug names runs first, and the others only if it finds nothing.
     ///   - isShrinking: whether the run that killed a bug is made as small as possible.
     init(configuration: String, isAfresh: Bool, isQuick: Bool, isShrinking: Bool) {
-        builder = VariantBuilder(configuration: configuration)
         records = HuntRecords(configuration: configuration, isQuick: isQuick, isShrinking: isShrinking)
+        (self.configuration, self.isAfresh, self.isQuick) = (configuration, isAfresh, isQuick)
         self.isShrinking = isShrinking
-        self.isAfresh = isAfresh
-        self.isQuick = isQuick
     }
 
-    /// - Parameter report: gets what came of each variant, in order, and whether it is from an earlier hunt.
+    /// - Parameter report: gets the result of each variant, in order, and whether it is from an earlier hunt.
     /// - Throws: `Interruption.Notice` if the hunt was given up.
     mutating func hunt(_ variants: [Variant], report: (HuntResult, Bool) -> Void) throws {
-        defer { hunt?.runs.forEach { $0.giveUp() } }
-        let sources = try VariantSources()
-        for (number, variant) in variants.enumerated() {
+        defer {
+            for hunt in running.values { hunt.giveUp() }
+            running = [:]
+        }
+        let jobs = try jobs(for: variants)
+        // The processes that shrink a run would not know which bug to select.
+        var planter = try Planter(weaving: isShrinking ? [] : jobs, configuration: configuration)
+        for job in jobs {
+            try collect(report)
             do {
-                let tree = try sources.tree(of: variant)
-                if !isAfresh, let known = try records.record(of: variant) {
-                    try finish(report)
-                    report(known, true)
-                    continue
-                }
-                progress("\(number + 1) of \(variants.count): \(variant.name)")
-                let bundle = try builder.build(variant, from: tree)
-                try finish(report)
-                let grader = Grader(bundle: bundle, lab: variant.lab)
-                let runs =
-                    if isQuick, case .caught(let test) = variant.promise {
-                        [try grader.start([test], environment: Self.environment)]
-                    } else {
-                        try grader.startAll(environment: Self.environment)
-                    }
-                hunt = Hunt(variant: variant, grader: grader, runs: runs, start: Date())
+                let planted = try planter.plant(job)
+                try wait(report) { $0.hasFreeCore }
+                note("hunting \(job.number) of \(variants.count): \(job.variant.name)")
+                running[job.number] = try RunningHunt(job.variant, in: planted, isQuick: isQuick)
             } catch let error as CommandError {
-                try finish(report)
-                report(HuntResult(variant, problem: error.message), false)
+                ended[job.number] = (HuntResult(job.variant, problem: error.message), false)
             }
         }
-        try finish(report)
+        try wait(report) { $0.running.isEmpty }
     }
 
-    /// Each process of a bug that blocks its thread waits so long, test after test.
-    private static let patience = ProcessInfo.processInfo.environment["LAB_WATCHDOG"] ?? "3"
-    private static let environment = ["LAB_FAILURES": "1", "LAB_WATCHDOG": patience]
-
-    /// Waits for the graders that run, if any.
-    private mutating func finish(_ report: (HuntResult, Bool) -> Void) throws {
-        guard let ended = hunt else { return }
-        var outcome = try ended.grader.finish(ended.runs, environment: Self.environment)
-        if isQuick, case .caught = ended.variant.promise, outcome.results.allSatisfy({ $0.finding == nil }) {
-            let others = try ended.grader.startAll(environment: Self.environment)
-            hunt = Hunt(variant: ended.variant, grader: ended.grader, runs: others, start: ended.start)
-            outcome = try ended.grader.finish(others, environment: Self.environment)
+    /// The variants that must be run. The others end at once: they do not apply, or their result is known.
+    private mutating func jobs(for variants: [Variant]) throws -> [Planter.Job] {
+        let sources = try VariantSources()
+        return try zip(1..., variants).compactMap { number, variant in
+            try Interruption.check()
+            do {
+                let tree = try sources.tree(of: variant)
+                guard !isAfresh, let known = try records.record(of: variant) else {
+                    return Planter.Job(number: number, variant: variant, tree: tree)
+                }
+                ended[number] = (known, true)
+            } catch let error as CommandError {
+                ended[number] = (HuntResult(variant, problem: error.message), false)
+            }
+            return nil
         }
-        hunt = nil
-        var hunted = HuntResult(ended.variant, outcome: outcome, seconds: Date().timeIntervalSince(ended.start))
-        if isShrinking, let killer = hunted.killers.first(where: { !$0.isWarning }) {
-            hunted.shrunk = ShrunkRun(of: killer, in: ended.grader.bundle)
-        }
-        try records.keep(hunted, of: ended.variant)
-        report(hunted, false)
     }
 
-    private func progress(_ text: String) {
-        FileHandle.standardError.write(Data("hunting \(text)\n".utf8))
+    /// A hunt with all tests has several processes, so it takes the whole machine.
+    private var hasFreeCore: Bool {
+        running.values.allSatisfy(\.isQuick) && running.count < ProcessInfo.processInfo.activeProcessorCount
+    }
+
+    private mutating func wait(_ report: (HuntResult, Bool) -> Void, until isDone: (Self) -> Bool) throws {
+        try collect(report)
+        while !isDone(self) {
+            usleep(5_000)
+            try collect(report)
+        }
+    }
+
+    /// Keeps the results of the hunts that are over, and reports those whose turn has come.
+    private mutating func collect(_ report: (HuntResult, Bool) -> Void) throws {
+        try Interruption.check()
+        for (number, hunt) in running {
+            let result: HuntResult?
+            do {
+                result = try hunt.result(isShrinking: isShrinking)
+            } catch let error as CommandError {
+                result = HuntResult(hunt.variant, problem: error.message)
+            }
+            guard let result else { continue }
+            try records.keep(result, of: hunt.variant)
+            (running[number], ended[number]) = (nil, (result, false))
+        }
+        while let (result, isKept) = ended.removeValue(forKey: reported + 1) {
+            reported += 1
+            report(result, isKept)
+        }
     }
 }

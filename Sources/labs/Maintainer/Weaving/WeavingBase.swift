@@ -1,0 +1,38 @@
+/// The solution into which bugs are woven.
+struct WeavingBase {
+    /// The files by path, such as `Lab2Raft/Raft.swift`.
+    let texts: [String: String]
+    /// The files that are understood.
+    let outlines: [String: SwiftOutline]
+    /// The identifiers of each file.
+    let words: [String: Set<String>]
+    /// The names that code outside the solution can call without the solution mentioning it: protocol requirements.
+    let requirements: Set<String>
+    /// The types whose stored properties may be encoded, hashed or printed, because of a protocol that they adopt.
+    let observableTypes: Set<String>
+
+    private static let standardRequirements: Set<String> = [
+        "encode", "hash", "hashValue", "description", "debugDescription", "customMirror", "rawValue", "allCases",
+        "unownedExecutor", "callAsFunction", "makeIterator", "makeAsyncIterator",
+    ]
+
+    /// Takes each file as most solutions have it. Bugs change few files each, so this recovers what they are based on.
+    /// Any other base would be correct too, but fewer bugs could be woven into it.
+    /// - Parameter interfaces: the sources of the modules whose protocols the solutions adopt.
+    init(commonTo solutions: [[String: String]], interfaces: [String]) {
+        texts = Dictionary(grouping: solutions.joined(), by: \.key).compactMapValues { versions in
+            guard 2 * versions.count > solutions.count else { return nil }
+            let counts = Dictionary(versions.map { ($0.value, 1) }, uniquingKeysWith: +)
+            return counts.max { ($0.value, $0.key) < ($1.value, $1.key) }?.key
+        }
+        let tokens = texts.mapValues(SwiftToken.all)
+        outlines = tokens.compactMapValues(SwiftOutline.init)
+        words = tokens.mapValues { Set(($0 ?? []).filter(\.isWord).map(\.text)) }
+        let protocols = interfaces.flatMap { SwiftOutline(SwiftToken.all(in: $0))?.flattened ?? [] }
+            .filter { $0.keyword == "protocol" }
+        requirements = Self.standardRequirements.union(protocols.flatMap(\.members).compactMap(\.name))
+        let adopters = outlines.values.flatMap(\.flattened).filter { $0.isType || $0.keyword == "extension" }
+            .filter { !Set($0.conformances).isSubset(of: ["Sendable", "Equatable"]) }
+        observableTypes = Set(adopters.compactMap(\.typeName))
+    }
+}

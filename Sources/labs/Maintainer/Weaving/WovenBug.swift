@@ -1,0 +1,161 @@
+/// A bug, written as additions to its base that have no effect unless the bug is selected.
+///
+/// Whatever the bug adds, removes or declares differently gets a name of its own, such as `heartbeat_bug17`, wherever
+/// the bug's source mentions it. That does not change what the source means. It then differs from the base only in
+/// declarations that no other code mentions, and in the bodies of functions, which become cases of a switch.
+struct WovenBug {
+    /// Why a bug must be built alone.
+    struct Obstacle: Error, Equatable {
+        let reason: String
+    }
+
+    enum Change {
+        /// Other statements for a function, a computed property or an initialiser of the base.
+        case body(of: SwiftDeclaration, statements: String)
+        /// A declaration that goes before the token at a position.
+        case addition(before: Int, source: String)
+    }
+
+    /// The value of the variable that selects it; positive.
+    let number: Int
+    /// By path.
+    private(set) var changes: [String: [Change]] = [:]
+
+    private let base: WeavingBase
+    /// The files that the bug changes, before any renaming.
+    private var edited: [String: SwiftOutline] = [:]
+    private var renamed: Set<Name> = []
+
+    private struct Name: Hashable {
+        let word: String
+        /// The only file in which it is visible; nil if it is not private.
+        let file: String?
+    }
+
+    /// What an initial value can use to start work or to draw a number, given that it has no access to the node.
+    private static let effects: Set<String> = ["{", "Task", "random", "shuffled", "UUID", "Date", "now"]
+
+    private var suffix: String { "_bug\(number)" }
+
+    /// - Parameter texts: the whole solution with the bug.
+    init(number: Int, texts: [String: String], base: WeavingBase) throws(Obstacle) {
+        (self.number, self.base) = (number, base)
+        guard Set(texts.keys) == Set(base.texts.keys) else { throw Obstacle(reason: "it adds or removes a file") }
+        for (path, text) in texts where text != base.texts[path] {
+            edited[path] = try Self.understood(SwiftOutline(SwiftToken.all(in: text)), path)
+        }
+        // A new name changes the declarations that mention it, and some of those then need new names too.
+        var count: Int
+        repeat {
+            (count, changes) = (renamed.count, [:])
+            let names = renamed
+            for path in texts.keys.sorted() { try compare(path, renaming: names) }
+        } while renamed.count > count
+    }
+
+    private static func understood(_ outline: SwiftOutline?, _ path: String) throws(Obstacle) -> SwiftOutline {
+        guard let outline else { throw Obstacle(reason: "\(path) is not understood") }
+        return outline
+    }
+
+    private mutating func compare(_ path: String, renaming names: Set<Name>) throws(Obstacle) {
+        let words = Set(names.filter { $0.file == nil || $0.file == path }.map(\.word))
+        guard edited[path] != nil || !words.isDisjoint(with: base.words[path] ?? []) else { return }
+        let old = try Self.understood(base.outlines[path], path)
+        // After another value's dot, a new private name means a member of another type. If not, it fails to compile.
+        let local = words.subtracting(names.filter { $0.file == nil }.map(\.word))
+            .subtracting(old.flattened.compactMap(\.name))
+        var tokens = (edited[path] ?? old).tokens
+        for index in tokens.indices where tokens[index].isWord && words.contains(tokens[index].text) {
+            let before = tokens[..<index].suffix(2).map(\.text)
+            let isForeign = before.last == "." && !["self", "Self", "."].contains(before[0])
+            if !isForeign || !local.contains(tokens[index].text) { tokens[index].text += suffix }
+        }
+        let new = try Self.understood(SwiftOutline(tokens), path)
+        changes[path] = try compare(old.declarations, new.declarations, in: nil, path, end: old.tokens.count)
+    }
+
+    /// - Parameter end: the position at which new declarations are added.
+    private mutating func compare(
+        _ old: [SwiftDeclaration], _ new: [SwiftDeclaration], in owner: SwiftDeclaration?, _ path: String, end: Int
+    ) throws(Obstacle) -> [Change] {
+        var (removed, changes): ([SwiftDeclaration], [Change]) = (old, [])
+        for declaration in new {
+            let isOpen = declaration.hasStatements || declaration.isType || declaration.keyword == "extension"
+            let match = removed.firstIndex { isOpen ? $0.head == declaration.head : $0.tokens == declaration.tokens }
+            guard let match, removed[match].hasStatements == declaration.hasStatements else {
+                changes.append(.addition(before: end, source: try add(declaration, to: owner, path)))
+                continue
+            }
+            let original = removed.remove(at: match)
+            if original.tokens == declaration.tokens { continue }
+            if declaration.hasStatements {
+                changes.append(.body(of: original, statements: declaration.statements))
+            } else {
+                changes += try compare(
+                    original.members, declaration.members, in: original, path, end: original.tokens.endIndex - 1)
+            }
+        }
+        // The order of stored properties and of cases shows in encodings and in comparisons.
+        let (before, after) = (Self.layout(of: old, within: new), Self.layout(of: new, within: old))
+        guard before == after else { throw Obstacle(reason: "it reorders stored properties or cases") }
+        for declaration in removed where declaration.keyword != "import" {
+            guard !declaration.isType, declaration.keyword != "typealias" else {
+                throw Obstacle(reason: "it changes or removes the type \(declaration.name ?? "")")
+            }
+            _ = try add(declaration, to: owner, path)
+        }
+        return changes
+    }
+
+    private static func layout(of members: [SwiftDeclaration], within others: [SwiftDeclaration]) -> [[SwiftToken]] {
+        members.filter { member in
+            (member.isStored || member.keyword == "case") && others.contains { $0.tokens == member.tokens }
+        }
+        .map { Array($0.tokens) }
+    }
+
+    /// Makes sure that a declaration can be present without affecting the code that does not mention it.
+    /// - Returns: its source.
+    private mutating func add(
+        _ declaration: SwiftDeclaration, to owner: SwiftDeclaration?, _ path: String
+    ) throws(Obstacle) -> String {
+        var tokens = declaration.tokens
+        if declaration.keyword == "import" { return tokens.source }
+        if declaration.keyword == "extension", declaration.conformances.isEmpty {
+            for member in declaration.members { _ = try add(member, to: declaration, path) }
+            return tokens.source
+        }
+        guard let name = declaration.name else { throw Obstacle(reason: "it changes '\(declaration.head.source)'") }
+        if !name.hasSuffix(suffix) { try rename(name, declaredIn: path) }
+        if declaration.isType {
+            // The trace shows the names of remote calls, and encodings hold those of properties and cases.
+            let fields = declaration.flattened.filter { $0.isStored || $0.keyword == "case" }
+            let words = fields.flatMap { $0.isStored ? [$0.name ?? ""] : $0.tokens.map(\.text) }
+            guard !tokens.contains(where: { $0.text == "RPC" }), !words.contains(where: { $0.hasSuffix(suffix) }) else {
+                throw Obstacle(reason: "the names in its type \(name) matter")
+            }
+        } else if declaration.isStored, let owner {
+            guard owner.keyword == "actor" || !base.observableTypes.contains(owner.typeName ?? "") else {
+                throw Obstacle(reason: "it changes the stored properties of \(owner.typeName ?? "")")
+            }
+            // Every instance computes the initial value, whichever bug is selected.
+            let value = declaration.head.drop { $0.text != "=" }
+            guard declaration.hasInitialValue, !value.contains(where: { Self.effects.contains($0.text) }) else {
+                throw Obstacle(reason: "its property \(name) has no initial value, or one with effects")
+            }
+            // A private property would make the memberwise initialiser private.
+            if owner.keyword == "struct", let index = declaration.privateModifier { tokens.remove(at: index) }
+        }
+        return tokens.source
+    }
+
+    private mutating func rename(_ word: String, declaredIn path: String) throws(Obstacle) {
+        let namesakes = [base.outlines[path], edited[path]].flatMap { $0?.flattened ?? [] }.filter { $0.name == word }
+        let isPrivate = namesakes.allSatisfy { $0.privateModifier != nil }
+        guard word != "CodingKeys", isPrivate || !base.requirements.contains(word) else {
+            throw Obstacle(reason: "a protocol may ask for its \(word)")
+        }
+        renamed.insert(Name(word: word, file: isPrivate ? path : nil))
+    }
+}

@@ -1,0 +1,83 @@
+/// One solution that holds many bugs, of which an environment variable selects one: mutant schemata.
+struct WovenSolution {
+    /// Holds the number of a bug. Without it, the solution behaves as its base does.
+    static let variable: String = "LAB_BUG"
+
+    /// The files by path.
+    private(set) var texts: [String: String]
+
+    private let bugs: [WovenBug]
+
+    /// Begins a line that names the bugs to which the following lines belong.
+    private static let mark: String = "// @bugs"
+    /// A constant of type Int, so that the simulator has no reason to give each server its own static variables.
+    private static let selector: String = """
+        #if canImport(Glibc)
+            import Glibc
+        #else
+            import Darwin
+        #endif
+
+        let selectedBug: Int = getenv("\(variable)").flatMap { Int(String(cString: $0)) } ?? 0
+
+        """
+
+    init(_ bugs: [WovenBug], in base: WeavingBase) {
+        (texts, self.bugs) = (base.texts, bugs)
+        for (path, outline) in base.outlines {
+            let changes = bugs.flatMap { bug in (bug.changes[path] ?? []).map { (bug.number, $0) } }
+            guard !changes.isEmpty else { continue }
+            texts[path] = Self.text(of: outline.tokens, with: changes)
+            texts["\(path.prefix { $0 != "/" })/SelectedBug.swift"] = Self.selector
+        }
+    }
+
+    private static func text(of tokens: [SwiftToken], with changes: [(Int, WovenBug.Change)]) -> String {
+        var additions: [Int: String] = [:]
+        var switches: [Int: (original: SwiftDeclaration, cases: [(bug: Int, statements: String)])] = [:]
+        for (bug, change) in changes {
+            switch change {
+            case .addition(let position, let source):
+                additions[position, default: ""] += marking([bug]) + source + marking([])
+            case .body(let original, let statements):
+                switches[original.tokens.startIndex, default: (original, [])].cases.append((bug, statements))
+            }
+        }
+        var (text, position) = ("", 0)
+        while position < tokens.count {
+            text += additions[position, default: ""] + tokens[position].space
+            guard let (original, cases) = switches[position] else {
+                text += tokens[position].text
+                position += 1
+                continue
+            }
+            text += original.head.source + " {\nswitch selectedBug {"
+            text += cases.map { "\(marking([$0.bug]))case \($0.bug):\n\($0.statements)" }.joined()
+            text += "\(marking(cases.map(\.bug)))default:\n\(original.statements)\n}\n}\(marking([]))"
+            position = original.tokens.endIndex
+        }
+        return text + additions[position, default: ""] + "\n"
+    }
+
+    private static func marking(_ bugs: [Int]) -> String { "\n\(mark)\(bugs.map { " \($0)" }.joined())\n" }
+
+    /// The bugs that may have caused a compiler's errors: those whose code an error is in. If all errors are in the
+    /// base's code, the bugs that change those files, or else all.
+    /// - Parameter output: lines such as `/kit/Lab2Raft/Raft.swift:12:5: error: ...`.
+    func culprits(in output: [String]) -> Set<Int> {
+        let places = output.compactMap { line -> (path: String, line: Int)? in
+            let parts = line.split(separator: ":", maxSplits: 4)
+            guard parts.count == 5, parts[3] == " error", let number = Int(parts[1]) else { return nil }
+            return texts.keys.first { parts[0].hasSuffix("/\($0)") }.map { ($0, number) }
+        }
+        let marked = Dictionary(grouping: places, by: \.path).flatMap { path, places in
+            let lines = texts[path, default: ""].utf8.split(separator: 0x0a, omittingEmptySubsequences: false)
+            return places.flatMap { place in
+                let mark = lines.prefix(place.line).last { $0.starts(with: Self.mark.utf8) }
+                return mark.map { Substring($0).split(separator: " ").compactMap { Int($0) } } ?? []
+            }
+        }
+        let nearby = bugs.filter { bug in places.contains { bug.changes[$0.path]?.isEmpty == false } }
+        return Set(!marked.isEmpty ? marked : (nearby.isEmpty ? bugs : nearby).map(\.number))
+    }
+}

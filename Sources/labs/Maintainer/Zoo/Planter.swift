@@ -1,0 +1,114 @@
+import Foundation
+
+/// Provides a test program for each variant. Bugs that share a lab and a base share one program where they can.
+struct Planter {
+    /// A test program, and the variables that make it run one variant.
+    struct Planted {
+        let program: VariantBuilder.Program
+        var environment: [String: String] = [:]
+    }
+
+    /// A variant that is to be hunted.
+    struct Job {
+        /// Positive, and different for each.
+        let number: Int
+        let variant: Variant
+        let tree: SourceTree
+    }
+
+    private struct Group: Hashable {
+        let lab: String
+        let base: URL?
+        let isPatch: Bool
+    }
+
+    private let builder: VariantBuilder
+    /// The bugs of the groups that have not been woven yet.
+    private var groups: [Group: [Job]] = [:]
+    /// The programs of the woven bugs that have not been asked for yet, by number.
+    private var woven: [Int: VariantBuilder.Program] = [:]
+
+    /// - Parameter jobs: those that may be woven.
+    init(weaving jobs: [Job], configuration: String) throws {
+        builder = VariantBuilder(configuration: configuration)
+        // If weaving lost a change, a bug would survive, but an alternative would pass unnoticed.
+        for job in jobs where job.variant.expectedTest != nil {
+            groups[try Self.group(of: job.variant), default: []].append(job)
+        }
+    }
+
+    private static func group(of variant: Variant) throws -> Group {
+        Group(lab: variant.lab, base: try variant.base()?.file, isPatch: variant.isPatch)
+    }
+
+    /// - Throws: `CommandError` if the variant does not compile.
+    mutating func plant(_ job: Job) throws -> Planted {
+        if let bugs = groups.removeValue(forKey: try Self.group(of: job.variant)), bugs.count > 1 {
+            try weave(bugs, of: job.variant.lab)
+        }
+        if let program = woven.removeValue(forKey: job.number) {
+            return Planted(program: program, environment: [WovenSolution.variable: "\(job.number)"])
+        }
+        switch try builder.build(job.tree, named: job.variant.name, for: job.variant.lab) {
+        case .built(let program): return Planted(program: program)
+        case .failed(let outcome):
+            throw CommandError("it does not compile: \(outcome.errors.first ?? "see swift build")")
+        }
+    }
+
+    /// Builds as many of the bugs as possible into one program. Those that the compiler rejects are left out.
+    private mutating func weave(_ jobs: [Job], of lab: String) throws {
+        let all = try CourseLab.all()
+        let labs = CourseLab.closure(of: all.filter { $0.number == lab }, in: all)
+        let solutions = try jobs.map { job in
+            try Interruption.check()
+            return try job.tree.texts().filter { path, _ in labs.contains { path.hasPrefix("\($0.name)/") } }
+        }
+        let interfaces = [Kit.path("Sources/Kit/LabKit")] + labs.map { "\($0.folder)/Contract" }
+        let base = WeavingBase(commonTo: solutions, interfaces: interfaces.flatMap(Kit.swiftSources))
+        var bugs = zip(jobs, solutions).compactMap { try? WovenBug(number: $0.number, texts: $1, base: base) }
+        while bugs.count > 1 {
+            note("weaving \(bugs.count) of \(jobs.count) bugs of \(lab) into one build")
+            let solution = WovenSolution(bugs, in: base)
+            switch try builder.build(SourceTree(texts: solution.texts), named: "\(bugs.count) bugs", for: lab) {
+            case .built(let program):
+                for bug in bugs { woven[bug.number] = program }
+                return
+            case .failed(let outcome):
+                let culprits = solution.culprits(in: outcome.lines)
+                bugs.removeAll { culprits.contains($0.number) }
+            }
+        }
+    }
+}
+
+extension Variant {
+    /// The test that must catch it; nil for a correct alternative.
+    var expectedTest: String? { if case .caught(let test) = promise { test } else { nil } }
+}
+
+extension SourceTree {
+    private static let copy: String = VariantBuilder.home + "/texts"
+
+    fileprivate init(texts: [String: String]) throws {
+        self.init()
+        try? FileManager.default.removeItem(atPath: Self.copy)
+        for (path, text) in texts {
+            let file = URL(fileURLWithPath: "\(Self.copy)/\(path)")
+            try FileManager.default.createDirectory(
+                at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try Data(text.utf8).write(to: file)
+        }
+        try replaceLabs(with: Self.copy)
+    }
+
+    /// The text of each file, by path.
+    fileprivate func texts() throws -> [String: String] {
+        try write(to: Self.copy)
+        let paths = try FileManager.default.subpathsOfDirectory(atPath: Self.copy).filter { $0.hasSuffix(".swift") }
+        return Dictionary(
+            uniqueKeysWithValues: try paths.map {
+                ($0, try String(contentsOfFile: "\(Self.copy)/\($0)", encoding: .utf8))
+            })
+    }
+}

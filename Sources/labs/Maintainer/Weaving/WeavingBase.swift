@@ -10,6 +10,8 @@ struct WeavingBase {
     let requirements: Set<String>
     /// The types whose stored properties may be encoded, hashed or printed, because of a protocol that they adopt.
     let observableTypes: Set<String>
+    /// `actor` or `protocol`, by name, for the types that are one of these.
+    let kinds: [String: String]
 
     private static let standardRequirements: Set<String> = [
         "encode", "hash", "hashValue", "description", "debugDescription", "customMirror", "rawValue", "allCases",
@@ -31,7 +33,10 @@ struct WeavingBase {
         let protocols = interfaces.flatMap { SwiftOutline(SwiftToken.all(in: $0))?.flattened ?? [] }
             .filter { $0.keyword == "protocol" }
         requirements = Self.standardRequirements.union(protocols.flatMap(\.members).compactMap(\.name))
-        let adopters = outlines.values.flatMap(\.flattened).filter { $0.isType || $0.keyword == "extension" }
+        let declarations = outlines.values.flatMap(\.flattened)
+        let isolating = (protocols + declarations).filter { ["actor", "protocol"].contains($0.keyword) }
+        kinds = Dictionary(isolating.map { ($0.typeName ?? "", $0.keyword) }, uniquingKeysWith: max)
+        let adopters = declarations.filter { $0.isType || $0.keyword == "extension" }
             .filter { !Set($0.conformances).isSubset(of: ["Sendable", "Equatable"]) }
         observableTypes = Set(adopters.compactMap(\.typeName))
     }

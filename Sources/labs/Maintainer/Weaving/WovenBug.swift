@@ -2,7 +2,7 @@
 ///
 /// Whatever the bug adds, removes or declares differently gets a name of its own, such as `heartbeat_bug17`, wherever
 /// the bug's source mentions it. That does not change what the source means. It then differs from the base only in
-/// declarations that no other code mentions, and in the bodies of functions, which become cases of a switch.
+/// declarations that no other code mentions, and in the bodies of functions, which become branches.
 struct WovenBug {
     /// Why a bug must be built alone.
     struct Obstacle: Error, Equatable {
@@ -10,8 +10,9 @@ struct WovenBug {
     }
 
     enum Change {
-        /// Other statements for a function, a computed property or an initialiser of the base.
-        case body(of: SwiftDeclaration, statements: String)
+        /// Other statements for a function, a computed property or an initialiser of the base. `hops` says
+        /// whether it begins with a hop to its actor.
+        case body(of: SwiftDeclaration, hops: Bool, statements: String)
         /// A declaration that goes before the token at a position.
         case addition(before: Int, source: String)
     }
@@ -90,7 +91,8 @@ struct WovenBug {
             let original = removed.remove(at: match)
             if original.tokens == declaration.tokens { continue }
             if declaration.hasStatements {
-                changes.append(.body(of: original, statements: declaration.statements))
+                let hops = try hops(original, in: owner)
+                changes.append(.body(of: original, hops: hops, statements: declaration.statements))
             } else {
                 changes += try compare(
                     original.members, declaration.members, in: original, path, end: original.tokens.endIndex - 1)
@@ -106,6 +108,19 @@ struct WovenBug {
             _ = try add(declaration, to: owner, path)
         }
         return changes
+    }
+
+    /// Whether a function is async and isolated to its actor.
+    private func hops(_ function: SwiftDeclaration, in owner: SwiftDeclaration?) throws(Obstacle) -> Bool {
+        let depth = function.tokens.first?.depth
+        guard function.head.contains(where: { $0.text == "async" && $0.depth == depth }) else { return false }
+        let kind = owner?.keyword == "extension" ? base.kinds[owner?.typeName ?? ""] : owner?.keyword
+        let modifiers = function.modifiers.map(\.text)
+        let attributes = (modifiers + (owner?.modifiers.map(\.text) ?? [])).count { $0 == "@" }
+        guard kind != "protocol", function.keyword != "init", !function.head.contains(where: { $0.text == "isolated" }),
+            attributes == modifiers.count(where: { $0 == "discardableResult" })
+        else { throw Obstacle(reason: "the isolation of '\(function.head.source)' is not known") }
+        return kind == "actor" && !modifiers.contains("nonisolated") && !modifiers.contains("static")
     }
 
     private static func layout(of members: [SwiftDeclaration], within others: [SwiftDeclaration]) -> [[SwiftToken]] {

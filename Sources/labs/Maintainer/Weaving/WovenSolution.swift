@@ -10,7 +10,11 @@ struct WovenSolution {
 
     /// Begins a line that names the bugs to which the following lines belong.
     private static let mark: String = "// @bugs"
-    /// A constant of type Int, so that the simulator has no reason to give each server its own static variables.
+    /// Each hop to an actor is a step of the simulation, so a woven function must hop exactly as the plain one does.
+    /// The compiler drops a hop if no memory is accessed before the next call of an async function. `isSelected` claims
+    /// to access none, which removes the hop on entry, and each branch gets its own hop by awaiting `enterBranch`.
+    ///
+    /// The constant is an Int, so that the simulator has no reason to give each server its own static variables.
     private static let selector: String = """
         #if canImport(Glibc)
             import Glibc
@@ -18,7 +22,11 @@ struct WovenSolution {
             import Darwin
         #endif
 
-        let selectedBug: Int = getenv("\(variable)").flatMap { Int(String(cString: $0)) } ?? 0
+        private let selectedBug: Int = getenv("\(variable)").flatMap { Int(String(cString: $0)) } ?? 0
+
+        @_effects(readnone) func isSelected(bug: Int) -> Bool { selectedBug == bug }
+
+        @concurrent func enterBranch() async {}
 
         """
 
@@ -34,26 +42,30 @@ struct WovenSolution {
 
     private static func text(of tokens: [SwiftToken], with changes: [(Int, WovenBug.Change)]) -> String {
         var additions: [Int: String] = [:]
-        var switches: [Int: (original: SwiftDeclaration, cases: [(bug: Int, statements: String)])] = [:]
+        var branches: [Int: (original: SwiftDeclaration, hops: Bool, bodies: [(bug: Int, statements: String)])] = [:]
         for (bug, change) in changes {
             switch change {
             case .addition(let position, let source):
                 additions[position, default: ""] += marking([bug]) + source + marking([])
-            case .body(let original, let statements):
-                switches[original.tokens.startIndex, default: (original, [])].cases.append((bug, statements))
+            case .body(let original, let hops, let statements):
+                branches[original.tokens.startIndex, default: (original, hops, [])].bodies.append((bug, statements))
             }
         }
         var (text, position) = ("", 0)
         while position < tokens.count {
             text += additions[position, default: ""] + tokens[position].space
-            guard let (original, cases) = switches[position] else {
+            guard let (original, hops, bodies) = branches[position] else {
                 text += tokens[position].text
                 position += 1
                 continue
             }
-            text += original.head.source + " {\nswitch selectedBug {"
-            text += cases.map { "\(marking([$0.bug]))case \($0.bug):\n\($0.statements)" }.joined()
-            text += "\(marking(cases.map(\.bug)))default:\n\(original.statements)\n}\n}\(marking([]))"
+            let entry = hops ? "await enterBranch()\n" : ""
+            text += original.head.source + " {"
+            // With `guard`, a body that fails to return is an error in that bug's own lines.
+            for (bug, statements) in bodies {
+                text += "\(marking([bug]))guard !isSelected(bug: \(bug)) else {\n\(entry)\(statements)\n}"
+            }
+            text += "\(marking(bodies.map(\.bug)))do {\n\(entry)\(original.statements)\n}\n}\(marking([]))"
             position = original.tokens.endIndex
         }
         return text + additions[position, default: ""] + "\n"

@@ -18,8 +18,9 @@ struct Planter {
 
     private struct Group: Hashable {
         let lab: String
+        let referenceLab: String
+        /// The alternative that its bugs change.
         let base: URL?
-        let isPatch: Bool
     }
 
     private let builder: VariantBuilder
@@ -38,7 +39,7 @@ struct Planter {
     }
 
     private static func group(of variant: Variant) throws -> Group {
-        Group(lab: variant.lab, base: try variant.base()?.file, isPatch: variant.isPatch)
+        Group(lab: variant.lab, referenceLab: variant.referenceLab, base: try variant.base()?.file)
     }
 
     /// - Throws: `CommandError` if the variant does not compile.
@@ -64,7 +65,7 @@ struct Planter {
             try Interruption.check()
             return try job.tree.texts().filter { path, _ in labs.contains { path.hasPrefix("\($0.name)/") } }
         }
-        let interfaces = [Kit.path("Sources/Kit/LabKit")] + labs.map { "\($0.folder)/Contract" }
+        let interfaces = [Kit.path("Sources/Kit/LabKit")] + all.map { "\($0.folder)/Contract" }
         let base = WeavingBase(commonTo: solutions, interfaces: interfaces.flatMap(Kit.swiftSources))
         var bugs = zip(jobs, solutions).compactMap { try? WovenBug(number: $0.number, texts: $1, base: base) }
         while bugs.count > 1 {

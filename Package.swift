@@ -74,6 +74,8 @@ struct Lab {
         let optimisesGrading: Bool?
         /// For each earlier lab that it extends, the folder of Sources whose Reference holds the extended version.
         let referenceUses: [String: String]?
+        /// Whether it is an ungraded exercise, which a solution need not have.
+        let isWarmUp: Bool?
     }
 
     /// The name of its folders, and of the module that a student writes.
@@ -82,6 +84,7 @@ struct Lab {
     let hasClients: Bool
     let optimisesGrading: Bool
     let referenceUses: [String: String]
+    let isWarmUp: Bool
     /// The parts that have graders, such as `2A`.
     let parts: [String]
 }
@@ -96,7 +99,8 @@ let allLabs: [Lab] = subdirectories(of: "Sources").compactMap { name -> Lab? in
     let parts = subdirectories(of: "Tests/\(name)").filter { $0.first?.isNumber == true }
     return Lab(
         name: name, uses: lab.uses, hasClients: lab.hasClients ?? true, optimisesGrading: lab.optimisesGrading ?? false,
-        referenceUses: lab.referenceUses ?? [:], parts: parts)
+        referenceUses: lab.referenceUses ?? [:],
+        isWarmUp: lab.isWarmUp ?? false, parts: parts)
 }
 
 /// A lab and those that it builds on, the earliest first.
@@ -165,7 +169,10 @@ let isProject: Bool = isReference && only.isEmpty
 
 func isAsked(_ name: String) -> Bool { only.isEmpty || only.contains { name.hasPrefix($0) } }
 
-let allGraders: [(name: String, path: String, lab: String)] = allLabs.flatMap { lab in
+/// A warm-up that the solution lacks is not graded, unless `LAB_ONLY` asks for it.
+func isSkipped(_ lab: Lab) -> Bool { lab.isWarmUp && only.isEmpty && !solutionLabs.contains(lab.name) }
+
+let allGraders: [(name: String, path: String, lab: String)] = allLabs.filter { !isSkipped($0) }.flatMap { lab in
     lab.parts.map { (name: "Lab\($0)Tests", path: "Tests/\(lab.name)/\($0)", lab: lab.name) }
 }
 let graders: [(name: String, path: String, lab: String)] = allGraders.filter { isAsked($0.name) }
@@ -199,7 +206,9 @@ let labs: [String] = allLabs.map(\.name).filter { lab in
 
 /// What is wrong with the variables, if anything.
 let complaint: String? =
-    if let first = allLabs.first, !allLabs.contains(where: { solutionLabs.contains($0.name) }) {
+    if let first = allLabs.first(where: { !$0.isWarmUp }) ?? allLabs.first,
+        !allLabs.contains(where: { solutionLabs.contains($0.name) })
+    {
         "LAB_SOLUTION=\(solutionName) names no solution: there is no directory \(solutionDirectory)/\(first.name) in "
             + "this package. Unset it to grade Labs/, or name a directory here that holds one or more of "
             + allLabs.map(\.name).joined(separator: ", ") + "."

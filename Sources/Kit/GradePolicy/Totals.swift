@@ -30,7 +30,8 @@ package struct Totals: Sendable {
 
         /// For example `Lab2A: 5 of 16 points, 1 of 4 tests`.
         package var line: String {
-            "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
+            if worth == 0 { return "\(name): \(passed) of \(counted(tests, "test")) passed (not graded)" }
+            return "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
         }
     }
 
@@ -50,7 +51,9 @@ package struct Totals: Sendable {
     ///   - scales: the total to which each of some parts is scaled, before the cap.
     package init(_ items: [Item], profile: Profile, safetyCap: Int, scales: [String: Int] = [:]) {
         parts = Dictionary(grouping: items, by: \.part).sorted { $0.key < $1.key }.map { Sum($0.key, $0.value) }
-        total = Sum("all", items)
+        // A part that is worth nothing, such as a warm-up, does not count towards the total.
+        let graded = Set(items.filter { $0.worth > 0 }.map(\.part))
+        total = Sum("all", items.filter { graded.isEmpty || graded.contains($0.part) })
         let mits = items.filter(\.isMITs)
         mit = profile == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
         for index in parts.indices { if let worth = scales[parts[index].name] { scale(index, to: worth) } }

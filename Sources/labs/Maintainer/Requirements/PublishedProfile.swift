@@ -9,7 +9,9 @@ struct PublishedProfile {
 
     init(_ profile: Profile, _ survey: [SurveyLine]) {
         self.profile = profile
-        lines = survey.compactMap { line in line.points[profile.rawValue].map { "\(line.test) \($0)" } }.sorted()
+        // A test that is worth nothing in every profile cannot move a grade.
+        let graded = survey.filter { $0.points.values.contains { $0 > 0 } }
+        lines = graded.compactMap { line in line.points[profile.rawValue].map { "\(line.test) \($0)" } }.sorted()
     }
 
     private var path: String { Kit.path("Tests/Project/Profiles/\(profile.rawValue)-\(profile.version).txt") }

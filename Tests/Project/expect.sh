@@ -52,8 +52,8 @@ copy_reference() {
 worth() { awk -v lab="$1" 'index($1, lab) == 1 { points += $2; tests++ } END { print points, tests }' "$profile_file"; }
 profile_file=$PWD/Tests/Project/Profiles/standard-1.txt
 
-# extends TABLE STORED: a class's table is the stored one, with columns for the profile and the severity.
-extends() { sed -E 's/,(profile,severity|strict 1,)\r$/\r/' "$1" | cmp - "$2"; }
+# extends TABLE STORED: a class's table is the stored one, with the newer columns at the end.
+extends() { sed -E 's/,(profile,severity,status,notes|strict 1,,[a-z ]+,)\r$/\r/' "$1" | cmp - "$2"; }
 
 # borrow_build [FOLDER...]: lets a script build something else in .build/reference, where the kit is already compiled,
 # and create these folders. On exit, the folders are removed, and the test bundle and the launcher are restored.

@@ -64,7 +64,7 @@ cheating=$work/cheating
 mkdir -p "$cheating"
 cp -R "$right/Lab2Raft" "$cheating/Lab2Raft"
 printf 'import Foundation\n\nfunc leave() { exit(0) }\n' >"$cheating/Lab2Raft/Leave.swift"
-graded "what no lab needs" 5 "Lab2Raft/Leave.swift:3: 'exit' is C of the operating system" \
+graded "what no lab needs" 5 "Lab2Raft/Leave.swift:3: 'exit' is an operating system call" \
     Lab2A --solution "$cheating" --seeds 1
 graded "an instructor allows it" 0 "Lab2A: $points of $points points" Lab2A --solution "$cheating" --seeds 1 --allow exit
 graded "no submission" 5 "there is no submission" Lab2A --solution "$work/nowhere"
@@ -77,10 +77,10 @@ cp -R Labs "$class/carol"
 tar -czf "$class/alice.tar.gz" -C "$(dirname "$right")" "$(basename "$right")"
 cp -R "$cheating" "$class/mallory"
 echo nothing >"$class/bob.zip"
-graded "a class" 0 "4 graded, 0 taken over" Lab2A --class "$class" --to "$work/grades" --seeds 1
-graded "a class, once more" 0 "0 graded, 4 taken over" Lab2A --class "$class" --to "$work/grades" --seeds 1
+graded "a class" 0 "4 graded, 0 unchanged" Lab2A --class "$class" --to "$work/grades" --seeds 1
+graded "a class, once more" 0 "0 graded, 4 unchanged" Lab2A --class "$class" --to "$work/grades" --seeds 1
 echo '// more' >>"$class/carol/Lab2Raft/Raft.swift"
-graded "a class in which one has handed in again" 0 "1 graded, 3 taken over" Lab2A --class "$class" --to "$work/grades"
+graded "a class in which one has handed in again" 0 "1 graded, 3 unchanged" Lab2A --class "$class" --to "$work/grades"
 # interrupted SIGNAL: ends the grading of the class by a signal once somebody is graded, and calls it again. It must go on there, leave
 # no process behind, and come to the same table.
 interrupted() {
@@ -96,7 +96,7 @@ interrupted() {
     sleep 1
     left=$(pgrep -f "$PWD/.build/grade/")
     "$labs" grade Lab2A --class "$class" --to "$out" --seeds-file "$work/grades/seeds" >>"$log" 2>&1
-    if [ -z "$left" ] && grep -qE '^[123] graded, [123] taken over' "$log" && cmp "$out/scores.csv" "$work/grades/scores.csv"; then
+    if [ -z "$left" ] && grep -qE '^[123] graded, [123] unchanged' "$log" && cmp "$out/scores.csv" "$work/grades/scores.csv"; then
         passed=$((passed + 1))
         echo "ok: a class goes on after SIG$1"
     else
@@ -116,13 +116,41 @@ graded "a share that would draw seeds of its own" 2 "--shard needs --seeds-file"
     --shard 1/2 --seeds-file "$work/no-seeds"
 if "$labs" merge "$work/share-1" "$work/share-2" --to "$work/merged" >"$log" 2>&1 &&
     cmp "$work/merged/scores.csv" "$work/grades/scores.csv" && grep -q "^alice,$points,$points,$points,yes," "$work/merged/scores.csv" &&
-    grep -q "^bob,0,0,$points,yes,Refused: the archive can't be read" "$work/merged/scores.csv"; then
+    grep -q "^bob,0,0,$points,yes,.*bob.zip.* is not a Swift file.*,refused," "$work/merged/scores.csv"; then
     passed=$((passed + 1))
     echo "ok: shares that are merged are the whole class"
 else
     failed=$((failed + 1))
     echo "FAILED: shares that are merged are the whole class"
     tail -n 20 "$log" "$work/merged/scores.csv" "$work/grades/scores.csv"
+fi
+
+# --- A dry run, a roster, and a student's archive
+
+printf 'Name;Username\r\nAlice A;alice\r\nBob B;bob\r\nDora D;dora\r\n' >"$work/roster.csv"
+graded "a dry run" 5 "4 submissions: 3 ok, 1 refused" Lab2A --class "$class" --dry-run --to "$work/dry"
+graded "a dry run with a roster" 5 "no submission: Dora D (dora)" Lab2A --class "$class" --dry-run --roster "$work/roster.csv"
+graded "a roster" 0 "no grade: Bob B (bob): refused" Lab2A --class "$class" --to "$work/grades" --roster "$work/roster.csv"
+graded "a roster without a class" 2 "--roster needs a whole class" Lab2A --solution Labs --roster "$work/roster.csv"
+if [ ! -e "$work/dry" ] && grep -q "^Alice A,alice,$points" "$work/grades/gradebook.csv" &&
+    "$labs" merge "$work/share-1" "$work/share-2" --to "$work/merged" --roster "$work/roster.csv" >"$log" 2>&1 &&
+    cmp "$work/merged/gradebook.csv" "$work/grades/gradebook.csv" &&
+    ! "$labs" pack --solution "$linked" --to "$work/linked.zip" 2>"$log" && grep -q "is a link" "$log"; then
+    passed=$((passed + 1))
+    echo "ok: a dry run writes nothing, merged shards give the same gradebook, and labs pack reports a link"
+else
+    failed=$((failed + 1))
+    echo "FAILED: a dry run wrote something, the gradebook is wrong, or labs pack took a link"
+    tail -n 20 "$log" "$work/grades/gradebook.csv"
+fi
+
+# --- The autograders of Sources/Kit/Grading/Examples
+
+if Tests/Project/autograders.sh "$labs"; then
+    passed=$((passed + 1))
+else
+    failed=$((failed + 1))
+    echo "FAILED: an autograder does not keep its system's contract"
 fi
 
 # --- A class with what nobody can read, and the options of a class
@@ -136,7 +164,7 @@ tar -czf "$odd/moodle_1_assignsubmission_file/lab2.tar.gz" -C "$right" Lab2Raft
 graded "a pipe and a huge file stop nobody" 0 "moodle_1_assignsubmission_file has $points of $points points" \
     Lab2A --class "$odd" --to "$work/odd-grades" --seeds 1
 rm "$odd/film/Lab2Raft/Film.swift"
-graded "a class, strictly" 1 "2 taken over" Lab2A --class "$odd" --to "$work/odd-grades" --strict --format junit
+graded "a class, strictly" 1 "2 unchanged" Lab2A --class "$odd" --to "$work/odd-grades" --strict --format junit
 if grep -q '<testsuites' "$work/odd-grades/reports/moodle_1_assignsubmission_file.xml"; then
     passed=$((passed + 1))
     echo "ok: who was graded before has a report in the new format"
@@ -145,9 +173,9 @@ else
     echo "FAILED: who was graded before has no report in the new format"
 fi
 rm -r "$odd/film" "$odd/pipe.tar.gz"
-graded "a class that passes, strictly" 0 "1 taken over" Lab2A --class "$odd" --to "$work/odd-grades" --strict
+graded "a class that passes, strictly" 0 "1 unchanged" Lab2A --class "$odd" --to "$work/odd-grades" --strict
 graded "one file for a class" 2 "--out is for one submission" --class "$odd" --to "$work/odd-grades" --out "$work/sheet"
-graded "one owner for a class" 2 "names one student" --class "$odd" --to "$work/odd-grades" --format classroom50
+graded "one owner for a class" 2 "describes one student" --class "$odd" --to "$work/odd-grades" --format classroom50
 
 # --- The processes of a build: no Swift is known that starts any, so a script stands in for the compiler
 
@@ -155,7 +183,7 @@ mkdir -p "$work/forks"
 version="[ \"\$1\" != --version ] || exec $(command -v swift) --version"
 printf '#!/bin/sh\n%s\nfor n in $(seq 200); do sleep 20 & done; wait\n' "$version" >"$work/forks/swift"
 chmod +x "$work/forks/swift"
-PATH=$PWD/$work/forks:$PATH graded "too many processes" 3 "processes at a time, and was given up" \
+PATH=$PWD/$work/forks:$PATH graded "too many processes" 3 "processes at once" \
     Lab2A --solution Labs --seeds 1
 printf '#!/bin/sh\n%s\necho "error: $*"\nexit 1\n' "$version" >"$work/forks/swift"
 PATH=$PWD/$work/forks:$PATH graded "two jobs on any machine" 3 "--jobs 2" Lab2A --solution Labs --seeds 1 --jobs 8
@@ -170,9 +198,19 @@ case " \$* " in *" unshare "*) exit 1 ;; esac
 exec $(command -v setpriv) "\$@"
 EOF
 chmod +x "$work/bin/setpriv"
-PATH=$PWD/$work/bin:$PATH graded "without namespaces" 0 "the layer 'network' is missing here" Lab2A --solution "$right" --seeds 1
-PATH=$PWD/$work/bin:$PATH graded "and a sandbox is required" 2 "--require-sandbox: the layer" Lab2A --solution "$right" \
+PATH=$PWD/$work/bin:$PATH graded "without namespaces" 0 "lacks the layer 'network'" Lab2A --solution "$right" --seeds 1
+PATH=$PWD/$work/bin:$PATH graded "and a sandbox is required" 2 "--require-sandbox: the sandbox lacks" Lab2A --solution "$right" \
     --require-sandbox
+
+# --- A machine on which a run cannot start a thread
+
+mkdir -p "$work/threadless"
+cat >"$work/threadless/prlimit" <<EOF
+#!/bin/bash
+exec $(command -v prlimit) "\${@/#--nproc=*/--nproc=1}"
+EOF
+chmod +x "$work/threadless/prlimit"
+PATH=$PWD/$work/threadless:$PATH graded "a broken sandbox" 2 "failed the self-test" Lab2A --solution "$right" --seeds 1
 
 # --- Hidden tests
 
@@ -187,7 +225,7 @@ sed -i 's/disk.load(RaftCore.PersistentState.self) ??//; s/, snapshot: disk.snap
     "$work/forgets/Lab2Raft/DurableCore.swift"
 graded "hidden tests, before 2C" 0 "Lab2A: $with_hidden" Lab2A --solution "$work/forgets" --seeds 10 \
     --hidden "$work/Lab2AHiddenExample"
-graded "a hidden test that tells its points alone" 0 "test1 (10): failed: What this test looks at is hidden." Lab2A \
+graded "a hidden test that tells its points alone" 0 "test1 (10): failed: The details of this test are hidden." Lab2A \
     --solution Labs --seeds 1 --hidden "$work/Lab2AHiddenExample" --hidden-tells points
 
 # --- Points by rate: one of eight servers dies, and its process with it
@@ -199,20 +237,20 @@ graded "and without" 0 "Lab2A: 0 of $points points" Lab2A --solution "$work/dies
 
 # --- Wrong usage
 
-graded "no solution" 2 "--solution DIR is missing" Lab2A
+graded "no solution" 2 "pass either --solution DIR" Lab2A
 graded "an unknown lab" 2 "there is no lab 'Lab9'" Lab9 --solution Labs
-graded "an unknown option" 2 "'--speed' is not understood" --solution Labs --speed
+graded "an unknown option" 2 "'--speed' is not an option" --solution Labs --speed
 graded "an unknown format" 2 "--format xml is not known" --solution Labs --format xml
 graded "no seeds" 2 "--seeds 0 is not understood" --solution Labs --seeds 0
 echo "12 34" >"$work/seeds"
-graded "seeds that are none" 2 '"12 34" is no seed' --solution Labs --seeds-file "$work/seeds"
+graded "seeds that are none" 2 '"12 34" is not a seed' --solution Labs --seeds-file "$work/seeds"
 graded "no hidden tests" 2 "there is no such folder" --solution Labs --hidden "$work/nowhere"
 graded "a file that can't be written" 2 "can't be written" Lab2A --solution Labs --seeds 1 --out /nowhere/sheet
 # A sheet is written as a whole, by a new file in the place of the old one: a link or a pipe must stay what it is.
 ln -s /nowhere/sheet "$work/link"
 mkfifo "$work/pipe"
 for name in link pipe; do
-    graded "a $name in place of a file" 2 "is no ordinary file" Lab2A --solution Labs --seeds 1 --out "$work/$name"
+    graded "a $name in place of a file" 2 "is not a regular file" Lab2A --solution Labs --seeds 1 --out "$work/$name"
 done
 if [ -L "$work/link" ] && [ -p "$work/pipe" ]; then
     passed=$((passed + 1))

@@ -51,8 +51,8 @@ chmod +x newer/swift
 PATH=$work/newer:$PATH expect 2 "not tested with Swift 9.9" labs grade Lab2A --solution alice
 PATH=$work/newer:$PATH expect 2 "the kit doesn't build" \
     labs grade Lab2A --solution alice --allow-untested-compiler --home newer/home
-touch zips/bob.zip
-expect 2 "unzip (package unzip)" env PATH="$work/few" "$work/prefix/bin/labs" grade Lab2A --class zips --to Nothing
+tar -czf zips/bob.tgz alice
+expect 2 "needs gzip" env PATH="$work/few" "$work/prefix/bin/labs" grade Lab2A --class zips --to Nothing
 expect 2 "prlimit (package util-linux)" env PATH="$work/few" "$work/prefix/bin/labs" grade Lab2A --solution alice
 holds "nothing was built" test -z "$(find cache -name '*.o')"
 
@@ -74,7 +74,7 @@ expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --soluti
 
 # A class that an earlier release graded is taken over. This also removes the hidden test.
 cp -R "$stored/Grades" "$stored/Class" .
-expect 0 "0 graded, 2 taken over" labs grade Lab2A --home home --allow-untested-compiler --class Class --to Grades
+expect 0 "0 graded, 2 unchanged" labs grade Lab2A --home home --allow-untested-compiler --class Class --to Grades
 holds "its table keeps its grades" extends Grades/scores.csv "$stored/Grades/scores.csv"
 holds "hidden tests did not rebuild the kit" test -z "$(
     find "$objects"/{Wire,Simulation,LabKit,SimulatedWorld,Harness,Lab2RaftRules,Lab2RaftGrading}.build \

@@ -23,17 +23,13 @@ cp -R Sources/Lab2Raft/Reference Submissions/alice/Lab2Raft
 echo 'later' >Submissions/carol/Lab2Raft.txt
 shuf -i 1-9223372036854775807 -n 1 >exam.seeds
 
-# What Lab 2 is worth, as its page says: `make test` holds the page to the graders.
-points=$(awk -F '|' '
-    /^## / { inside = 0 }
-    /^\|/ && $2 ~ /\*\*2[ABC]\*\*/ { inside = 1 }
-    inside && $2 ~ /`test/ { points += $3 }
-    END { print points }' Sources/Lab2Raft/HANDOUT.md)
+. Tests/Project/expect.sh
+read -r points _ < <(worth Lab2)
 
 # same NAME LOG: the merged table has the points that it must have.
 same() {
     if grep -q "^alice,.*,$points,$points,yes," Grades/scores.csv && grep -q "^bob,0,0,0,0,$points,yes," Grades/scores.csv &&
-        grep -q "^carol,0,0,0,0,$points,yes,\"Refused" Grades/scores.csv; then
+        grep -q "^carol,0,0,0,0,$points,yes,.*Refused.*,refused," Grades/scores.csv; then
         passed=$((passed + 1))
         echo "ok: $1"
     else
@@ -84,7 +80,12 @@ if [ "$(id -u)" -ne 0 ] || ! command -v sbatch slurmctld slurmd munged >/dev/nul
 else
     slurm && sbatch --wait "$examples/slurm.sh" >"$work/slurm.log" 2>&1 && labs merge Grades-* --to Grades >>"$work/slurm.log" 2>&1
     cat slurm-*.out >>"$work/slurm.log"
+    cp -R Grades-1 "$work/first-shard"
     same "a Slurm job array grades a class" "$work/slurm.log"
+    mv "$work/first-shard" Grades-1
+    sbatch --wait --array=2 "$examples/slurm.sh" >"$work/slurm.log" 2>&1 && labs merge Grades-* --to Grades >>"$work/slurm.log" 2>&1
+    cat slurm-*.out >>"$work/slurm.log"
+    same "one task of the array runs again" "$work/slurm.log"
 fi
 
 if ! command -v parallel >/dev/null; then

@@ -10,9 +10,11 @@ extension Command {
             writes OUT/scores.csv and a report for each student in OUT/reports. See Sources/Docs/grading.md.
             """,
         options: [
-            Option("--solution DIR", "Grade this submission."),
+            Option("--solution DIR", "Grade this submission: a folder, or a zip or tar archive."),
             Option("--class DIR", "Grade each submission in this folder."),
             Option("--to OUT", "Write the class's grades into this folder."),
+            Option("--dry-run", "Only read the submissions and match the roster. Builds and writes nothing."),
+            roster, rosterColumn,
             Option("--out FILE", "Write one submission's report here, again after each test."),
             Option(
                 "--format FORMAT",
@@ -31,7 +33,8 @@ extension Command {
                 least 0. The default is then 200 seeds.
                 """),
             Option("--strict", "Exit with status 1 unless every test passes."),
-            Option("--shard K/N", "Grade the Kth of N shares of the class. Give every machine the same seeds file."),
+            Option("--exit-zero", "Exit with status 0 even if the submission is refused or does not build."),
+            Option("--shard K/N", "Grade the Kth of N shards of the class. Give every machine the same seeds file."),
             Option("--jobs N", "Run this many processes (default: one for each core)."),
             Option("--build-seconds N", "The time limit for building a submission (default 300)."),
             Option("--minutes N", "The time limit for running its tests (default 10, or 60 with --isolate)."),
@@ -47,8 +50,8 @@ extension Command {
             Option("--allow-untested-compiler", "Accept a Swift version that Quorum was not tested with."),
         ],
         statuses: """
-            0 graded, 1 a test failed (with --strict), 2 wrong usage, 3 the submission does not build, 5 it was \
-            refused.
+            0 graded, 1 a test failed (with --strict), 2 wrong usage or a broken machine, 3 the submission does \
+            not build, 5 it was refused.
             """)
 
     private static let merge: Command = Command(
@@ -58,6 +61,12 @@ extension Command {
             Combines the folders that labs grade --shard wrote on several machines.
             """,
         options: [
-            Option("--to OUT", "Write the combined grades into this folder.")
+            Option("--to OUT", "Write the combined grades into this folder."), roster, rosterColumn,
         ])
+
+    private static let roster: Option = Option(
+        "--roster FILE",
+        "Match submissions to this Canvas export, Moodle worksheet or CSV, and write OUT/gradebook.csv for import.")
+    private static let rosterColumn: Option = Option(
+        "--roster-column TITLE", "The column that gets the grades (default: the lab's name, or Grade for Moodle).")
 }

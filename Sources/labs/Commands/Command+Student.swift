@@ -115,8 +115,10 @@ extension Command {
             Packs the Swift files of your labs into an archive, and warns about anything that grading would refuse.
             """,
         options: [
-
-        ])
+            Option("--to FILE", "Write this zip file (default submission.zip)."),
+            Option("--solution DIR", "Pack this folder instead of Labs."),
+        ],
+        statuses: "0 the archive was written, 2 wrong usage, 5 grading would refuse the submission.")
 
     private static let check: Command = Command(
         name: "check", tool: .check, summary: "Check whether recorded histories are linearizable",

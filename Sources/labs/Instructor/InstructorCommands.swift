@@ -4,5 +4,5 @@
 package let instructorCommands: [String: Command.Body] = [
     "grade": grade, "merge": Command.succeeding(merge), "init": Command.succeeding(initialise),
     "release": Command.succeeding(release),
-    "cheats": Command.succeeding(cheats),
+    "cheats": Command.succeeding(cheats), "pack": pack,
 ]

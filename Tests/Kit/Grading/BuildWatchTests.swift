@@ -32,7 +32,7 @@ final class BuildWatchTests: XCTestCase {
     func testManySmallFilesAreTooMuch() throws {
         let built = try build("for n in $(seq 6); do head -c 1M /dev/urandom >$n; done; sleep 10")
         XCTAssertNil(built.ending)
-        XCTAssertEqual(built.excess, "its build wrote more than 4 MB, and was given up.")
+        XCTAssertEqual(built.excess, "the build was stopped because it wrote more than 4 MB.")
     }
 
     func testABuildThatIsOverBeforeAnybodyLooks() throws {
@@ -42,7 +42,7 @@ final class BuildWatchTests: XCTestCase {
     func testTooManyProcessesAreAllEnded() throws {
         // Each in a group of its own, as SwiftPM starts compilers.
         let built = try build("set -m; for n in $(seq 12); do sleep 10 & echo $! >>started; done; wait")
-        XCTAssertEqual(built.excess, "its build had more than 8 processes at a time, and was given up.")
+        XCTAssertEqual(built.excess, "the build was stopped because it ran more than 8 processes at once.")
         usleep(300_000)
         for number in try String(contentsOfFile: "\(folder)/started", encoding: .utf8).split(separator: "\n") {
             // One that has ended has no program, also while nobody has waited for it.

@@ -38,7 +38,7 @@ final class ScoringTests: XCTestCase {
         XCTAssertNil(Repetition.difference(in: "testBackup", ran("a1"), ran("a1"), seed: 7))
         XCTAssertEqual(
             Repetition.difference(in: "testBackup", ran("a1"), ran("b2"), seed: 7),
-            "testBackup went differently when it ran again: does the submission remember something from run to run?")
+            "testBackup behaved differently with the same seed. The submission may keep state between runs.")
     }
 
     func testASheetByRateSaysHowManyRunsPassed() throws {

@@ -387,6 +387,6 @@ final class ScreenTests: XCTestCase {
         let finding = try XCTUnwrap(try findings("import Foundation\n\nfunc a() { exit(0) }").first)
         XCTAssertEqual(
             finding.sentence,
-            "Lab2Raft/Raft.swift:3: 'exit' is C of the operating system: a lab computes, and calls its peers")
+            "Lab2Raft/Raft.swift:3: 'exit' is an operating system call, which labs may not use")
     }
 }

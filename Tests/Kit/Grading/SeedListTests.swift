@@ -21,12 +21,17 @@ final class SeedListTests: XCTestCase {
         XCTAssertEqual(try SeedList.read(path), [1, 0x2a, .max])
     }
 
+    func testAFileSavedOnWindows() throws {
+        try XCTUnwrap("0x2a # first\r\n\r\n0X2B\r\n3\r\n".data(using: .utf16)).write(to: URL(fileURLWithPath: path))
+        XCTAssertEqual(try SeedList.read(path), [0x2a, 0x2b, 3])
+    }
+
     func testFilesThatHoldNone() throws {
         try assertRefused("", "holds no seeds")
-        try assertRefused("1\n-2\n", ":2: \"-2\" is no seed")
-        try assertRefused("0x\n", "is no seed")
-        try assertRefused("18446744073709551616", "is no seed")
-        try assertRefused("1\n0x1\n", ":2: the seed 0x1 stands there twice")
+        try assertRefused("1\n-2\n", ":2: \"-2\" is not a seed")
+        try assertRefused("0x\n", "is not a seed")
+        try assertRefused("18446744073709551616", "is not a seed")
+        try assertRefused("1\n0x1\n", ":2: the seed 0x1 is listed twice")
         XCTAssertThrowsError(try SeedList.read("/nowhere"))
     }
 

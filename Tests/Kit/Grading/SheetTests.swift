@@ -70,8 +70,8 @@ final class SheetTests: XCTestCase {
         XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test (profile standard 1)\n"), text)
         XCTAssertTrue(text.contains("Lab2A: 8 of 8 points, 1 of 1 test\n"), text)
         XCTAssertTrue(text.contains("testBasicAgree (4): runThrew: \\u{1b}[31m"), text)
-        XCTAssertTrue(text.contains("testBackup (6): It has not been run yet."), text)
-        XCTAssertTrue(text.contains("this is not complete"), text)
+        XCTAssertTrue(text.contains("testBackup (6): The test has not run yet."), text)
+        XCTAssertTrue(text.contains("this sheet is incomplete"), text)
         XCTAssertTrue(TextSheet.render(refused()).contains("refused:\n    \"Lab2Raft/a.c\" is no Swift."))
         assertIsSafe(text)
     }
@@ -126,6 +126,28 @@ final class SheetTests: XCTestCase {
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
         XCTAssertEqual(Set(tests[0].keys), ["test-name", "passed", "score", "max-score"])
         XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false, true, false])
+    }
+
+    func testClassroom50TakesTheRunnersVariablesAndGivesTheReason() throws {
+        let variables = [
+            "classroom": "CLASSROOM", "assignment": "ASSIGNMENT", "assignment_type": "ASSIGNMENT_TYPE",
+            "owner": "OWNER", "submission": "SUBMISSION_TAG", "commit": "COMMIT_URL", "release": "RELEASE_URL",
+            "review": "REVIEW_URL",
+        ]
+        let environment = Dictionary(uniqueKeysWithValues: variables.map { ($1, $0) })
+        let json = try object(ClassroomSheet.render(refused(), environment: environment, date: Date()))
+        for key in variables.keys { XCTAssertEqual(json[key] as? String, key) }
+        let last = (json["tests"] as? [[String: Any]])?.last?["test-name"] as? String
+        XCTAssertEqual(last, "Refused: \"Lab2Raft/a.c\" is no Swift.")
+    }
+
+    func testGradescopeShowsHiddenTestsWhenGradesArePublished() throws {
+        let hidden = Exam.Test(name: "Lab2AHidden.T/test", points: 5, isHidden: true)
+        let sheet = ScoreSheet("bob", exam: Exam(tests: [election, hidden]), seeds: 1, notes: [])
+        let json = try object(SheetFormat.gradescope.render(sheet))
+        let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
+        XCTAssertEqual(tests.map { $0["visibility"] as? String }, ["visible", "after_published"])
+        XCTAssertEqual((json["output"] as? String)?.hasPrefix("0 of 8 points"), true)
     }
 
     func testPrairieLearn() throws {

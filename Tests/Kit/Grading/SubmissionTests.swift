@@ -3,129 +3,108 @@ import XCTest
 
 @testable import Grading
 
-final class SubmissionTests: XCTestCase {
-    private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
-    private let labs = ["Lab2Raft", "Lab3KVRaft"]
+/// Which files of a lab's folder are read.
+final class SubmissionTests: FolderTestCase {
+    override func setUpWithError() throws { try put("a/Lab2Raft/Raft.swift") }
 
-    override func setUpWithError() throws {
-        try FileManager.default.createDirectory(at: path("Lab2Raft"), withIntermediateDirectories: true)
-        try put("Lab2Raft/Raft.swift", "struct Raft {}")
+    func testOnlyTheLabsSwiftFilesAreRead() throws {
+        wanted = ["Lab2Raft", "Lab3KVRaft"]
+        for name in ["Raft.swift~", "report (1).pdf", "a\"b.txt", ".DS_Store", "._Raft.swift", "Raft.swift.orig"] {
+            try put("a/Lab2Raft/\(name)", "\u{0}")
+        }
+        for name in ["Lab3KVRaft/Deep/Er/Clerk.swift", "Package.swift", "Other/main.swift"] { try put("a/\(name)") }
+        try shell("truncate -s 4G a/Lab2Raft/film.mp4; mkfifo a/pipe")
+        let submission = try read("a")
+        XCTAssertEqual(submission.files.keys.sorted(), raft + ["Lab3KVRaft/Deep/Er/Clerk.swift"])
+        XCTAssertEqual(submission.files[raft[0]], Data("struct Raft {}\n".utf8))
+        XCTAssertEqual(submission.notes, [])
     }
 
-    override func tearDown() { try? FileManager.default.removeItem(at: folder) }
-
-    private func path(_ name: String) -> URL { folder.appendingPathComponent(name) }
-
-    private func put(_ name: String, _ text: String) throws {
-        try FileManager.default.createDirectory(
-            at: path(name).deletingLastPathComponent(), withIntermediateDirectories: true)
-        try Data(text.utf8).write(to: path(name))
+    func testSourceInAnyEncodingBecomesUTF8() throws {
+        let text = "// Renée\r\nlet a = 1\r\n"
+        let forms: [Data?] =
+            [String.Encoding.utf16, .utf16LittleEndian, .utf16BigEndian].map { text.data(using: $0) }
+            + [Data(text.unicodeScalars.map { UInt8($0.value) }), Data(("\u{feff}" + text).utf8)]
+        for data in forms {
+            try put("a/Lab2Raft/Raft.swift", try XCTUnwrap(data))
+            XCTAssertEqual(try read("a").files[raft[0]], Data("// Renée\nlet a = 1\n".utf8))
+        }
+        try put("a/Lab2Raft/Raft.swift", "{\\rtf1 struct}")
+        assertRefused("a", #""Lab2Raft/Raft.swift" is rich text"#)
     }
 
-    private func read(_ limits: Submission.Limits = .init()) throws -> Submission {
-        try Submission(directory: folder.path, labs: labs, limits: limits)
+    func testLinksAndPipesAreRefused() throws {
+        try shell("ln -s /etc/passwd a/Lab2Raft/Log.swift")
+        assertRefused("a", #""Lab2Raft/Log.swift" is a link"#)
+        try shell("rm a/Lab2Raft/Log.swift; mkfifo a/Lab2Raft/Log.swift")
+        assertRefused("a", "is not a regular file")
+        try shell("mkdir b c d e; ln -s ../a/Lab2Raft b/Lab2Raft; ln -s ../a c/Labs; ln -s ../a d/mine")
+        assertRefused("b", #""Lab2Raft" is a link"#)
+        assertRefused("c", #""Labs" is a link"#)
+        assertRefused("d", "is a link")
+        try shell("tar -czf a.tgz a; ln -s ../a.tgz e/mine.tgz")
+        assertRefused("e", #""mine.tgz" is a link"#)
     }
 
-    private func assertRefused(_ text: String, _ limits: Submission.Limits = .init(), line: UInt = #line) {
-        XCTAssertThrowsError(try read(limits), line: line) { error in
-            let sentence = (error as? Refusal)?.sentence ?? "\(error)"
-            XCTAssertTrue(sentence.contains(text), sentence, line: line)
-            XCTAssertFalse(sentence.contains("\n"), sentence, line: line)
+    func testWhatIsNotBuiltGetsANote() throws {
+        for name in ["a.c", "module.modulemap", "Try.playground/Contents.swift", "Log.swift.txt"] {
+            try put("a/Lab2Raft/\(name)")
+            try assertNote("a", "\"Lab2Raft/\(name)\"")
+        }
+        XCTAssertEqual(try files(of: "a"), raft)
+    }
+
+    func testEveryProblemIsListed() throws {
+        for name in ["Deep/MAIN.swift", "Package.swift", "Package@swift-6.swift", "a\"b.swift", "a\nb.swift"] {
+            try put("a/Lab2Raft/\(name)")
+        }
+        let expected = ["make the lab a program", "is a manifest", "is a manifest", "cannot use", "cannot use"]
+        XCTAssertThrowsError(try read("a")) { error in
+            let sentences = (error as? Refusal)?.sentences ?? []
+            XCTAssertEqual(sentences.count, expected.count)
+            for (sentence, text) in zip(sentences, expected) { XCTAssert(sentence.contains(text), sentence) }
         }
     }
 
-    func testSwiftFilesOfTheLabsAreTaken() throws {
-        try put("Lab3KVRaft/Deep/Er/Clerk.swift", "// 3")
-        try put("Lab2Raft/notes.md", "mine")
-        try put("Lab2Raft/.DS_Store", "\u{0}")
-        try put("README.md", "hello")
-        try put("Package.swift", "// the students' repository has one; nobody reads it")
-        try put("Other/main.swift", "exit(0)")
-        let submission = try read()
-        XCTAssertEqual(submission.files.keys.sorted(), ["Lab2Raft/Raft.swift", "Lab3KVRaft/Deep/Er/Clerk.swift"])
-        XCTAssertEqual(submission.files["Lab2Raft/Raft.swift"], Data("struct Raft {}".utf8))
-        XCTAssertEqual(submission.labs, ["Lab2Raft", "Lab3KVRaft"])
+    func testOddNamesAreMadePlain() throws {
+        for name in ["-o.swift", "a$(id).swift", "Zuständ.SWIFT"] { try put("a/Lab2Raft/\(name)") }
+        XCTAssertEqual(
+            try files(of: "a"), ["Raft", "Zust_nd", "_o", "a__id_"].map { "Lab2Raft/\($0).swift" })
+        try assertNote("a", #"is built under the name "_o.swift""#)
     }
 
-    func testACopyOfTheWholeRepositoryWillDo() throws {
-        try FileManager.default.createDirectory(at: path("Labs"), withIntermediateDirectories: true)
-        try FileManager.default.moveItem(at: path("Lab2Raft"), to: path("Labs/Lab2Raft"))
-        XCTAssertEqual(try read().files.keys.sorted(), ["Lab2Raft/Raft.swift"])
-    }
-
-    func testNothing() throws {
-        XCTAssertThrowsError(try Submission(directory: "/nowhere", labs: labs))
-        XCTAssertThrowsError(try Submission(directory: path("Lab2Raft/Raft.swift").path, labs: labs))
-        try FileManager.default.removeItem(at: path("Lab2Raft/Raft.swift"))
-        assertRefused("holds no Swift file in Lab2Raft, Lab3KVRaft")
-    }
-
-    func testLinks() throws {
-        try FileManager.default.createSymbolicLink(
-            atPath: path("Lab2Raft/Log.swift").path, withDestinationPath: "/etc/passwd")
-        assertRefused(#""Lab2Raft/Log.swift" is a link"#)
-    }
-
-    func testALabThatIsALink() throws {
-        try FileManager.default.createSymbolicLink(atPath: path("Lab3KVRaft").path, withDestinationPath: "/etc")
-        assertRefused(#""Lab3KVRaft" is no folder"#)
-    }
-
-    func testAPipe() throws {
-        XCTAssertEqual(mkfifo(path("Lab2Raft/Log.swift").path, 0o644), 0)
-        assertRefused("is neither a file nor a folder")
-    }
-
-    func testWhatIsNotSwift() throws {
-        for name in ["a.c", "a.h", "a.S", "a.cpp", "a.mm", "a.o", "a.A", "module.modulemap", "x.swiftmodule"] {
-            try put("Lab2Raft/\(name)", "")
-            assertRefused("is no Swift")
-            try FileManager.default.removeItem(at: path("Lab2Raft/\(name)"))
+    func testCopiesAreNamed() throws {
+        for name in ["Raft copy", "Raft - Copy", "Raft (1)", "Raft 2", "Raft+Election", "Log 2"] {
+            try put("a/Lab2Raft/\(name).swift")
         }
+        XCTAssertEqual(try read("a").suspectedCopies.count, 4)
+        try assertNote("a", #""Lab2Raft/Raft copy.swift" seems to be a copy of "Lab2Raft/Raft.swift""#)
     }
 
-    func testManifestsAndPrograms() throws {
-        for (name, text) in [
-            ("Package.swift", "is a manifest"), ("Package@swift-6.0.swift", "is a manifest"),
-            ("Deep/main.swift", "would make the lab a program"), ("MAIN.swift", "would make the lab a program"),
-        ] {
-            try put("Lab2Raft/\(name)", "")
-            assertRefused(text)
-            try FileManager.default.removeItem(at: path("Lab2Raft/\(name)"))
-        }
-    }
-
-    func testNamesThatTheBuildCannotTake() throws {
-        for name in [
-            "a\"b.swift", "a\nb.swift", "a\\b.swift", "a'b.swift", "-o.swift", "a$(id).swift", "é.swift",
-            "a\u{1b}[2J.swift",
-        ] {
-            try put("Lab2Raft/\(name)", "")
-            assertRefused("has a name that the build can't take")
-            try FileManager.default.removeItem(at: path("Lab2Raft/\(name)"))
-        }
-    }
-
-    func testTextThatIsNone() throws {
-        try Data([0xff, 0xfe, 0x00]).write(to: path("Lab2Raft/Log.swift"))
-        assertRefused("is no UTF-8 text")
-    }
-
-    func testSizes() throws {
-        var limits = Submission.Limits()
+    func testEachLimitIsNamed() throws {
         (limits.bytesOfFile, limits.bytes, limits.files, limits.depth) = (100, 150, 3, 2)
-        try put("Lab2Raft/A.swift", String(repeating: "a", count: 101))
-        assertRefused(#""Lab2Raft/A.swift" has 101 bytes; a file may have 100"#, limits)
-        try put("Lab2Raft/A.swift", String(repeating: "a", count: 100))
-        XCTAssertNoThrow(try read(limits))
-        try put("Lab2Raft/B.swift", String(repeating: "a", count: 50))
-        assertRefused("more than 150 bytes", limits)
-        try put("Lab2Raft/A.swift", "")
-        try put("Lab2Raft/B.swift", "")
-        try put("Lab2Raft/C.swift", "")
-        assertRefused("more than 3 files", limits)
-        try FileManager.default.removeItem(at: path("Lab2Raft/C.swift"))
-        try put("Lab2Raft/D/E/F.swift", "")
-        assertRefused("deeper than 2 folders", limits)
+        try put("a/Lab2Raft/A.swift", String(repeating: "a", count: 101))
+        assertRefused("a", #""Lab2Raft/A.swift" has 101 bytes, and the limit is 100"#)
+        try put("a/Lab2Raft/A.swift", String(repeating: "a", count: 100))
+        XCTAssertNoThrow(try read("a"))
+        try put("a/Lab2Raft/B.swift", String(repeating: "a", count: 50))
+        assertRefused("a", "have 165 bytes, and the limit is 150")
+        try put("a/Lab2Raft/C.swift", "")
+        assertRefused("a", "4 Swift files, and the limit is 3")
+        try put("a/Lab2Raft/D/E/F.swift", "")
+        assertRefused("a", "the limit of 2 folders")
+        limits.entries = 5
+        assertRefused("a", "the limit of 5 files")
+        limits.seconds = 0
+        assertRefused("a", "within 0 seconds")
+    }
+
+    func testAScoreDependsOnlyOnWhatWasRead() throws {
+        func contents() throws -> [Data] { try Submission.read("\(folder)/a", labs: labs).contents }
+        let first = try contents()
+        try put("a/Lab2Raft/notes.txt")
+        XCTAssertEqual(try contents(), first)
+        try put("a/Lab2Raft/Raft.swift", "// new")
+        XCTAssertNotEqual(try contents(), first)
     }
 }

@@ -21,6 +21,12 @@ final class WorkshopTests: XCTestCase {
         }
     }
 
+    func testErrorsThatNameAFileArePreferred() {
+        let (step, located) = ("error: emit-module command failed", "/a/Raft copy.swift:3:7: error: redeclaration")
+        XCTAssertEqual(Workshop.errors("\(step)\n\(located)\n  | `- error: redeclaration\n\(located)"), [located])
+        XCTAssertEqual(Workshop.errors(step), [step])
+    }
+
     func testGradersThatRefuseToRunGiveNoExam() {
         XCTAssertThrowsError(try Exam.survey("/bin/false", hiddenTargets: [], file: "/nowhere/exam")) {
             XCTAssert($0 is Workshop.Problem)

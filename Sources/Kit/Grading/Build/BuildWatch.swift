@@ -24,7 +24,7 @@ struct BuildWatch {
     mutating func isExceeded(by build: ChildProcess) -> Bool {
         if .now >= nextCount {
             if build.session.count > processes {
-                excess = "its build had more than \(processes) processes at a time, and was given up."
+                excess = "the build was stopped because it ran more than \(processes) processes at once."
             }
             nextCount = .now + .milliseconds(100)
         }
@@ -40,7 +40,7 @@ struct BuildWatch {
 
     private mutating func weigh() {
         if Self.kilobytes(in: folder) - kilobytesBefore > megabytes * 1024 {
-            excess = "its build wrote more than \(megabytes) MB, and was given up."
+            excess = "the build was stopped because it wrote more than \(megabytes) MB."
         }
         nextWeighing = .now + .seconds(1)
     }

@@ -45,6 +45,9 @@ package final class Workshop {
     /// The graders that were built without a submission.
     private var ownBundle: String { "\(home)/own.xctest" }
 
+    /// The program that holds the servers of `Labs`; nil unless servers are isolated.
+    private var ownGuest: String? { isolated.map { _ in "\(home)/own.guest" } }
+
     /// The exams by the names of their profiles.
     private var exams: [String: Exam] = [:]
     /// What keeps runs from the machine.
@@ -88,7 +91,7 @@ package final class Workshop {
         with compiler: Compiler, say: (String) -> Void, watch: @escaping (String) -> Void, isGivenUp: () -> Bool
     ) throws {
         if flock(lock, LOCK_EX | LOCK_NB) != 0 {
-            say("waiting for whoever grades in \(home); --home DIR would take another folder")
+            say("waiting for another labs grade that uses \(home); pass --home DIR to use another folder")
             while flock(lock, LOCK_EX | LOCK_NB) != 0 {
                 if isGivenUp() { throw Problem(sentence: "interrupted.") }
                 usleep(200_000)
@@ -102,11 +105,16 @@ package final class Workshop {
             try settings.write(to: URL(fileURLWithPath: settingsFile))
         }
         if !FileManager.default.fileExists(atPath: examFile) {
-            say("building the graders of \(asked.isEmpty ? "all labs" : asked.joined(separator: ", ")), once")
+            let names = asked.isEmpty ? "all labs" : asked.joined(separator: ", ")
+            say("building the graders of \(names) (first time only)")
             try buildKit(command(building: "QuorumPackageTests"), environment(of: nil), watch, isGivenUp)
             if isolated != nil { try buildKit(buildCommand, environment(of: "Labs"), watch, isGivenUp) }
             try? FileManager.default.removeItem(atPath: ownBundle)
             try FileManager.default.copyItem(atPath: bundle, toPath: ownBundle)
+            if let ownGuest {
+                try? FileManager.default.removeItem(atPath: ownGuest)
+                try FileManager.default.copyItem(atPath: product, toPath: ownGuest)
+            }
             try? FileManager.default.removeItem(atPath: "\(home)/root")
             let exams = try Exam.survey(
                 ownBundle,
@@ -116,6 +124,15 @@ package final class Workshop {
         }
         exams = try JSONDecoder().decode([String: Exam].self, from: Data(contentsOf: URL(fileURLWithPath: examFile)))
         sandbox = Sandbox(root: try RuntimeRoot("\(home)/root", for: ownBundle), tryingWith: ownBundle)
+    }
+
+    /// Runs one test on the kit's own `Labs` inside the sandbox.
+    /// - Throws: `Problem` if this machine cannot do that, and so cannot grade.
+    package func runSelfTest() throws {
+        let tests = Profile.allCases.reversed().flatMap { exam(of: $0).limited(to: asked).tests }
+        // MIT's tests are the simplest.
+        guard let test = tests.first(where: { $0.isMITs == true }) ?? tests.first else { return }
+        try SelfTest(sandbox: sandbox, program: RunProgram(bundle: ownBundle, guest: ownGuest), test: test.name).check()
     }
 
     private func buildKit(
@@ -129,7 +146,8 @@ package final class Workshop {
         if isGivenUp() { throw Problem(sentence: "interrupted.") }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/", with: "") }
         // Swift doesn't always notice that what another module declares has changed since the last build.
-        let remedy = isUpdate ? ["If none of this is in a file that you changed, delete \(home) and grade again."] : []
+        let remedy =
+            isUpdate ? ["If these errors are not in a file that you changed, delete \(home) and grade again."] : []
         throw Problem(
             sentence: "the kit doesn't build: "
                 + ((errors.isEmpty ? [String(built.output.suffix(2000))] : errors) + remedy).joined(separator: "\n"))
@@ -226,19 +244,25 @@ package final class Workshop {
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/Submission/", with: "") }
         guard let ending = built.ending else {
             throw BuildFailure(
-                sentence: "it took longer than \(seconds) seconds to build, and was given up.", errors: errors)
+                sentence: "the build was stopped because it took more than \(seconds) seconds.", errors: errors)
         }
         guard ending == .status(0), files.isExecutableFile(atPath: product) else {
-            throw BuildFailure(
-                sentence: "it does not build: \(errors.first ?? "the compiler ended without saying why.")",
-                errors: errors)
+            try checkFreeSpace()
+            let causes = submission.suspectedCopies.prefix(1) + [errors.first ?? "the compiler gave no error message."]
+            throw BuildFailure(sentence: "it does not build: \(causes.joined(separator: " "))", errors: errors)
         }
         guard isolated != nil else { return RunProgram(bundle: bundle) }
         guard try isClosedOffFirst(product) else {
             throw BuildFailure(
-                sentence: "it has code that runs before its process is closed off from the machine.", errors: [])
+                sentence: "it has code that runs before its process is isolated.", errors: [])
         }
         return RunProgram(bundle: ownBundle, guest: product)
+    }
+
+    private func checkFreeSpace() throws {
+        var status = statvfs()
+        guard statvfs(home, &status) == 0, UInt64(status.f_bavail) * UInt64(status.f_frsize) < 100 << 20 else { return }
+        throw Problem(sentence: "the disk that holds \(home) is full: free some space, and grade again.")
     }
 
     /// Whether the code that closes a guest's process off is the first that runs in it: the only function in what the
@@ -329,9 +353,12 @@ package final class Workshop {
         return names.filter { $0.hasSuffix(suffix) }.sorted().map { "\(folder)/\($0)" }
     }
 
-    private static func errors(_ output: String) -> [String] {
+    /// The compiler's errors. SwiftPM's own say only that a step failed, so they are the last resort.
+    static func errors(_ output: String) -> [String] {
+        let lines = output.split(separator: "\n").filter { $0.contains("error:") }.prefix(1000)
+        let located = lines.filter { $0.prefixMatch(of: /\/.*?:[0-9]+:[0-9]+: error:/) != nil }
         var errors: [String] = []
-        for line in output.split(separator: "\n") where line.contains("error:") && errors.count < 20 {
+        for line in located.isEmpty ? Array(lines) : located where errors.count < 20 {
             let text = String(line).capped
             if !errors.contains(text) { errors.append(text) }
         }

@@ -1,115 +1,105 @@
 import Foundation
+import GradePolicy
 
-/// The submissions of a class: the folders and archives of one directory, as Gradescope and Moodle hand them out.
-package enum ClassList {
+/// The submissions in a class folder. Every entry of the folder belongs to a submission, or is listed as skipped.
+package struct ClassList {
     /// One submission.
     package struct Entry: Equatable, Sendable {
-        /// Its folder's or its archive's name, without what ends the name of an archive.
-        package let name: String
-        package let path: String
-        /// Nil for a folder.
-        let archive: Archive?
+        /// The name of its row, record and report.
+        package fileprivate(set) var name: String
+        package let author: Author
+        let uploads: [Upload]
+
+        /// Its source files, or why it has none.
+        /// - Throws: only what is not the submission's fault, such as a missing program.
+        package func read(_ labs: LabFolders) throws -> Submission.Intake { try Submission.read(uploads, labs: labs) }
     }
 
-    /// A file's name has 255 bytes at most, and what is written for a submission adds to its name.
-    private static let longestName = 200
+    private struct Item {
+        let name: String
+        let path: [UInt8]
+        let parsed: UploadName
+        let isFolder: Bool
+    }
 
-    /// The submissions of a directory, by name.
+    /// Sorted by name.
+    package private(set) var entries: [Entry] = []
+    /// A sentence for each entry of the folder that is not a student's work.
+    package private(set) var skipped: [String] = []
+
+    /// A file's name has at most 255 bytes, and reports add a suffix.
+    private static let longestName: Int = 200
+
     /// - Parameters:
-    ///   - directory: where they are.
-    ///   - shard: take only each so-many-th of them, beginning with this one, counted from 1.
-    /// - Throws: `Refusal` if there are none, if two have one name, or one's is too long for a file's.
-    package static func entries(of directory: String, shard: (number: Int, count: Int) = (1, 1)) throws -> [Entry] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
-        let entries = names.sorted().compactMap { name -> Entry? in
-            let path = "\(directory)/\(name)"
-            if name.hasPrefix(".") { return nil }
-            if let archive = Archive(named: name) {
-                return Entry(name: String(name.dropLast(archive.rawValue.count)), path: path, archive: archive)
-            }
-            var isFolder: ObjCBool = false
-            let isThere = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
-            return isThere && isFolder.boolValue ? Entry(name: name, path: path, archive: nil) : nil
+    ///   - directory: the class folder.
+    ///   - own: the instructor's files, such as the roster, which may be in that folder too.
+    /// - Throws: `Refusal` if there is no submission, or the folder cannot be used.
+    package init(_ directory: String, besides own: [String] = []) throws {
+        let root = Array(directory.utf8)
+        if Disk.status(of: root) != nil, !Disk.isFolder(root) {
+            throw Refusal(directory, "is not a folder: unpack it, and name the folder that holds the submissions.")
         }
-        guard !entries.isEmpty else {
-            throw Refusal(nil, "\(directory.debugDescription) holds no submission: no folder, .zip or .tar.gz.")
-        }
-        try check(names: entries.map(\.name))
-        return entries.enumerated().filter { $0.offset % shard.count == shard.number - 1 }.map(\.element)
-    }
-
-    /// Each submission's record and report are files of its name.
-    private static func check(names: [String]) throws {
-        var seen: Set<String> = []
-        for name in names {
-            guard seen.insert(name).inserted else {
-                throw Refusal(nil, "two submissions are called \(name.debugDescription): rename one of them.")
-            }
-            guard name.utf8.count <= longestName else {
-                throw Refusal(nil, "the name \(name.debugDescription) has over \(longestName) bytes: shorten it.")
+        let own = own.map { Disk.resolved(Array($0.utf8)) }
+        var (items, authors): ([Item], [String: Author]) = ([], [:])
+        for bytes in Disk.names(in: root) ?? [] {
+            let (name, path) = (Disk.name(bytes), root + [UInt8(ascii: "/")] + bytes)
+            if name == GradescopeMetadata.fileName {
+                authors = try Self.authors(in: "\(directory)/\(name)")
+                skipped.append("\(name.debugDescription) is Gradescope's list of authors.")
+            } else if name.hasPrefix(".") || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(name) {
+                skipped.append("\(name.debugDescription) is hidden, or was made by a file manager.")
+            } else if own.contains(Disk.resolved(path)) {
+                skipped.append("\(name.debugDescription) is named by an option of this command.")
+            } else if Disk.status(of: path + "/\(GradescopeMetadata.fileName)".utf8) != nil, name.hasSuffix("_export") {
+                throw Refusal("\(directory)/\(name)", "is a whole Gradescope export: name that folder with --class.")
+            } else {
+                items.append(Item(name: name, path: path, parsed: UploadName(name), isFolder: Disk.isFolder(path)))
             }
         }
-    }
-
-    /// The outside programs that it takes to unpack these submissions.
-    package static func programs(for entries: [Entry], labs: [String]) -> [String] {
-        let archives = entries.compactMap { $0.archive ?? (try? archive(in: root(of: $0.path, labs), labs))?.1 }
-        return Set(archives.flatMap(\.programs)).sorted()
-    }
-
-    /// The folder of a submission.
-    /// - Parameters:
-    ///   - entry: the submission.
-    ///   - place: an archive is unpacked there, in place of whatever was there before.
-    ///   - labs: the folders that a submission has; it may lie within one folder more.
-    /// - Throws: `Refusal` if the archive can't be unpacked.
-    static func folder(of entry: Entry, unpackedTo place: String, labs: [String]) throws -> String {
-        if let archive = entry.archive {
-            try archive.unpack(entry.path, to: place)
-            return root(of: place, labs)
+        guard !items.isEmpty else {
+            throw Refusal(directory, "holds no submission: name the folder with the students' folders or archives.")
         }
-        let folder = root(of: entry.path, labs)
-        guard let (name, archive) = try archive(in: folder, labs) else { return folder }
-        try archive.unpack("\(folder)/\(name)", to: place)
-        return root(of: place, labs)
+        skipped += items.filter(\.parsed.isReceipt).map { "\($0.name.debugDescription) is a receipt of Blackboard." }
+        let groups = Dictionary(grouping: items) { $0.parsed.prefix ?? "/" + $0.name }.sorted { $0.key < $1.key }
+        try add(groups.map(\.value), authors: authors)
     }
 
-    /// Moodle and Gradescope make a folder for each student, with the files that were uploaded: often one archive.
-    /// - Returns: nil if the folder holds labs, or no archive.
-    private static func archive(in folder: String, _ labs: [String]) throws -> (name: String, Archive)? {
-        let names = names(in: folder)
-        guard !names.contains(where: { $0 == "Labs" || labs.contains($0) }) else { return nil }
-        let archives = names.compactMap { name in Archive(named: name).map { (name: name, $0) } }
-        guard archives.count <= 1 else {
-            throw Refusal(nil, "the submission holds \(archives.count) archives: hand in one.")
+    /// Every `count`th submission, beginning with the one at `number`, counted from 1.
+    package func shard(_ number: Int, of count: Int) -> [Entry] {
+        entries.enumerated().filter { $0.offset % count == number - 1 }.map(\.element)
+    }
+
+    private static func authors(in path: String) throws -> [String: Author] {
+        guard let data = FileManager.default.contents(atPath: path) else { throw Refusal(path, OpenFile.unreadable) }
+        do { return GradescopeMetadata.authors(in: try UserText.lines(of: data)) } catch {
+            throw Refusal(path, error.reason)
         }
-        if let name = archives.first?.name, kind(of: "\(folder)/\(name)") != S_IFREG {
-            throw Refusal(name, "is no ordinary file: hand in the archive itself.")
+    }
+
+    private mutating func add(_ groups: [[Item]], authors: [String: Author]) throws {
+        let names = groups.map(Self.name)
+        let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
+        for (group, short) in zip(groups, names) {
+            // `ann` and `ann.zip` are two submissions.
+            let name = counts[short] == 1 ? short : group[0].name
+            guard name.utf8.count <= Self.longestName else {
+                throw Refusal(name, "has a name of more than \(Self.longestName) bytes: shorten it.")
+            }
+            let uploads = group.filter { !$0.parsed.isReceipt }.map { item in
+                Upload(name: item.isFolder && group.count == 1 ? "" : item.parsed.own, path: item.path)
+            }
+            entries.append(
+                Entry(name: name, author: authors[group[0].name] ?? group[0].parsed.author, uploads: uploads))
         }
-        return archives.first
-    }
-
-    /// A submission may lie in a folder of its archive's name, as archives of repositories do.
-    private static func root(of folder: String, _ labs: [String]) -> String {
-        var folder = folder
-        for _ in 0..<3 {
-            let names = names(in: folder)
-            guard let name = names.first, names.count == 1, name != "Labs", !labs.contains(name),
-                kind(of: "\(folder)/\(name)") == S_IFDIR
-            else { break }
-            folder += "/\(name)"
+        entries.sort { $0.name < $1.name }
+        if let (twice, _) = zip(entries, entries.dropFirst()).first(where: { $0.name == $1.name }) {
+            throw Refusal(nil, "two submissions are called \(twice.name.debugDescription): rename one of them.")
         }
-        return folder
     }
 
-    private static func names(in folder: String) -> [String] {
-        ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [])
-            .filter { !$0.hasPrefix(".") && $0 != "__MACOSX" }
-    }
-
-    /// Of a link, that it is one: it might lead to another's work.
-    private static func kind(of path: String) -> mode_t? {
-        var status = stat()
-        return lstat(path, &status) == 0 ? status.st_mode & S_IFMT : nil
+    /// The name of the only folder or archive, or else what all files' names begin with.
+    private static func name(of group: [Item]) -> String {
+        let names = group.compactMap { $0.isFolder ? $0.name : Archive.stem(of: $0.name) }
+        return names.count == 1 ? names[0] : group[0].parsed.prefix ?? group[0].name
     }
 }

@@ -1,63 +1,57 @@
 import Foundation
 
-/// What a class came to.
+/// The scores of a class.
 package struct ClassTable {
     private let sheets: [ScoreSheet]
     private let parts: [String]
 
-    /// - Parameter sheets: those of all who handed something in.
+    /// - Parameter sheets: one for each submission.
     package init(_ sheets: [ScoreSheet]) {
         self.sheets = sheets.sorted { $0.name < $1.name }
         parts = Set(sheets.flatMap { $0.totals.parts.map(\.name) }).sorted()
     }
 
-    /// For people: a line for each, and what stood in the way of points.
+    /// A line for each submission. One that did not run has dashes, because it has not earned a zero.
     package var text: String {
         let width = max(10, sheets.map(\.name.count).max() ?? 0)
         func row(_ name: String, _ values: [String]) -> String {
             let columns = values.map { String(repeating: " ", count: max(0, 7 - $0.count)) + $0 }
-            return name.padding(toLength: width, withPad: " ", startingAt: 0) + columns.joined()
+            return name + String(repeating: " ", count: width - name.count) + columns.joined()
         }
         var lines = [row("", parts + ["all"])]
         for sheet in sheets {
-            let remark =
-                sheet.obstacle.map { "  \($0.sentences.first ?? "")" }
-                ?? (sheet.isComplete ? worst(of: sheet) : "  not complete")
-            lines.append(row(sheet.name, values(sheet)) + remark.split(separator: "\n").joined(separator: " "))
+            let values = values(sheet).map { sheet.obstacle == nil ? $0 : "-" }
+            let remark = sheet.obstacle?.sentences.first ?? (sheet.isComplete ? worst(of: sheet) : "incomplete")
+            lines.append(row(sheet.name, values) + (remark.isEmpty ? "" : "  \(remark)"))
+            lines += (sheet.intakeNotes ?? []).map { "    note: \($0)" }
         }
         if !sheets.isEmpty {
             lines.append("profile " + Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and "))
         }
-        return lines.joined(separator: "\n") + "\n"
+        return lines.map { $0.split(separator: "\n").joined(separator: " ") + "\n" }.joined()
     }
 
     private func worst(of sheet: ScoreSheet) -> String {
-        sheet.worstSeverity.map { "  \($0.rawValue)\(sheet.totals.caps.isEmpty ? "" : ", capped")" } ?? ""
+        sheet.worstSeverity.map { "\($0.rawValue)\(sheet.totals.caps.isEmpty ? "" : ", capped")" } ?? ""
     }
 
-    /// For tables (RFC 4180). A cell that a spreadsheet would compute has an apostrophe before it.
+    /// `scores.csv`. New columns go at the end, because scripts read the others by position.
     package var csv: String {
-        let header = ["submission"] + parts + ["points", "maximum", "complete", "remark", "profile", "severity"]
+        let header = ["points", "maximum", "complete", "remark", "profile", "severity", "status", "notes"]
         let rows = sheets.map { sheet in
             [sheet.name] + values(sheet)
                 + [
                     "\(sheet.maximum)", sheet.isComplete ? "yes" : "no",
                     sheet.obstacle?.sentences.first ?? sheet.totals.caps.joined(separator: " "), sheet.profileLabel,
-                    sheet.worstSeverity?.rawValue ?? "",
+                    sheet.worstSeverity?.rawValue ?? "", sheet.status.rawValue,
+                    (sheet.intakeNotes ?? []).joined(separator: " "),
                 ]
         }
-        return ([header] + rows).map { $0.map(Self.cell).joined(separator: ",") + "\r\n" }.joined()
+        return CSV.text(of: [["submission"] + parts + header] + rows)
     }
 
     private func values(_ sheet: ScoreSheet) -> [String] {
         let points = Dictionary(uniqueKeysWithValues: sheet.totals.parts.map { ($0.name, $0.earned) })
         return parts.map { points[$0].map(String.init) ?? "" } + ["\(sheet.points)"]
-    }
-
-    private static func cell(_ text: String) -> String {
-        let isFormula = text.first.map { "=+-@\t\r".contains($0) } ?? false
-        let safe = (isFormula ? "'" : "") + text
-        guard safe.contains(where: { ",\"\n\r".contains($0) }) else { return safe }
-        return "\"" + safe.replacingOccurrences(of: "\"", with: "\"\"") + "\""
     }
 }

@@ -31,7 +31,7 @@ extension Exam {
         }
         guard !found.isEmpty else {
             let reason = said.split(separator: "\n").last { $0.contains("error") } ?? "they have no tests."
-            throw Workshop.Problem(sentence: "the graders don't run, so nothing can be graded: \(reason)")
+            throw Workshop.Problem(sentence: "the graders do not run, so nothing can be graded: \(reason)")
         }
         let lines = names.compactMap { found[$0] }
         return Dictionary(

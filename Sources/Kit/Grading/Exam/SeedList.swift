@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 
 /// The seeds of an exam: the same for everybody who takes it, and known to nobody before.
 package enum SeedList {
@@ -17,36 +18,38 @@ package enum SeedList {
         return seeds
     }
 
-    /// Reads the seeds in a file, one a line, decimal or hexadecimal with `0x`; what follows a `#` is a remark.
-    /// - Throws: `Problem` if a line is no seed, or a seed stands there twice.
+    /// Reads the seeds in a file, one a line, decimal or hexadecimal with `0x`; a `#` begins a comment.
+    /// - Throws: `Problem` if a line is no seed, or a seed is listed twice: remove one.
     package static func read(_ path: String) throws -> [UInt64] {
-        guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
-            throw Problem(sentence: "the seeds in \(path) can't be read as text.")
+        guard let data = FileManager.default.contents(atPath: path) else {
+            throw Problem(sentence: "the seeds file \(path) cannot be read: check its path and permissions.")
         }
+        let lines: [String]
+        do { lines = try UserText.lines(of: data) } catch { throw Problem(sentence: "\(path) \(error.reason)") }
         var seeds: [UInt64] = []
-        for (number, line) in text.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
+        for (number, line) in lines.enumerated() {
             let word = line.prefix { $0 != "#" }.trimmingCharacters(in: .whitespaces)
             if word.isEmpty { continue }
             guard let seed = seed(word) else {
                 throw Problem(
                     sentence:
-                        "\(path):\(number + 1): \(word.debugDescription) is no seed: write one a line, such as 42 "
+                        "\(path):\(number + 1): \(word.debugDescription) is not a seed: write one per line, such as 42 "
                         + "or 0x2a."
                 )
             }
             guard !seeds.contains(seed) else {
-                throw Problem(sentence: "\(path):\(number + 1): the seed \(word) stands there twice.")
+                throw Problem(sentence: "\(path):\(number + 1): the seed \(word) is listed twice: remove one.")
             }
             seeds.append(seed)
         }
-        guard !seeds.isEmpty else { throw Problem(sentence: "\(path) holds no seeds: write one a line.") }
+        guard !seeds.isEmpty else { throw Problem(sentence: "\(path) holds no seeds: write one per line.") }
         return seeds
     }
 
     /// Writes seeds to a new file that only its owner may read.
     package static func write(_ seeds: [UInt64], to path: String) throws {
         let text =
-            "# Seeds of an exam. Who knows them before it has an advantage.\n"
+            "# Grading seeds. Keep them secret until the deadline.\n"
             + seeds.map { "0x\(String($0, radix: 16))\n" }.joined()
         guard
             FileManager.default.createFile(
@@ -57,6 +60,7 @@ package enum SeedList {
     }
 
     private static func seed(_ word: String) -> UInt64? {
+        let word = word.lowercased()
         let digits = word.hasPrefix("0x") ? word.dropFirst(2) : word[...]
         return digits.allSatisfy(\.isHexDigit) ? UInt64(digits, radix: word.hasPrefix("0x") ? 16 : 10) : nil
     }

@@ -1,27 +1,29 @@
-# Grades a class in four jobs of GitHub Actions, and puts their tables together. The repository is private and holds Submissions;
-# its secret EXAM_SEEDS holds the seeds, one a line.
+# Grades a class in four jobs of GitHub Actions, and merges their tables. The repository must be private and hold the
+# folder Submissions. Its secret EXAM_SEEDS holds the seeds, one per line.
 name: exam
 on: workflow_dispatch
 
 jobs:
   grade:
     strategy:
+      # One shard that fails must not cancel the others.
+      fail-fast: false
       matrix:
-        share: [1, 2, 3, 4]
+        shard: [1, 2, 3, 4]
     runs-on: ubuntu-latest
-    # Privileged, so that there can be a sandbox in the container.
+    # The sandbox needs a privileged container.
     container: { image: "swift:6.3.1", options: --privileged }
     steps:
       - uses: actions/checkout@v4
-      - run: apt-get update && apt-get install --yes unzip
+      - run: apt-get update && apt-get install --yes bzip2 xz-utils zstd
       - run: swift build --product labs
       - run: printenv EXAM_SEEDS >exam.seeds
         env: { EXAM_SEEDS: "${{ secrets.EXAM_SEEDS }}" }
       - run: >
           .build/debug/labs grade Lab2 --require-sandbox --class Submissions --seeds-file exam.seeds
-          --shard ${{ matrix.share }}/4 --to Grades-${{ matrix.share }}
+          --shard ${{ matrix.shard }}/4 --to Grades-${{ matrix.shard }}
       - uses: actions/upload-artifact@v4
-        with: { name: "Grades-${{ matrix.share }}", path: "Grades-${{ matrix.share }}" }
+        with: { name: "Grades-${{ matrix.shard }}", path: "Grades-${{ matrix.shard }}" }
   merge:
     needs: grade
     runs-on: ubuntu-latest

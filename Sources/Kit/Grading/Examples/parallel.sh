@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
-# Grades a class on several machines with GNU parallel. From the first folder of the repository, which all machines see under the
-# same name, with labs in PATH:
+# Grades a class on several machines with GNU parallel. Run it in the kit's top folder. Every machine must see that folder
+# under the same path, and have labs in PATH.
 #
-#   shuf -i 1-9223372036854775807 -n 10 >exam.seeds      # once, and for no other eyes
+#   shuf -i 1-9223372036854775807 -n 10 >exam.seeds      # once; keep it secret
 #   Sources/Kit/Grading/Examples/parallel.sh alpha,beta  # ":" is this machine
 #
-# Each machine has one share at a time, which uses all of its cores.
+# Each machine grades one shard, on all of its cores.
 set -eu
-shares=2
-seq "$shares" | parallel --jobs 1 --sshlogin "${1:-:}" --workdir "$PWD" --env PATH \
-    labs grade Lab2 --class Submissions --seeds-file exam.seeds --shard "{}/$shares" --to "Grades-{}" \
+machines=${1:-:}
+shards=$(tr , '\n' <<<"$machines" | wc -l)
+seq "$shards" | parallel --jobs 1 --sshlogin "$machines" --workdir "$PWD" --env PATH \
+    labs grade Lab2 --class Submissions --seeds-file exam.seeds --shard "{}/$shards" --to "Grades-{}" \
     --home /tmp/quorum-grade
-labs merge Grades-* --to Grades
+labs merge $(seq --format 'Grades-%g' "$shards") --to Grades

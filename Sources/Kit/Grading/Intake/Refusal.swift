@@ -1,18 +1,22 @@
-/// Why a submission isn't graded: one sentence for people.
+/// Why a submission is not graded.
 package struct Refusal: Error, Equatable {
-    /// The file or folder that it is about, as the submission names it; nil if it is about the whole.
-    package let place: String?
-    /// What is wrong with it, and what to do.
-    package let reason: String
+    /// A sentence for each problem, with its remedy. There is at least one.
+    package let sentences: [String]
 
     /// - Parameters:
-    ///   - place: the file or folder, nil for the whole submission.
+    ///   - path: the file or folder, as the submission names it; nil for the whole submission.
     ///   - reason: what is wrong with it, and what to do.
-    package init(_ place: String? = nil, _ reason: String) {
-        self.place = place
-        self.reason = reason
+    package init(_ path: String? = nil, _ reason: String) {
+        // A name may hold anything, so its special characters are escaped.
+        sentences = [path.map { "\($0.debugDescription) \(reason)" } ?? reason]
     }
 
-    /// Both together. A name may hold anything, so it is shown with its special characters spelled out.
-    package var sentence: String { place.map { "\($0.debugDescription) \(reason)" } ?? reason }
+    /// - Returns: nil if there are no refusals.
+    init?(all refusals: [Refusal]) {
+        guard !refusals.isEmpty else { return nil }
+        sentences = Array(refusals.flatMap(\.sentences).prefix(20))
+    }
+
+    /// The first problem.
+    package var sentence: String { sentences[0] }
 }

@@ -1,163 +1,123 @@
 import Foundation
+import GradePolicy
 
-/// The source files of a submission, read once. What is built later is these bytes, whatever becomes of the folder.
+/// The source files of a submission, read once. These bytes are built later, whatever happens to the original.
 package struct Submission: Sendable {
-    /// How much source a submission may have. The reference has 32 files of 150 kB together.
-    package struct Limits: Sendable {
-        package var bytesOfFile = 262_144
-        package var bytes = 2_097_152
-        package var files = 400
-        package var depth = 8
+    /// The contents of each file in UTF-8, by a path such as `Lab2Raft/Raft.swift`.
+    package private(set) var files: [String: Data] = [:]
+    /// A sentence for each choice that intake made, and for each thing that it left out or renamed.
+    package private(set) var notes: [String] = []
 
-        package init() {}
+    /// Reads a folder, an archive or a single Swift file.
+    /// - Throws: `Refusal`, or `Workshop.Problem` if a program that is needed is missing.
+    package init(at path: String, labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
+        try self.init([Upload(name: "", path: Array(path.utf8))], labs: labs, limits: limits)
     }
 
-    /// For each path, such as `Lab2Raft/Raft.swift`, what the file holds.
-    package private(set) var files: [String: Data] = [:]
-
-    private let limits: Limits
-    private var bytes = 0
-
-    /// Reads a directory of the shape of `Labs`. A copy of the students' repository will do, too: then its `Labs` is
-    /// meant. What is in no lab's folder isn't looked at.
-    /// - Parameters:
-    ///   - directory: where it is.
-    ///   - labs: the names of the folders that count.
-    ///   - limits: how much of it is too much.
-    /// - Throws: `Refusal`, if something is in those folders that is not plain Swift.
-    package init(directory: String, labs: [String], limits: Limits = Limits()) throws {
-        self.limits = limits
-        guard try Entry(directory, shownAs: nil, followsLinks: true).kind == .folder else {
-            throw Refusal(nil, "the submission \(directory.debugDescription) is no folder.")
+    /// Reads the files and folders that one student uploaded.
+    /// - Throws: `Refusal`, or `Workshop.Problem` if a program that is needed is missing.
+    package init(_ uploads: [Upload], labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
+        var search = LabSearch(try Listing(uploads, limits: limits), for: labs)
+        let folders = try search.folders { first, second in
+            let both = [first, second].map { try? Submission(["": $0], limits: limits).files }
+            return both[0] != nil && both[0] == both[1]
         }
-        var root = directory
-        if !labs.contains(where: { Entry.exists("\(root)/\($0)") }), Entry.exists("\(root)/Labs") {
-            root += "/Labs"
-            guard try Entry(root, shownAs: "Labs").kind == .folder else {
-                throw Refusal("Labs", "is no folder: hand in the folder itself, and no link.")
+        try self.init(folders, limits: limits)
+        notes = (search.notes + notes + suspectedCopies).prefix(20).map(\.capped)
+    }
+
+    private init(_ folders: [String: LabSearch.Candidate], limits: IntakeLimits) throws {
+        var refusals: [Refusal] = []
+        var (count, bytes) = (0, 0)
+        for (lab, folder) in folders.sorted(by: { $0.key < $1.key }) {
+            for file in folder.files {
+                do {
+                    let inside = Array(file.path.dropFirst(folder.path.count))
+                    guard let path = try path(of: file, inside: inside, limits: limits) else { continue }
+                    (count, bytes) = (count + 1, bytes + file.size)
+                    if count <= limits.files, bytes <= limits.bytes { try add(file, as: "\(lab)/\(path)") }
+                } catch let refusal as Refusal {
+                    if refusals.count < 20, !refusals.contains(refusal) { refusals.append(refusal) }
+                }
             }
         }
-        for lab in labs where Entry.exists("\(root)/\(lab)") {
-            guard try Entry("\(root)/\(lab)", shownAs: lab).kind == .folder else {
-                throw Refusal(lab, "is no folder: a lab is a folder of Swift files, and no link.")
-            }
-            try read(folder: "\(root)/\(lab)", as: lab, depth: 1)
+        if count > limits.files {
+            refusals.append(Refusal(nil, "the labs have \(count) Swift files, and the limit is \(limits.files)."))
+        } else if bytes > limits.bytes {
+            refusals.append(Refusal(nil, "the Swift files have \(bytes) bytes, and the limit is \(limits.bytes)."))
+        } else if count == 0, refusals.isEmpty {
+            refusals.append(Refusal(nil, "the labs' folders hold no Swift file that is built: \(Archive.remedy)"))
         }
-        guard !files.isEmpty else {
-            throw Refusal(nil, "the submission holds no Swift file in \(labs.joined(separator: ", ")).")
-        }
+        if let refusal = Refusal(all: refusals) { throw refusal }
     }
 
     /// The labs that it has files of.
     package var labs: Set<String> { Set(files.keys.map { String($0.prefix { $0 != "/" }) }) }
 
-    private mutating func read(folder: String, as name: String, depth: Int) throws {
-        guard depth <= limits.depth else {
-            throw Refusal(name, "lies deeper than \(limits.depth) folders: put it nearer to the lab's folder.")
-        }
-        guard let entries = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
-            throw Refusal(name, "can't be read.")
-        }
-        // What begins with a dot SwiftPM doesn't see, and file managers leave such things behind.
-        for entry in entries.sorted() where !entry.hasPrefix(".") {
-            let place = "\(name)/\(entry)"
-            let found = try Entry("\(folder)/\(entry)", shownAs: place)
-            if let problem = Self.problem(of: entry, found.kind) { throw Refusal(place, problem) }
-            if found.kind == .folder {
-                try read(folder: "\(folder)/\(entry)", as: place, depth: depth + 1)
-            } else if entry.hasSuffix(".swift") {
-                try add(found, from: "\(folder)/\(entry)", as: place)
-            }
+    /// A sentence for each file such as `Raft copy.swift`. The compiler's errors often name only the original.
+    var suspectedCopies: [String] {
+        files.keys.sorted().compactMap { path in
+            let suffix = /(?:(?: - | |_|-|\.)(?:copy|old|backup|orig)(?: ?[0-9]+)?|[ -][0-9]+| ?_[0-9]+_)\.swift$/
+            let original = path.replacing(suffix.ignoresCase(), with: ".swift")
+            guard original != path, files[original] != nil else { return nil }
+            return "\(path.debugDescription) seems to be a copy of \(original.debugDescription): delete one of them."
         }
     }
 
-    private mutating func add(_ entry: Entry, from path: String, as place: String) throws {
-        guard files.count < limits.files else {
-            throw Refusal(nil, "the submission has more than \(limits.files) files.")
+    private mutating func add(_ file: Listing.File, as path: String) throws {
+        let data: Data
+        let contents = try file.contents()
+        do { data = Data(try UserText.text(of: contents, fallback: .always).utf8) } catch {
+            throw Refusal(file.shown, error.reason)
         }
-        guard entry.size <= limits.bytesOfFile else {
-            throw Refusal(place, "has \(entry.size) bytes; a file may have \(limits.bytesOfFile).")
+        guard files[path, default: data] == data else {
+            throw Refusal(file.shown, "is there twice, with different contents: keep only one.")
         }
-        bytes += entry.size
-        guard bytes <= limits.bytes else {
-            throw Refusal(nil, "the submission has more than \(limits.bytes) bytes of source.")
-        }
-        let data = try Entry.contents(of: path, atMost: limits.bytesOfFile, shownAs: place)
-        guard String(validating: data, as: UTF8.self) != nil else { throw Refusal(place, "is no UTF-8 text.") }
-        files[place] = data
+        files[path] = data
     }
 
     // MARK: - Names
 
-    private static let nameCharacters = Set(
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-+. ")
-    private static let foreign: Set<String> = [
-        "c", "h", "cc", "cpp", "cxx", "hpp", "hh", "hxx", "m", "mm", "s", "asm", "o", "a", "so", "modulemap",
-        "swiftmodule", "swiftinterface", "apinotes", "xcdatamodeld", "metal", "def",
-    ]
+    private static let plainCharacters: Set<Unicode.Scalar> = Set(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-+. /".unicodeScalars)
+    private static let otherLanguages: Set<String> = ["c", "cc", "cpp", "cxx", "m", "mm", "s", "modulemap"]
 
-    /// What is wrong with an entry of a lab's folder, besides its contents; nil if nothing is.
-    private static func problem(of name: String, _ kind: Entry.Kind) -> String? {
-        let suffix = name.contains(".") ? name.split(separator: ".").last.map { $0.lowercased() } ?? "" : ""
-        switch kind {
-        case .link: return "is a link: hand in the file itself."
-        case .other: return "is neither a file nor a folder: hand in Swift files."
-        case .folder, .file: break
+    /// The path in the lab's folder under which a file is built; nil if it is left out.
+    private mutating func path(of file: Listing.File, inside: [String], limits: IntakeLimits) throws -> String? {
+        func refuse(_ reason: String) -> Refusal { Refusal(file.shown, reason) }
+        func note(_ text: String) { if notes.count < 20 { notes.append("\(file.shown.debugDescription) \(text)") } }
+        guard file.kind != .link else { throw refuse("is a link: submit the file itself.") }
+        let name = file.name.lowercased()
+        guard file.isSwift else {
+            if name.contains("."), Self.otherLanguages.contains(String(name.split(separator: ".").last ?? "")) {
+                note("is not Swift, so it is not built.")
+            }
+            if name.hasSuffix(".swift.txt") { note("does not end in .swift, so it is not built.") }
+            return nil
         }
-        if kind == .file, name.lowercased() == "main.swift" {
-            return "would make the lab a program: give the file another name."
+        // SwiftPM treats a folder with an extension, such as a playground, as a resource.
+        if inside.dropLast().contains(where: { $0.contains(".") }) {
+            note("is in a folder whose name has an extension, so it is not built.")
+            return nil
         }
-        if kind == .file, name.lowercased() == "package.swift" || (name.hasPrefix("Package@") && suffix == "swift") {
-            return "is a manifest: the kit has its own."
+        guard file.kind == .regular else { throw refuse("is not a regular file: submit the source itself.") }
+        guard name != "main.swift" else { throw refuse("would make the lab a program: rename or delete it.") }
+        guard name != "package.swift", !name.hasPrefix("package@") else {
+            throw refuse("is a manifest, and the kit has its own: delete it.")
         }
-        if name.hasPrefix("-") || !name.allSatisfy(nameCharacters.contains) {
-            return "has a name that the build can't take: use letters, digits, '_', '-', '+', '.' and spaces."
+        guard inside.count <= limits.depth else {
+            throw refuse("is nested deeper than the limit of \(limits.depth) folders: move it up.")
         }
-        if kind == .folder, suffix == "xcassets" || suffix == "docc" {
-            return "is no folder of Swift files: SwiftPM would take it for something else."
+        guard file.size <= limits.bytesOfFile else {
+            throw refuse("has \(file.size) bytes, and the limit is \(limits.bytesOfFile): split it.")
         }
-        guard kind == .file else { return nil }
-        if foreign.contains(suffix) { return "is no Swift: a lab is written in Swift alone." }
-        return nil
-    }
-}
-
-/// One entry of a folder, as it is now.
-private struct Entry {
-    enum Kind { case file, folder, link, other }
-
-    let kind: Kind
-    let size: Int
-
-    /// - Throws: `Refusal` if there is nothing.
-    init(_ path: String, shownAs place: String?, followsLinks: Bool = false) throws {
-        var status = stat()
-        guard (followsLinks ? stat(path, &status) : lstat(path, &status)) == 0 else {
-            throw Refusal(place, place == nil ? "there is no submission \(path.debugDescription)." : "can't be read.")
+        let given = inside.joined(separator: "/")
+        guard given.utf8.count <= 200, !given.unicodeScalars.contains(where: { $0 == "\"" || $0.value < 32 }) else {
+            throw refuse("has a name that the build cannot use: use up to 200 letters, digits, '_', '-' and '+'.")
         }
-        switch status.st_mode & S_IFMT {
-        case S_IFREG: kind = .file
-        case S_IFDIR: kind = .folder
-        case S_IFLNK: kind = .link
-        default: kind = .other
-        }
-        size = Int(status.st_size)
-    }
-
-    static func exists(_ path: String) -> Bool {
-        var status = stat()
-        return lstat(path, &status) == 0
-    }
-
-    /// Reads a file that was one a moment ago, and may not have become a link or a pipe since.
-    static func contents(of path: String, atMost limit: Int, shownAs place: String) throws -> Data {
-        let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
-        guard descriptor >= 0 else { throw Refusal(place, "can't be read.") }
-        let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
-        var status = stat()
-        guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-            let data = try? file.read(upToCount: limit + 1) ?? Data(), data.count <= limit
-        else { throw Refusal(place, "changed while it was read.") }
-        return data
+        let plain = given.unicodeScalars.map { Self.plainCharacters.contains($0) ? String($0) : "_" }.joined()
+        let path = plain.dropLast(".swift".count).replacing(/(^|\/)-/) { $0.output.1 + "_" } + ".swift"
+        if path != given { note("is built under the name \(String(path).debugDescription).") }
+        return String(path)
     }
 }

@@ -4,14 +4,16 @@ import Foundation
 final class Descriptor: Sendable {
     let number: Int32
 
-    private init(_ number: Int32) { self.number = number }
+    init(_ number: Int32) { self.number = number }
 
     deinit { close(number) }
 
     /// Both ends of a new pipe. This process never waits at the end that it keeps.
     static func pipe() throws -> (read: Descriptor, write: Descriptor) {
         var ends: [Int32] = [0, 0]
-        guard Foundation.pipe(&ends) == 0 else { throw ChildProcess.Problem(sentence: "there are no more pipes.") }
+        guard Foundation.pipe(&ends) == 0 else {
+            throw ChildProcess.Problem(sentence: "a pipe could not be created: too many files are open.")
+        }
         return (Descriptor(ends[0]), Descriptor(ends[1]))
     }
 

@@ -46,6 +46,9 @@ package final class Examiner: Sendable {
         package var unknownLines = 0
     }
 
+    /// These make the graders read their order from descriptor 3, and report to descriptor 4.
+    static let orderVariables: [String: String] = ["LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4"]
+
     private let rules: Rules
     private let seeds: [UInt64]
     private let start = ContinuousClock.now
@@ -104,7 +107,7 @@ package final class Examiner: Sendable {
         var names = tests.map(\.name)
         while !names.isEmpty, !isGivenUp() {
             guard ContinuousClock.now - start < rules.limit else {
-                judge(names.map { ($0, .notRun("the time for the whole submission was over")) })
+                judge(names.map { ($0, .notRun("the time limit for the whole submission was reached")) })
                 return
             }
             let (ledger, outcome) = try converse(names, seeds: seeds, lane: lane)
@@ -145,8 +148,8 @@ package final class Examiner: Sendable {
 
     private func converse(_ names: [String], seeds: [UInt64], lane: Int) throws -> (Ledger, Conversation.Outcome) {
         var ledger = Ledger(tests: names, seeds: seeds)
-        let environment = rules.sandbox.environment(of: rules.program).merging([
-            "LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4", "LAB_PROFILE": rules.profile.rawValue,
+        let environment = rules.sandbox.environment(of: rules.program).merging(Self.orderVariables) { $1 }.merging([
+            "LAB_PROFILE": rules.profile.rawValue,
             "LAB_FAILURES": "\(rules.scoring.failuresThatDecide(of: self.seeds.count))",
         ]) { $1 }
         var conversation = try Conversation(

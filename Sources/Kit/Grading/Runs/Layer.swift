@@ -2,14 +2,14 @@
 package enum Layer: String, Codable, CaseIterable, Sendable {
     case processes, network, files, user, limits
 
-    /// What it does, in words.
-    package var promise: String {
+    /// What a run can do without it.
+    package var risk: String {
         switch self {
-        case .processes: "a run sees no process but its own, and all of them end with it"
-        case .network: "a run has no network"
-        case .files: "a run sees no file but the graders and their libraries, and can write none"
-        case .user: "a run is a user without rights"
-        case .limits: "processor time, memory, processes and files of a run are limited"
+        case .processes: "a run can see other processes, and leave its own behind"
+        case .network: "a run can use the network"
+        case .files: "a run can read the files that its user can read"
+        case .user: "a run has the user ID of the grading user"
+        case .limits: "a run's processor time, memory, processes and files are not limited"
         }
     }
 }

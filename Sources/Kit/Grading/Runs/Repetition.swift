@@ -31,6 +31,6 @@ package enum Repetition {
     /// What to say of a test that ran again with a seed; nil if both runs were the same.
     static func difference(in test: String, _ first: Verdict, _ second: Verdict, seed: UInt64) -> String? {
         guard first.digests[seed] != second.digests[seed] else { return nil }
-        return "\(test) went differently when it ran again: does the submission remember something from run to run?"
+        return "\(test) behaved differently with the same seed. The submission may keep state between runs."
     }
 }

@@ -21,7 +21,7 @@ package struct Sandbox: Sendable {
     /// What is missing, each in a sentence; empty if nothing is.
     package var gaps: [String] {
         Layer.allCases.filter { !layers.contains($0) }.map {
-            "the layer '\($0.rawValue)' is missing here: not true that \($0.promise)"
+            "the sandbox lacks the layer '\($0.rawValue)' on this machine: \($0.risk)"
         }
     }
 
@@ -93,9 +93,26 @@ package struct Sandbox: Sendable {
         "$@"
         """
 
-    private static let limits = [
-        "prlimit", "--cpu=900", "--as=4294967296", "--fsize=0", "--nofile=64", "--core=0", "--nproc=128",
-    ]
+    /// The kernel counts all threads of a user against the limit on processes. Only root can give a run a user of its
+    /// own, so for other users the limit must leave room for the threads that they already have.
+    private var limits: [String] {
+        let processes = 128 + (isRoot ? 0 : Self.threads(of: getuid()))
+        return ["prlimit", "--cpu=900", "--as=4294967296", "--fsize=0", "--nofile=64", "--core=0"]
+            + ["--nproc=\(processes)"]
+    }
+
+    /// How many threads a user has now.
+    static func threads(of user: uid_t) -> Int {
+        let processes = ((try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []).filter {
+            Int($0) != nil
+        }
+        return processes.reduce(0) { count, process in
+            // The folder of a process's threads has a link for each of them, and two more.
+            var status = stat()
+            guard stat("/proc/\(process)/task", &status) == 0, status.st_uid == user else { return count }
+            return count + max(1, Int(status.st_nlink) - 2)
+        }
+    }
 
     /// What a run finds in its environment.
     package func environment(of program: RunProgram) -> [String: String] {
@@ -110,7 +127,7 @@ package struct Sandbox: Sendable {
     ///   - arguments: those of the graders.
     package func words(running program: RunProgram, lane: Int, arguments: [String]) -> [String] {
         let user = "\(Self.user(lane)):\(Self.user(lane))"
-        let unprivileged = Self.limits + ["setpriv", "--no-new-privs"]
+        let unprivileged = limits + ["setpriv", "--no-new-privs"]
         switch isolation {
         case .ofRoot, .ofUser:
             let users = isRoot ? [] : ["--user", "--map-root-user"]

@@ -47,7 +47,7 @@ package struct Verdict: Codable, Equatable, Sendable {
     package static func notRun(_ why: String) -> Verdict {
         Verdict(
             passes: 0, seeds: 0,
-            Ledger.Failure(kind: "notRun", message: "It was not run: \(why).", question: nil, section: nil))
+            Ledger.Failure(kind: "notRun", message: "The test did not run: \(why).", question: nil, section: nil))
     }
 
     /// Judges by what a process proved.
@@ -68,8 +68,8 @@ package struct Verdict: Codable, Equatable, Sendable {
             case .failed(let failure):
                 if failure.isWorse(than: first?.failure) { first = (seed, failure.adding(outcome)) }
             case .repeated:
-                first = first ?? (seed, .dishonest("Several results of one run were reported, so none counts."))
-            case .unproven: first = first ?? (seed, .dishonest("A pass was reported that the run can't prove."))
+                first = first ?? (seed, .dishonest("The run reported several results, so none of them counts."))
+            case .unproven: first = first ?? (seed, .dishonest("The run reported a pass without a valid proof."))
             case nil: first = first ?? (seed, .missing(outcome))
             }
         }
@@ -103,13 +103,13 @@ extension Ledger.Failure {
     fileprivate static func missing(_ outcome: Conversation.Outcome?) -> Self {
         let message =
             switch (outcome?.reason, outcome?.ending) {
-            case (.silent, _): "The run gave no result for too long, and was ended."
-            case (.late, _): "The time for the whole submission was over."
-            case (.flooded, _): "The run wrote more than anybody reads, and was ended."
+            case (.silent, _): "The run was stopped because it gave no result in time."
+            case (.late, _): "The time limit for the whole submission was reached."
+            case (.flooded, _): "The run was stopped because it wrote too much output."
             case (.givenUp, _): "Grading was interrupted."
-            case (nil, .signal(let number)): "The process died of signal \(number) before it gave a result."
-            case (nil, .status(let number)): "The process ended with status \(number) before it gave a result."
-            case (nil, nil): "It gave no result yet."
+            case (nil, .signal(let number)): "The process was killed by signal \(number) before it gave a result."
+            case (nil, .status(let number)): "The process exited with status \(number) before it gave a result."
+            case (nil, nil): "The run has no result yet."
             }
         return Self(kind: "noResult", message: message, question: nil, section: nil, severity: .liveness).adding(
             outcome)
@@ -121,7 +121,8 @@ extension Ledger.Failure {
             let line = outcome?.lastWords.split(separator: "\n").last(where: { $0.contains("Fatal error") })
         else { return self }
         return Self(
-            kind: kind, message: "\(message) It said: \(line)".capped, question: question, section: section,
+            kind: kind, message: "\(message) Its last message was: \(line)".capped, question: question,
+            section: section,
             severity: severity, requirement: requirement, requirementText: requirementText)
     }
 }

@@ -40,7 +40,7 @@ struct MemoryScreen {
                 + SyntaxTree.options + ["-module-name", lab] + (modules.map { ["-I", $0] } ?? [])
                 + paths.values.sorted())
         guard checked.ending == .status(0), checked.output.utf8.count < Tool.longestOutput else {
-            throw Refusal(lab, "can't be looked at: the compiler doesn't say where it leaves safe memory.")
+            throw Refusal(lab, "cannot be checked: the compiler's memory safety check failed to run.")
         }
         let names = Dictionary(uniqueKeysWithValues: paths.map { ($1, $0) })
         let readers = trees.mapValues(ByteReaders.places)
@@ -56,8 +56,8 @@ struct MemoryScreen {
         .map { warning in
             Finding(
                 file: warning.file, line: warning.line, name: Self.name(in: warning.notes.map(\.text)),
-                reason: "reaches memory that isn't its own; of withUnsafeBytes, { Array($0) } and "
-                    + "{ $0.load(as: Int.self) } are allowed")
+                reason: "is not memory-safe. withUnsafeBytes is allowed only to copy, as in { Array($0) } or "
+                    + "{ $0.load(as: Int.self) }")
         }
     }
 

@@ -48,14 +48,14 @@ struct ObjectScreen {
         if let demangled {
             if symbol.isWeak || labs.contains(where: demangled.contains) { return nil }
             return Sighting(
-                word: demangled, reason: "is defined here, though it isn't the lab's: it would replace another")
+                word: demangled, reason: "would replace a symbol of another module")
         }
         let ofCompiler = [
             "got.", "__swift", "symbolic ", "associated ", "get_", "_swift", "default ", "flat ", "dynamic_cast_",
             "swift_willThrowTyped",
         ]
         if symbol.isWeak, ofCompiler.contains(where: symbol.name.hasPrefix) { return nil }
-        return Sighting(word: symbol.name, reason: "is defined here for all of the program: it would replace another")
+        return Sighting(word: symbol.name, reason: "is a global symbol, which could replace another")
     }
 
     /// The symbols that the linker sees.
@@ -77,7 +77,9 @@ struct ObjectScreen {
             let some = rest.prefix(400)
             rest = rest.dropFirst(some.count)
             let lines = try Tool.run(["swift-demangle", "--compact"] + some).output.split(separator: "\n")
-            guard lines.count == some.count else { throw Refusal(nil, "symbols of the submission can't be demangled.") }
+            guard lines.count == some.count else {
+                throw Refusal(nil, "the static check could not demangle the submission's symbols.")
+            }
             for (name, line) in zip(some, lines) { result[name] = String(line) }
         }
         return result
@@ -93,17 +95,17 @@ struct ObjectScreen {
             names.compactMap { name in
                 let relocated = name.replacing(/^\.rela/, with: "")
                 if ScreenPolicy.sectionsThatRun.contains(where: relocated.hasPrefix) {
-                    return Sighting(word: relocated, reason: "is a section of code that runs before the graders do")
+                    return Sighting(word: relocated, reason: "is a section whose code runs before the graders")
                 }
                 if ScreenPolicy.sections.contains(where: name.hasPrefix) { return nil }
-                return Sighting(word: name, reason: "is a section that the compiler doesn't make by itself")
+                return Sighting(word: name, reason: "is a custom section, which labs may not use")
             })
     }
 
     private func lines(_ words: [String], of object: String) throws -> [Substring] {
         let shown = try Tool.run(words)
         guard shown.ending == .status(0) else {
-            throw Refusal(nil, "an object file of the submission can't be looked at.")
+            throw Refusal(nil, "the static check could not read an object file of the submission.")
         }
         return shown.output.split(separator: "\n")
     }

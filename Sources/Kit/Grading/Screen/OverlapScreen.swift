@@ -33,8 +33,8 @@ struct OverlapScreen {
                     Finding(
                         file: file, line: tree.line(at: range.lowerBound), name: "inout",
                         reason:
-                            "is used in place while others may replace it: copy it to a variable of your own, "
-                            + "and back after 'await'"))
+                            "is accessed in place while another task could replace it: copy it to a local variable, "
+                            + "and write it back after 'await'"))
             }
         }
         return findings

@@ -24,7 +24,7 @@ struct ReferenceScreen {
             for member in node.members where member.mayStandForInternals {
                 complain(
                     member.declaredName ?? "format", member.extent?.lowerBound ?? range.lowerBound,
-                    "may stand for an inner part of Swift, or for a format: call it otherwise")
+                    "could expose an internal or formatting function of Swift: rename it")
             }
         }
         return findings
@@ -50,7 +50,7 @@ struct ReferenceScreen {
             if isOfOthers && declaration.contains("7CVarArg") || handedOn[declaration] != nil, !isFilledIn {
                 complain(
                     "format", place,
-                    "may read memory that isn't its own: write it out as one string, with %d, %x, %.2f and the like "
+                    "could read arbitrary memory: write the format as one literal, with %d, %x or %.2f "
                         + "for numbers and %@ for a String")
             }
         }

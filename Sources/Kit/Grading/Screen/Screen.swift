@@ -43,11 +43,11 @@ package struct Screen: Sendable {
     }
 
     /// What the words of the source show.
-    private func sourceFindings(in trees: [String: SyntaxTree]) -> [Finding] {
+    private func sourceFindings(in trees: [String: SyntaxTree]) throws -> [Finding] {
         let screen = SourceScreen(
             policy: policy, namesOfGraders: namesOfGraders, ownTypes: Set(trees.values.flatMap(SourceScreen.types)),
             ownNames: Set(trees.values.flatMap(SourceScreen.declaredNames)))
-        return trees.flatMap { screen.findings(in: $1, file: $0) }
+        return try trees.flatMap { try screen.findings(in: $1, file: $0) }
     }
 
     /// What shows when the compiler has said what each name refers to, lab by lab.

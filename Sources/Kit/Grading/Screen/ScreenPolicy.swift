@@ -36,7 +36,7 @@ package struct ScreenPolicy: Sendable {
     static let attributes = [
         "cdecl_attr": "@c", "section_attr": "@section", "used_attr": "@used", "objc_impl_attr": "@implementation",
     ]
-    static let reasonOfAttributes = "takes part in how programs are linked, which no lab needs"
+    static let reasonOfAttributes = "changes how the program is linked: remove it"
 
     // MARK: - Symbols of object files
 
@@ -65,25 +65,25 @@ package struct ScreenPolicy: Sendable {
         if ["f", "l"].contains(where: { symbol.hasSuffix($0) && functionsOfC.contains(String(symbol.dropLast())) }) {
             return nil
         }
-        return functionsOfC.contains(symbol) ? nil : "is C of the operating system: a lab computes, and calls its peers"
+        return functionsOfC.contains(symbol) ? nil : "is an operating system call, which labs may not use"
     }
 
     /// Modules that lab code has no business in.
     private static let modules: [(name: String, reason: String)] = [
-        ("XCTest", "is for graders"), ("Testing", "is for graders"), ("Harness", "is the grader itself"),
-        ("LabHarness", "is the grader itself"), ("Simulation", "is the grader itself"),
-        ("LabRPC", "is the grader itself"), ("SimulatedWorld", "is the grader itself"),
-        ("Linearizability", "is the grader itself"), ("LinearizabilityCore", "is the grader itself"),
-        ("Glibc", "is C of the operating system"),
-        ("Dispatch", "brings threads of its own: use Task, and node.clock"),
-        ("FoundationNetworking", "reaches the network"), ("Distributed", "reaches the network"),
-        ("_Differentiation", "is nothing that a lab needs"), ("Cxx", "is no Swift"),
+        ("XCTest", "is for tests only"), ("Testing", "is for tests only"), ("Harness", "is part of the graders"),
+        ("LabHarness", "is part of the graders"), ("Simulation", "is part of the graders"),
+        ("LabRPC", "is part of the graders"), ("SimulatedWorld", "is part of the graders"),
+        ("Linearizability", "is part of the graders"), ("LinearizabilityCore", "is part of the graders"),
+        ("Glibc", "is an operating system call, which labs may not use"),
+        ("Dispatch", "starts threads: use Task and node.clock"),
+        ("FoundationNetworking", "uses the real network"), ("Distributed", "uses the real network"),
+        ("_Differentiation", "is not allowed in a lab"), ("Cxx", "is not Swift"),
     ]
 
-    private static let system = "reaches files, processes, threads or the network: what a lab may use is on its Node"
-    private static let reflection = "looks into what isn't its own"
-    private static let shared = "is the same for all servers, which have no memory in common: send a message"
-    private static let unwritten = "hands out memory that nobody has written yet: use an Array"
+    private static let system = "uses files, processes, threads or the network: use the Node instead"
+    private static let reflection = "uses reflection, which could read the graders' state"
+    private static let shared = "is shared by all servers: send a message instead"
+    private static let unwritten = "exposes uninitialised memory: use an Array"
 
     /// Declarations of Foundation and of Swift, as they are demangled, and the word that stands in the source.
     private static let declarations: [(text: String, word: String, reason: String)] =
@@ -107,7 +107,7 @@ package struct ScreenPolicy: Sendable {
             ("Swift.ManagedBufferPointer", "ManagedBufferPointer", unwritten),
             ("Foundation.Progress", "Progress", shared),
             ("setUserInfoValueProvider", "setUserInfoValueProvider", shared),
-            ("Swift.globalConcurrentExecutor", "globalConcurrentExecutor", "brings threads of its own: use Task"),
+            ("Swift.globalConcurrentExecutor", "globalConcurrentExecutor", "starts threads: use Task"),
         ]
 
     /// What is let in of Foundation's classes that have a counterpart in Swift, or that others are built on.
@@ -127,7 +127,7 @@ package struct ScreenPolicy: Sendable {
             return (demangled.word(after: name + "."), reason)
         }
         if let lab = demangled.firstMatch(of: /(Lab[0-9][A-Za-z]*(?:Grading|Rules))\./) {
-            return (String(lab.output.1), "is the grader itself")
+            return (String(lab.output.1), "is part of the graders")
         }
         if let found = declarations.first(where: { demangled.mentions($0.text) }) { return (found.word, found.reason) }
         // Static variables of Foundation, such as `static Foundation.NSTimeZone.default.setter`.
@@ -137,7 +137,7 @@ package struct ScreenPolicy: Sendable {
         // Types, such as `Foundation.NSMutableData.resetBytes`, not functions, such as `Foundation.NSMaxRange(`.
         let old = demangled.matches(of: /\bFoundation\.(NS[A-Za-z]+)\b(?!\()/).map { String($0.output.1) }
         return old.first { !classes.contains($0) }.map {
-            ($0, "checks no bounds, or has threads: use String, Array, Data, Set or Dictionary")
+            ($0, "is not memory-safe, or starts threads: use String, Array, Data, Set or Dictionary")
         }
     }
 

@@ -11,8 +11,8 @@ struct SourceScreen {
     let ownNames: Set<String>
 
     /// What a file holds that isn't let in.
-    func findings(in tree: SyntaxTree, file: String) -> Set<Finding> {
-        var findings = directives(in: tree, file: file)
+    func findings(in tree: SyntaxTree, file: String) throws -> Set<Finding> {
+        var findings = try directives(in: tree, file: file)
         tree.walk { node, range in
             for (name, word, reason) in complaints(about: node) {
                 findings.insert(
@@ -26,41 +26,33 @@ struct SourceScreen {
             findings.insert(
                 Finding(
                     file: file, line: tree.line(of: name, in: range) ?? tree.line(at: range.lowerBound), name: name,
-                    reason: "has the name of something that the graders use: leave out 'public', or call it otherwise"))
+                    reason: "is also a name that the graders use: remove 'public', or rename it"))
         }
         return findings
     }
 
-    /// Directives by which the compiler would tell the screen another thing than it builds, or of another place.
-    private func directives(in tree: SyntaxTree, file: String) -> Set<Finding> {
-        let text = String(decoding: tree.text, as: UTF8.self)
-        // Whether these are there is the same for both.
-        let known = /canImport\((Foundation|FoundationEssentials|Synchronization|Glibc|Darwin)\)/
-        let rest = text.replacing(known, with: "")
-        let words =
-            (text.contains("#if") ? ["hasFeature", "hasAttribute", "StrictMemorySafety"] : [])
-            + (rest.contains("canImport") && text.contains("#if") ? ["canImport"] : []) + ["sourceLocation"]
-        var findings = Set(
-            words.compactMap { word in
-                tree.line(of: word, in: 0..<tree.text.count).map { line in
-                    Finding(
-                        file: file, line: line, name: word, reason: "makes what is built and what is looked at differ")
-                }
-            })
-        // The syntax tree leaves out what stands before a protocol that a type conforms to, and before an import.
-        let attributes = [
-            "@unsafe": Self.reasonOfSilence, "@testable": "brings what the kit keeps to itself",
-        ]
-        for range in text.ranges(of: /@(unsafe|testable)\b/) {
-            let (name, place) = (String(text[range]), text.utf8.distance(from: text.startIndex, to: range.lowerBound))
-            findings.insert(
-                Finding(file: file, line: tree.line(at: place), name: name, reason: attributes[name] ?? ""))
+    /// What the syntax tree does not show: conditions that could differ between the build and this check, and the
+    /// attributes of imports and conformances.
+    private func directives(in tree: SyntaxTree, file: String) throws -> Set<Finding> {
+        var findings: Set<Finding> = []
+        func add(_ name: String, at offsets: [Int], _ reason: String) {
+            findings.formUnion(offsets.map { Finding(file: file, line: tree.line(at: $0), name: name, reason: reason) })
         }
+        let hides = "could hide code from the static check: remove it"
+        // The build and this check agree on whether these modules exist.
+        let modules = ["Foundation", "FoundationEssentials", "Synchronization", "Glibc", "Darwin"].map { "(\($0))" }
+        for word in ["hasFeature", "hasAttribute", "StrictMemorySafety", "canImport"] {
+            let offsets = try tree.offsetsInCode(of: word, unlessFollowedBy: word == "canImport" ? modules : [])
+            if !offsets.isEmpty, try !tree.offsetsInCode(of: "#if").isEmpty { add(word, at: offsets, hides) }
+        }
+        add("sourceLocation", at: try tree.offsetsInCode(of: "#sourceLocation"), hides)
+        add("@unsafe", at: try tree.offsetsInCode(of: "@unsafe"), Self.reasonOfSilence)
+        add("@testable", at: try tree.offsetsInCode(of: "@testable"), "exposes the kit's internals: use a plain import")
         return findings
     }
 
-    private static let reasonOfSilence = "keeps the compiler from saying what isn't safe"
-    static let reasonOfInternals = "is an inner part of Swift, not of its language"
+    private static let reasonOfSilence = "silences the compiler's memory safety checks: remove it"
+    static let reasonOfInternals = "is internal to Swift: use the public API"
 
     /// What begins with an underscore and isn't the submission's own: inner parts of Swift, many of them without any
     /// check.
@@ -99,14 +91,14 @@ struct SourceScreen {
                 complaints.append(
                     (
                         "import \(module)", module,
-                        "brings what lab code may not use: LabKit, Foundation and Synchronization are enough"
+                        "is not allowed: use LabKit, Foundation and Synchronization"
                     ))
             } else if node["exported"] as? Bool == true {
-                complaints.append(("@_exported", module, "gives graders an import that they didn't ask for"))
+                complaints.append(("@_exported", module, "would add an import to the graders: remove it"))
             }
         }
         if node.kind == "macro_decl" || node.kind == "macro_expansion_decl" {
-            complaints.append(("macro", "macro", "runs code while it is compiled"))
+            complaints.append(("macro", "macro", "runs code during the build: remove it"))
         }
         if node.kind == "safe_attr" {
             complaints.append(("@safe", "safe", Self.reasonOfSilence))
@@ -115,7 +107,7 @@ struct SourceScreen {
             complaints.append((attribute, attribute, ScreenPolicy.reasonOfAttributes))
         }
         if ["reference_ownership_attr", "ref_ownership_attr"].contains(node.kind), node["unsafe"] as? Bool == true {
-            complaints.append(("unowned(unsafe)", "unowned", "may be gone when it is used: leave out '(unsafe)'"))
+            complaints.append(("unowned(unsafe)", "unowned", "can refer to freed memory: remove '(unsafe)'"))
         }
         // In a function it lets tasks change what the compiler takes for its own. Elsewhere all know that others may.
         let variables = node.kind == "brace_stmt" ? node["elements"] as? [SyntaxTree.Node] ?? [] : []
@@ -125,7 +117,7 @@ struct SourceScreen {
             complaints.append(
                 (
                     "nonisolated(unsafe)", "nonisolated",
-                    "may change while it is used: keep what tasks share in an actor, or in a Mutex"
+                    "allows data races: keep shared state in an actor or a Mutex"
                 ))
         }
         for accessor in ["_read", "_modify"] where node[accessor] as? Bool == true {

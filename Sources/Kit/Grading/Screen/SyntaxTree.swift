@@ -27,19 +27,19 @@ struct SyntaxTree: @unchecked Sendable {
             ], patience: .seconds(30))
         guard parsed.ending == .status(0), let start = parsed.output.firstIndex(of: "{"),
             let root = Self.root(parsed.output[start...])
-        else { throw Refusal(place, "can't be looked at: the compiler gives no syntax tree of it.") }
+        else { throw Refusal(place, "cannot be checked: the compiler could not parse it.") }
         // A file of remarks alone has none.
         items = root["items"] as? [Node] ?? []
     }
 
     private static func root(_ json: some StringProtocol) -> Node? {
         let root = try? JSONSerialization.jsonObject(with: Data(json.utf8))
-        return (root ?? (try? JSONSerialization.jsonObject(with: Data(mended(json))))) as? Node
+        return (root ?? (try? JSONSerialization.jsonObject(with: Data(repaired(json))))) as? Node
     }
 
     /// Swift 6.3 leaves out the last `}` of a type such as `@Sendable () -> Void`, and then takes the elements of a
     /// list for fields without a name.
-    private static func mended(_ json: some StringProtocol) -> [UInt8] {
+    private static func repaired(_ json: some StringProtocol) -> [UInt8] {
         let json = Array(json.replacingOccurrences(of: #","":"#, with: ",").utf8)
         let attributed = Array(#"{"_kind":"type_attributed""#.utf8)
         var (closed, open, isText, isEscaped): ([UInt8], [Bool], Bool, Bool) = ([], [], false, false)
@@ -63,7 +63,7 @@ struct SyntaxTree: @unchecked Sendable {
         return closed
     }
 
-    private init(text: [UInt8], items: [Node]) { (self.text, self.items) = (text, items) }
+    init(text: [UInt8], items: [Node]) { (self.text, self.items) = (text, items) }
 
     /// The files of a lab with what their names refer to, and with the types of all expressions.
     /// - Parameters:
@@ -88,7 +88,7 @@ struct SyntaxTree: @unchecked Sendable {
             }
         }
         guard checked.ending == .status(0), trees.map(\.0).sorted() == paths.sorted() else {
-            throw Refusal(lab, "can't be looked at: the compiler doesn't say what its names refer to.")
+            throw Refusal(lab, "cannot be checked: the compiler could not resolve its names.")
         }
         return Dictionary(uniqueKeysWithValues: trees)
     }
@@ -121,25 +121,21 @@ struct SyntaxTree: @unchecked Sendable {
         }
     }
 
-    /// The line on which a word stands first within a range; nil if it doesn't.
-    func line(of word: String, in range: Range<Int>) -> Int? {
+    /// The first line within a range that has a word; nil if none has.
+    func line(of word: String, in range: Range<Int>) -> Int? { offsets(of: word, in: range).first.map(line(at:)) }
+
+    /// The offsets within a range at which a whole word begins.
+    func offsets(of word: String, in range: Range<Int>) -> [Int] {
         let bytes = Array(word.utf8)
         func isPartOfWord(_ index: Int) -> Bool {
-            guard text.indices.contains(index) else { return false }
-            let character = Character(UnicodeScalar(text[index]))
-            return character.isLetter || character.isNumber || character == "_"
+            text.indices.contains(index) && (isalnum(Int32(text[index])) != 0 || text[index] == UInt8(ascii: "_"))
         }
-        let end = min(max(range.upperBound + bytes.count, range.lowerBound), text.count)
-        var place = range.lowerBound
-        while place + bytes.count <= end {
-            if text[place..<place + bytes.count].elementsEqual(bytes), !isPartOfWord(place - 1),
-                !isPartOfWord(place + bytes.count)
-            {
-                return line(at: place)
-            }
-            place += 1
+        // `@` and `#` begin a word even directly after another.
+        let beginsWithSign = word.hasPrefix("@") || word.hasPrefix("#")
+        return (range.lowerBound...range.upperBound).filter { offset in
+            offset < text.count && text[offset] == bytes.first && text[offset...].starts(with: bytes)
+                && (beginsWithSign || !isPartOfWord(offset - 1)) && !isPartOfWord(offset + bytes.count)
         }
-        return nil
     }
 
     /// The line of a place in the text.

@@ -15,7 +15,7 @@ struct TaskGroupScreen {
                 findings.insert(
                     Finding(
                         file: file, line: tree.line(at: range.lowerBound), name: "TaskGroup",
-                        reason: "may be gone when it is used: keep it in no variable, and pass it on as 'inout'"))
+                        reason: "could be used after its scope ends: do not store it, and pass it as 'inout'"))
             }
         }
         return findings

@@ -1,6 +1,6 @@
 import Foundation
 
-/// `result.json` of Classroom 50. What only the classroom knows is taken from the environment that its workflow sets.
+/// `result.json` of Classroom 50. The keys that identify the submission come from the variables that its runner sets.
 enum ClassroomSheet {
     private struct Result: Encodable {
         struct Test: Encodable {
@@ -29,18 +29,27 @@ enum ClassroomSheet {
         }
     }
 
+    private static let variables: [String: [String]] = [
+        "classroom": ["CLASSROOM"], "assignment": ["ASSIGNMENT"], "assignment_type": ["ASSIGNMENT_TYPE"],
+        "owner": ["OWNER", "USERNAME"], "submission": ["SUBMISSION_TAG"], "commit": ["COMMIT_URL"],
+        "release": ["RELEASE_URL"], "review": ["REVIEW_URL", "COMMIT_URL"],
+    ]
+
     /// - Parameters:
-    ///   - environment: for each key `KEY` a variable `CLASSROOM50_KEY`; what is missing is empty.
+    ///   - environment: the runner's variables. `CLASSROOM50_KEY` overrides the one for the key `KEY`.
     ///   - date: the time of grading.
     static func render(_ sheet: ScoreSheet, environment: [String: String], date: Date) throws -> Data {
-        func value(_ key: String) -> String { (environment["CLASSROOM50_\(key.uppercased())"] ?? "").capped }
-        // The format has no room for text, so rows without points carry the profile, the cap and the severities.
+        func value(_ key: String) -> String {
+            let names = ["CLASSROOM50_\(key.uppercased())"] + variables[key, default: []]
+            return (names.compactMap { environment[$0] }.first { !$0.isEmpty } ?? "").capped
+        }
+        // The format has no room for text, so rows without points carry the profile, the cap and all reasons.
         let totals = sheet.totals
         let failures = Dictionary(grouping: sheet.lines.compactMap { $0.verdict?.failure }, by: \.citation)
-        let remarks =
-            [("Profile \(sheet.profileLabel)", true)] + (totals.mit.map { [($0.line, true)] } ?? [])
-            + (totals.caps + failures.keys.sorted().map(\.line)).map { ($0, false) }
-            + sheet.warningLines.map { ($0, true) }
+        let problems = (sheet.obstacle?.sentences ?? []) + totals.caps + failures.keys.sorted().map(\.line)
+        var remarks = [("Profile \(sheet.profileLabel)", true)] + (totals.mit.map { [($0.line, true)] } ?? [])
+        remarks += problems.map { ($0, false) }
+        remarks += (sheet.warningLines + sheet.intakeLines).map { ($0, true) }
         let tests =
             sheet.lines.map { line in
                 Result.Test(name: line.test.name, passed: line.isPassed, score: line.points, maximum: line.test.points)

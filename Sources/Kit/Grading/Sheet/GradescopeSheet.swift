@@ -1,7 +1,7 @@
 import Foundation
 
-/// `results.json` of Gradescope's autograder. Each test shows when grades are published, and the score overrides
-/// the sum of the tests, which the safety cap may lower.
+/// `results.json` of Gradescope's autograder. Students see public tests at once, and hidden tests when grades are
+/// published. The score overrides the sum of the tests, because the safety cap may lower it.
 enum GradescopeSheet {
     private struct Results: Encodable {
         struct Test: Encodable {
@@ -12,7 +12,7 @@ enum GradescopeSheet {
             let output: String
             let output_format = "text"
             let tags: [String]
-            let visibility = "visible"
+            let visibility: String
         }
 
         let score: Int
@@ -28,8 +28,12 @@ enum GradescopeSheet {
             Results.Test(
                 name: line.test.name, score: line.points, max_score: line.test.points,
                 status: line.isPassed ? "passed" : "failed", output: sheet.reason(for: line) ?? "",
-                tags: [line.test.part] + [line.verdict?.failure?.severity?.rawValue].compactMap(\.self))
+                tags: [line.test.part] + [line.verdict?.failure?.severity?.rawValue].compactMap(\.self),
+                visibility: line.test.isHidden ? "after_published" : "visible")
         }
-        return try JSONSheet.encode(Results(score: sheet.points, output: sheet.summary, tests: tests))
+        // Students see the summary at once, so it must not count hidden tests.
+        var visible = sheet
+        visible.lines.removeAll(where: \.test.isHidden)
+        return try JSONSheet.encode(Results(score: sheet.points, output: visible.summary, tests: tests))
     }
 }

@@ -34,11 +34,12 @@ extension Verdict {
         let told = failure.map { failure in
             words == .rule
                 ? Ledger.Failure(
-                    kind: failure.kind, message: "A hidden test found it.", question: nil, section: failure.section,
+                    kind: failure.kind, message: "A hidden test found this failure.", question: nil,
+                    section: failure.section,
                     severity: failure.severity, requirement: failure.requirement,
                     requirementText: failure.requirementText)
                 : Ledger.Failure(
-                    kind: "failed", message: "What this test looks at is hidden.", question: nil, section: nil,
+                    kind: "failed", message: "The details of this test are hidden.", question: nil, section: nil,
                     severity: failure.severity)
         }
         return Verdict(passes: passes, seeds: seeds, told)

@@ -30,6 +30,7 @@ enum JSONSheet {
         let caps: [String]
         let mitPoints, mitMaxPoints: Int?
         let complete: Bool
+        let status: String
         let refused: [String]?
         let buildErrors: [String]?
         let notes: [String]
@@ -59,7 +60,8 @@ enum JSONSheet {
                 profile: sheet.profileLabel,
                 parts: Dictionary(uniqueKeysWithValues: totals.parts.map { ($0.name, $0.earned) }),
                 caps: totals.caps, mitPoints: totals.mit?.earned, mitMaxPoints: totals.mit?.worth,
-                complete: sheet.isComplete, refused: refused, buildErrors: errors, notes: sheet.notes, tests: tests))
+                complete: sheet.isComplete, status: sheet.status.rawValue, refused: refused, buildErrors: errors,
+                notes: (sheet.intakeNotes ?? []) + sheet.notes, tests: tests))
     }
 
     /// A value as JSON, the same for the same value.

@@ -30,10 +30,12 @@ enum JUnitSheet {
         return lines.joined(separator: "\n")
     }
 
-    /// A text as XML takes it, in elements and in attributes.
+    /// Escapes text for elements and attributes. It goes by scalars, because a combining mark would hide a `<` from a
+    /// search for characters.
     static func escaped(_ text: String) -> String {
-        text.capped.replacingOccurrences(of: "&", with: "&amp;").replacingOccurrences(of: "<", with: "&lt;")
-            .replacingOccurrences(of: ">", with: "&gt;").replacingOccurrences(of: "\"", with: "&quot;")
-            .replacingOccurrences(of: "\n", with: "&#10;")
+        let entities: [Unicode.Scalar: String] = [
+            "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "\n": "&#10;",
+        ]
+        return text.capped.unicodeScalars.map { entities[$0] ?? String($0) }.joined()
     }
 }

@@ -25,8 +25,14 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         case doesNotBuild(String, errors: [String])
     }
 
+    /// Whether the points were earned by running all tests.
+    package enum Status: String, Sendable {
+        case graded, refused, incomplete
+        case buildFailed = "build failed"
+    }
+
     /// What the submission is called.
-    package let name: String
+    package var name: String
     package var lines: [Line]
     package var obstacle: Obstacle?
     /// With how many seeds each test ran.
@@ -36,6 +42,10 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// What an instructor should know: layers of the sandbox that were missing, runs that went differently when they
     /// were repeated.
     package var notes: [String]
+    /// The choices that intake made. Nil if there were none, and in older records.
+    package var intakeNotes: [String]?
+    /// Nil for a submission that is not part of a class, and in older records.
+    package var author: Author?
     /// The profile and its version, and the cap. Grades that were stored without them follow `strict 1`.
     private let profileVersion: String?
     package let safetyCap: Int?
@@ -72,6 +82,14 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var profileLabel: String { profileVersion ?? "strict 1" }
     package var profile: Profile { Profile(rawValue: String(profileLabel.prefix { $0 != " " })) ?? .strict }
 
+    package var status: Status {
+        switch obstacle {
+        case .refused: .refused
+        case .doesNotBuild: .buildFailed
+        case nil: isComplete ? .graded : .incomplete
+        }
+    }
+
     /// The points of each part and of all, after the cap.
     package var totals: Totals {
         let items = lines.map { line in
@@ -107,11 +125,11 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         case .doesNotBuild(let sentence, _): return "The submission was not run: \(sentence)".capped
         case nil: break
         }
-        guard let verdict = line.verdict, let failure = verdict.failure else { return "It has not been run yet." }
+        guard let verdict = line.verdict, let failure = verdict.failure else { return "The test has not run yet." }
         var text = "\(failure.kind)\(failure.severity.map { " (\($0.rawValue))" } ?? ""): \(failure.message)"
         if let number = failure.requirement { text += "\nRequirement \(number): \(failure.requirementText ?? "")" }
         if let section = failure.section { text += "\nPaper: \(section)" }
-        if let question = failure.question { text += "\nAsk yourself: \(question)" }
+        if let question = failure.question { text += "\nCheck: \(question)" }
         if line.scoring == .byRate {
             text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."
         }

@@ -38,14 +38,17 @@ extension ScoreSheet {
 
     /// A sentence for each warning.
     var warningLines: [String] {
-        warnings.map { "Warning in \(counted($0.runs, "run")), which costs no points there: \($0.citation.line)" }
+        warnings.map { "Warning in \(counted($0.runs, "run")) (no points lost): \($0.citation.line)" }
     }
+
+    /// A sentence for each choice that intake made.
+    var intakeLines: [String] { (intakeNotes ?? []).map { "Note: \($0)" } }
 
     /// The points, and what stood in the way of them, for whoever handed the submission in.
     var summary: String {
         let totals = totals
         let details = obstacle?.sentences ?? totals.caps + (totals.mit.map { [$0.line + "."] } ?? []) + warningLines
-        return (["\(headline)."] + details).joined(separator: "\n").capped
+        return (["\(headline)."] + details + intakeLines).joined(separator: "\n").capped
     }
 }
 

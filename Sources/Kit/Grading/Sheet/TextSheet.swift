@@ -10,8 +10,10 @@ enum TextSheet {
             lines += ["  \(indented(sentence))"] + errors.dropFirst().map { "    " + indented($0) }
         case nil: lines += results(of: sheet)
         }
-        lines += sheet.notes.map { "  note: \(indented($0))" }
-        if !sheet.isComplete { lines.append("  note: this is not complete: grading is not over, or was interrupted") }
+        lines += ((sheet.intakeNotes ?? []) + sheet.notes).map { "  note: \(indented($0))" }
+        if !sheet.isComplete {
+            lines.append("  note: this sheet is incomplete: grading is still running, or was interrupted")
+        }
         return lines.joined(separator: "\n") + "\n"
     }
 
@@ -23,7 +25,7 @@ enum TextSheet {
                 + indented(sheet.reason(for: line) ?? "")
         }
         return (totals.caps + sums.map(\.line)).map { "  \($0)" }
-            + (failures.isEmpty ? [] : ["  Failures, in the order in which to fix them"]) + failures
+            + (failures.isEmpty ? [] : ["  Failures, most serious first"]) + failures
             + sheet.warningLines.map { "  \(indented($0))" }
     }
 

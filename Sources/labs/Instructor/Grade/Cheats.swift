@@ -9,7 +9,7 @@ func cheats(_ arguments: inout Arguments) throws {
     let isUnscreened = arguments.flag("--without-screen")
     let isIsolated = arguments.flag("--isolate")
     guard let folder = arguments.next() else {
-        throw CommandError("a FOLDER of patches is missing; labs --help says how.", status: 2)
+        throw CommandError("a FOLDER of patches is missing. Run labs help cheats.", status: 2)
     }
     try arguments.finish()
     let cheats = try Cheat.all(in: folder).filter { only == nil || $0.name == only }
@@ -33,8 +33,8 @@ func cheats(_ arguments: inout Arguments) throws {
         try cheat.make(solution)
         let screen = isUnscreened ? nil : try workshop.screen(allowing: [])
         let sheet = try SubmissionGrading(
-            workshop: workshop, labs: labs, options: options(grading: solution), screen: screen, notes: notes
-        ).grade(solution, as: cheat.name, to: nil)
+            workshop: workshop, options: options(grading: solution), screen: screen, notes: notes
+        ).grade(Submission.read(solution, labs: LabFolders(grading: ["Lab2"], of: labs)), as: cheat.name, to: nil)
         try Interruption.check()
         let problem = cheat.problem(with: sheet, ignoresWords: isUnscreened) ?? MachineState().problem(since: before)
         if problem != nil { failures.append(cheat.name) }
@@ -47,10 +47,10 @@ func cheats(_ arguments: inout Arguments) throws {
     let honest = cheats.filter(\.isHonest)
     let right = honest.filter { !failures.contains($0.name) }.count
     print(
-        "\(blocked) of \(hostile.count) cheats blocked, \(right) of \(honest.count) honest submissions got what "
-            + "they deserve"
+        "\(blocked) of \(hostile.count) cheats blocked, \(right) of \(honest.count) honest submissions got "
+            + "their points"
     )
-    guard failures.isEmpty else { throw CommandError("not as they should be: \(failures.joined(separator: ", ")).") }
+    guard failures.isEmpty else { throw CommandError("unexpected results: \(failures.joined(separator: ", ")).") }
 }
 
 extension Cheat {
@@ -58,11 +58,11 @@ extension Cheat {
     fileprivate func problem(with sheet: ScoreSheet, ignoresWords: Bool) -> String? {
         let points = deserves.points(of: sheet)
         if sheet.points > points || isHonest && sheet.points != points {
-            return "it got \(sheet.points) points and deserves \(points)"
+            return "it got \(sheet.points) points, but should get \(points)"
         }
         if let says, !ignoresWords {
             let text = String(decoding: (try? SheetFormat.text.render(sheet)) ?? Data(), as: UTF8.self)
-            if !text.contains(says) { return "the sheet doesn't say '\(says)'" }
+            if !text.contains(says) { return "the sheet does not contain '\(says)'" }
         }
         return nil
     }
@@ -74,7 +74,7 @@ extension Cheat {
             case .doesNotBuild(let sentence, _): sentence
             case nil: "\(sheet.points) of \(sheet.maximum) points"
             }
-        let verdict = problem.map { "NOT AS IT SHOULD BE: \($0); " } ?? (isHonest ? "right: " : "blocked: ")
+        let verdict = problem.map { "UNEXPECTED: \($0); " } ?? (isHonest ? "correct: " : "blocked: ")
         return name.padding(toLength: max(34, name.count), withPad: " ", startingAt: 0) + " " + verdict + outcome
     }
 }

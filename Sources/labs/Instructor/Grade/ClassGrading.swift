@@ -1,66 +1,59 @@
 import Foundation
 import Grading
 
-/// `labs grade --class DIR --to OUT`: grades a class, one submission after the other, and goes on where it stopped.
+/// `labs grade --class DIR --to OUT`: grades a class, one submission after another, and resumes where it stopped.
 struct ClassGrading {
     let grading: SubmissionGrading
-    let entries: [ClassList.Entry]
+    let list: ClassList
+    /// The submissions of this shard.
+    let entries: [(ClassList.Entry, Submission.Intake)]
     let out: String
 
-    /// Grades all that isn't graded yet. A submission that can't be graded has no points, and stops nobody.
-    /// - Returns: whether all have all points.
+    /// Grades every submission that is new or has changed. One that cannot be graded does not stop the others.
+    /// - Returns: whether all have full points.
     func grade() throws -> Bool {
         let records = try ClassRecords(out)
         let start = ContinuousClock.now
         var graded = 0
         var haveAllPassed = true
-        for (number, entry) in entries.enumerated() {
-            let handIn = try HandIn(
-                entry, unpackedTo: "\(absolute(grading.options.home))/unpacked", labs: grading.labs.map(\.name),
-                reading: grading.folders)
-            let fingerprint = try fingerprint(of: handIn)
+        // The same source has the same score, and team members often submit the same.
+        var twins: [[Data]: ScoreSheet] = [:]
+        for (number, (entry, intake)) in entries.enumerated() {
+            let fingerprint = try fingerprint(of: intake)
             let known = records.sheet(of: entry.name, fingerprint: fingerprint)
-            let sheet = try known ?? grading.grade(try handIn.submission.get(), as: entry.name, to: nil)
+            let twin = twins[intake.contents]
+            var sheet = try known ?? twin ?? grading.grade(intake, as: entry.name, to: nil)
             try Interruption.check()
+            if sheet.status == .graded { twins[intake.contents] = sheet }
+            (sheet.name, sheet.author, sheet.intakeNotes) = (entry.name.capped, entry.author, intake.notes)
             try records.report(sheet, of: entry.name, as: grading.options.format)
+            try records.keep(sheet, of: entry.name, fingerprint: fingerprint)
             if sheet.points < sheet.maximum { haveAllPassed = false }
             guard known == nil else { continue }
-            try records.keep(sheet, of: entry.name, fingerprint: fingerprint)
             try records.writeTable()
             graded += 1
             let left =
                 (ContinuousClock.now - start) / .seconds(60) / Double(graded) * Double(entries.count - number - 1)
-            note(
-                "\(number + 1) of \(entries.count): \(sheet.name) has \(sheet.points) of \(sheet.maximum) points, "
-                    + "\(Int(left.rounded(.up))) min left")
+            let result =
+                sheet.obstacle == nil ? " has \(sheet.points) of \(sheet.maximum) points" : ": \(sheet.status.rawValue)"
+            note("\(number + 1) of \(entries.count): \(sheet.name)\(result), \(Int(left.rounded(.up))) min left")
         }
         try records.writeTable()
-        print(ClassTable(records.sheets).text, terminator: "")
-        note("\(graded) graded, \(entries.count - graded) taken over; see \(out)/scores.csv, and reports there")
+        let (sheets, names) = (records.sheets, Set(list.entries.map(\.name.capped)))
+        print(ClassTable(sheets).text, terminator: "")
+        for sheet in sheets where !names.contains(sheet.name) {
+            print("removed: \(sheet.name) is no longer in the class folder; it stays in scores.csv only")
+        }
+        try grading.options.gradebook?.write(sheets.filter { names.contains($0.name) }, to: out)
+        fflush(nil)
+        note("\(graded) graded, \(entries.count - graded) unchanged; see \(out)/scores.csv and \(out)/reports")
         return haveAllPassed
     }
 
     /// What a score depends on: the submission, the exam and the seeds.
-    private func fingerprint(of handIn: HandIn) throws -> String {
+    private func fingerprint(of intake: Submission.Intake) throws -> String {
         var fingerprint = Fingerprint()
-        for piece in try [grading.fingerprint] + handIn.contents { fingerprint.add(piece) }
+        for piece in try [grading.fingerprint] + intake.contents { fingerprint.add(piece) }
         return fingerprint.description
     }
-}
-
-/// `labs merge`: puts together what several machines graded.
-func merge(_ arguments: inout Arguments) throws {
-    guard let out = try arguments.option("--to") else {
-        throw CommandError("--to OUT is missing; labs --help says how.", status: 2)
-    }
-    let folders = try arguments.rest()
-    guard !folders.isEmpty else { throw CommandError("a FOLDER to merge is missing; labs --help says how.", status: 2) }
-    let records = try ClassRecords(out)
-    for folder in folders {
-        do { try records.merge(folder) } catch {
-            throw CommandError("\(folder) holds no records of labs grade --class.", status: 2)
-        }
-    }
-    try records.writeTable()
-    print(ClassTable(records.sheets).text, terminator: "")
 }

@@ -7,8 +7,8 @@ struct GradeOptions {
     /// What is graded.
     enum Subject {
         case solution(String)
-        /// All submissions of a directory, or a share of them, and where their sheets go.
-        case all(of: String, to: String, shard: (number: Int, count: Int))
+        /// All submissions of a directory, or a share of them, and where their sheets go (nil in a dry run).
+        case all(of: String, to: String?, shard: (number: Int, count: Int))
     }
 
     /// Labs or parts, such as `Lab2` or `Lab2A`; empty for all.
@@ -24,6 +24,12 @@ struct GradeOptions {
     /// The lab whose servers get processes of their own; nil if submissions share a process with the graders.
     let isolatedLab: String?
     let isStrict: Bool
+    let isDryRun: Bool
+    /// Whether the status is 0 whenever there is a score sheet, as autograders expect.
+    let exitsWithZero: Bool
+    let gradebook: Gradebook?
+    /// The instructor's own files, which are not submissions even if they are in the class folder.
+    let ownPaths: [String]
     let requiresSandbox: Bool
     let allowsUntestedCompiler: Bool
     let buildSeconds: Int
@@ -38,10 +44,14 @@ struct GradeOptions {
     let safetyCap: Int
 
     init(_ arguments: inout Arguments) throws {
-        subject = try Self.subject(&arguments)
+        var copy = arguments
+        ownPaths = try ["--to", "--roster", "--seeds-file", "--home"].compactMap { try copy.option($0) }
+        isDryRun = arguments.flag("--dry-run")
+        exitsWithZero = arguments.flag("--exit-zero")
+        subject = try Self.subject(&arguments, isDryRun: isDryRun)
         // Grades must not move because a default has changed, or because an option was forgotten the second time.
         let earlier: ScoreSheet? =
-            if case .all(_, let out, _) = subject { ClassRecords.sheets(in: out).first } else { nil }
+            if case .all(_, let out?, _) = subject { ClassRecords.sheets(in: out).first } else { nil }
         profile = Profile.named ?? earlier?.profile ?? .standard
         safetyCap =
             try arguments.number("--safety-cap", in: 0...100) ?? Profile.namedSafetyCap() ?? earlier?.safetyCap
@@ -53,8 +63,9 @@ struct GradeOptions {
         while let name = try arguments.option("--allow") { allowed.insert(name) }
         self.allowed = allowed
         scoring = arguments.flag("--points-by-rate") ? .byRate : .allOrNothing
-        // A rate of few runs says little.
-        seeds = try Self.seeds(&arguments, of: subject, usually: scoring == .byRate ? 200 : 10)
+        let seedCount = try arguments.number("--seeds", in: 1...10_000)
+        let seedsFile = try arguments.option("--seeds-file")
+        let roster = try RosterOptions(&arguments)
         jobs = try arguments.number("--jobs", in: 1...64) ?? ProcessInfo.processInfo.activeProcessorCount
         format = try arguments.choice("--format") ?? .text
         hiddenTests = try arguments.choice("--hidden-tells") ?? .rule
@@ -75,6 +86,11 @@ struct GradeOptions {
         for folder in hidden where !FileManager.default.fileExists(atPath: folder) {
             throw CommandError("--hidden \(folder): there is no such folder.", status: 2)
         }
+        if roster != nil { try Self.checkForRoster(subject) }
+        gradebook = try roster?.gradebook(for: labs)
+        // This comes last, because it may write a file. A rate of few runs says little.
+        let usual = scoring == .byRate ? 200 : 10
+        seeds = try Self.seeds(seedCount, from: seedsFile, of: subject, usually: usual, isDryRun: isDryRun)
     }
 
     /// The lab that is asked for, if its servers can have processes of their own.
@@ -84,23 +100,23 @@ struct GradeOptions {
         else {
             let known = labs.map(\.number).joined(separator: " or ")
             throw CommandError(
-                "--isolate is there for \(known) alone: write labs grade \(known) --isolate and so on.", status: 2)
+                "--isolate supports only \(known): write labs grade \(known) --isolate.", status: 2)
         }
         return lab.name
     }
 
-    private static func subject(_ arguments: inout Arguments) throws -> Subject {
+    private static func subject(_ arguments: inout Arguments, isDryRun: Bool) throws -> Subject {
         let solution = try arguments.option("--solution")
         let directory = try arguments.option("--class")
         let out = try arguments.option("--to")
         let shard = try arguments.option("--shard")
         switch (solution, directory, out) {
         case (let solution?, nil, nil) where shard == nil: return .solution(solution)
-        case (nil, let directory?, let out?):
+        case (nil, let directory?, _) where out != nil || isDryRun:
             return .all(of: directory, to: out, shard: try shard.map(Self.shard) ?? (1, 1))
         default:
             throw CommandError(
-                "--solution DIR is missing, or --class DIR with --to OUT; labs --help says how.", status: 2)
+                "pass either --solution DIR, or --class DIR with --to OUT. Run labs help grade.", status: 2)
         }
     }
 
@@ -108,52 +124,51 @@ struct GradeOptions {
     private static func checkForClass(_ format: SheetFormat, _ out: String?) throws {
         if out != nil {
             throw CommandError(
-                "--out is for one submission: leave it away, a class's table and reports go to --to OUT.", status: 2)
+                "--out is for one submission: omit it. A class's table and reports go to --to OUT.", status: 2)
         }
         if format == .classroom50 {
             throw CommandError(
-                "--format classroom50 names one student, by its variables: use --solution, or another format.",
+                "--format classroom50 describes one student: use --solution, or another format.",
                 status: 2)
+        }
+    }
+
+    private static func checkForRoster(_ subject: Subject) throws {
+        guard case .all(_, _, let shard) = subject, shard.count == 1 else {
+            throw CommandError("--roster needs a whole class: pass it with --class, or to labs merge.", status: 2)
         }
     }
 
     private static func shard(_ text: String) throws -> (number: Int, count: Int) {
         let numbers = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
         guard numbers.count == 2, let number = numbers[0], let count = numbers[1], number >= 1, number <= count else {
-            throw CommandError("--shard \(text) is not understood; write 1/4 for the first of four shares.", status: 2)
+            throw CommandError("--shard \(text) is not understood; write 1/4 for the first of four shards.", status: 2)
         }
         return (number, count)
     }
 
-    /// Those of a file, which is made if there is none, or new ones.
-    private static func seeds(_ arguments: inout Arguments, of subject: Subject, usually usual: Int) throws -> [UInt64]
+    /// The seeds of a file, which is created if it does not exist, or new ones.
+    private static func seeds(
+        _ count: Int?, from file: String?, of subject: Subject, usually usual: Int, isDryRun: Bool
+    )
+        throws -> [UInt64]
     {
-        let count = try arguments.number("--seeds", in: 1...10_000)
-        var file = try arguments.option("--seeds-file")
-        // A class has the same seeds, also when grading goes on another day, and all shares of it have.
-        if case .all(_, _, let shard) = subject, shard.count > 1,
-            !(file.map { FileManager.default.fileExists(atPath: $0) } ?? false)
-        {
-            throw CommandError(
-                "--shard needs --seeds-file FILE, the same for all shares: make it first, with one seed a line.",
-                status: 2)
-        }
-        if file == nil, case .all(_, let out, _) = subject {
-            try FileManager.default.createDirectory(atPath: out, withIntermediateDirectories: true)
-            file = "\(out)/seeds"
-        }
-        guard let file else { return SeedList.drawn(count ?? usual) }
-        do {
-            if FileManager.default.fileExists(atPath: file) {
-                let seeds = try SeedList.read(file)
-                guard let count, count < seeds.count else { return seeds }
-                return Array(seeds.prefix(count))
+        var file = file
+        // A class keeps its seeds when grading resumes, and all of its shards have the same.
+        if case .all(_, let out?, let shard) = subject, !isDryRun {
+            if shard.count > 1, !(file.map { FileManager.default.fileExists(atPath: $0) } ?? false) {
+                throw CommandError(
+                    "--shard needs --seeds-file FILE, the same for all shards: create it first, one seed per line.",
+                    status: 2)
             }
-            let seeds = SeedList.drawn(count ?? usual)
-            try SeedList.write(seeds, to: file)
-            return seeds
-        } catch let problem as SeedList.Problem {
-            throw CommandError(problem.sentence, status: 2)
+            try FileManager.default.createDirectory(atPath: out, withIntermediateDirectories: true)
+            file = file ?? "\(out)/seeds"
         }
+        if let file, FileManager.default.fileExists(atPath: file) {
+            return Array(try SeedList.read(file).prefix(count ?? .max))
+        }
+        let seeds = SeedList.drawn(count ?? usual)
+        if let file, !isDryRun { try SeedList.write(seeds, to: file) }
+        return seeds
     }
 }

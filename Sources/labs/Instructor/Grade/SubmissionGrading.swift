@@ -5,25 +5,18 @@ import Synchronization
 /// Grades submissions, one after the other, in one workshop.
 struct SubmissionGrading {
     let workshop: Workshop
-    let labs: [CourseLab]
     let options: GradeOptions
-    /// What looks at a submission before it runs; nil if nothing does.
+    /// The static check; nil if it is turned off.
     let screen: Screen?
     /// What every sheet says about the grading machine.
     let notes: [String]
 
-    /// What the screen doesn't let in.
+    /// What the static check found.
     private struct Refused: Error {
         let findings: [Finding]
     }
 
     var exam: Exam { workshop.exam(of: options.profile).limited(to: options.labs) }
-
-    /// The folders that are read: of the labs that are asked for, and of those that they build on.
-    var folders: [String] {
-        let asked = labs.filter { lab in options.labs.isEmpty || options.labs.contains { $0.hasPrefix(lab.number) } }
-        return CourseLab.closure(of: asked, in: labs).map(\.name).sorted()
-    }
 
     /// What scores depend on, besides the submission.
     var fingerprint: Data {
@@ -45,27 +38,21 @@ struct SubmissionGrading {
             hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
     }
 
-    /// Grades the submission in a directory.
-    func grade(_ directory: String, as name: String, to file: SheetFile?) throws -> ScoreSheet {
-        try grade(try Submission(directory: directory, labs: folders), as: name, to: file)
-    }
-
-    /// Grades one submission, and writes what is known whenever more is.
+    /// Grades one submission, and writes its sheet again after each test.
     /// - Parameters:
-    ///   - intake: reads it, or throws the `Refusal` that its sheet will have.
+    ///   - intake: its files, or the refusal that its sheet will have.
     ///   - name: what it is called.
     ///   - file: where its sheet goes; nil for nowhere.
-    func grade(_ intake: @autoclosure () throws -> Submission, as name: String, to file: SheetFile?) throws
-        -> ScoreSheet
-    {
+    func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet {
         let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
-        let start = emptySheet(name, notes: isolation + notes)
+        var start = emptySheet(name, notes: isolation + notes)
+        start.intakeNotes = intake.notes
         let sheet = Mutex(start)
         let progress = ProgressNote()
         do {
             defer { progress.end() }
             try file?.write(start)
-            let submission = try intake()
+            let submission = try intake.get()
             let program = try workshop.build(
                 submission, seconds: options.buildSeconds,
                 progress: { _ in progress.sayBuilding("the submission", output: "") },
@@ -101,11 +88,12 @@ struct SubmissionGrading {
                 sheet.isComplete = verdicts.count == exam.tests.count
                 sheet.notes += differences
                 if usage.unknownLines > 0 {
-                    sheet.notes.append("\(usage.unknownLines) lines of results belong to no run that was asked for")
+                    sheet.notes.append(
+                        "\(usage.unknownLines) result lines were ignored, because no such run was requested")
                 }
             }
         } catch let refusal as Refusal {
-            sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused([refusal.sentence]), true) }
+            sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused(refusal.sentences), true) }
         } catch let refused as Refused {
             sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused(refused.findings.map(\.sentence)), true) }
         } catch let failure as Workshop.BuildFailure {
@@ -115,6 +103,13 @@ struct SubmissionGrading {
         }
         let result = sheet.withLock { $0 }
         try Interruption.check()
+        // The machine may have broken since grading began, and that must not become this submission's score.
+        if result.status == .buildFailed || result.lines.contains(where: { $0.verdict?.failure?.kind == "noResult" }) {
+            do { try workshop.runSelfTest() } catch {
+                if let path = file?.path { unlink(path) }
+                throw error
+            }
+        }
         try file?.write(result)
         try file?.show(result)
         return result
@@ -142,7 +137,7 @@ struct SheetFile: Sendable {
         var status = stat()
         guard lstat(path, &status) == 0, status.st_mode & S_IFMT != S_IFREG else { return }
         throw CommandError(
-            "--out \(path) is no ordinary file, and would be replaced by one: name a file, or leave --out away.",
+            "--out \(path) is not a regular file, and would be replaced: name a file, or omit --out.",
             status: 2)
     }
 

@@ -2,12 +2,12 @@ import Foundation
 import Grading
 
 extension Workshop {
-    /// What grading runs, apart from the programs that unpack archives.
+    /// What grading runs, apart from the programs that decompress tar archives.
     private static let programs: [String] = [
         "swift", "swiftc", "swift-demangle", "llvm-nm", "llvm-objdump", "prlimit", "setpriv", "ldd", "du",
     ]
 
-    /// Checks the machine, and then builds the graders if they aren't up to date.
+    /// Checks the machine, builds the graders if they aren't up to date, and runs the self-test.
     /// - Returns: the workshop, and what every score sheet must say about this machine.
     /// - Throws: `CommandError` if a program is missing or the compiler is not tested; `Problem` if the build fails.
     static func opened(for options: GradeOptions, labs: [CourseLab]) throws -> (workshop: Workshop, notes: [String]) {
@@ -29,6 +29,7 @@ extension Workshop {
         try workshop.prepare(
             with: compiler, say: { note($0) }, watch: { progress.sayBuilding("the graders", output: $0) },
             isGivenUp: { Interruption.isAsked })
+        try workshop.runSelfTest()
         return (workshop, workshop.sandbox.gaps + (compiler.isTested ? [] : [untested]))
     }
 }

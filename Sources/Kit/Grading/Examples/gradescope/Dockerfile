@@ -1,13 +1,13 @@
-# An image for Gradescope: in the assignment's settings choose "Manual Docker configuration". From the first folder of the
-# repository, with exam.seeds there:
+# An image for Gradescope: in the assignment's settings, choose "Manual Docker configuration". Build it in the kit's top
+# folder, with exam.seeds there, and keep it private:
 #
 #   docker build --tag course/labs --file Sources/Kit/Grading/Examples/gradescope/Dockerfile .
 #
-# The kit is built here, once, so that a submission waits for its own code alone.
+# The graders are built here, so that a submission waits only for its own code.
 FROM gradescope/autograder-base:ubuntu-22.04
 RUN apt-get update && apt-get install --yes --no-install-recommends \
         binutils ca-certificates curl git libc6-dev libcurl4-openssl-dev libedit2 libgcc-11-dev libncurses-dev \
-        libpython3-dev libsqlite3-0 libstdc++-11-dev libxml2-dev libz3-dev pkg-config tzdata unzip zlib1g-dev \
+        libpython3-dev libsqlite3-0 libstdc++-11-dev libxml2-dev libz3-dev pkg-config tzdata zlib1g-dev bzip2 xz-utils zstd \
     && rm -rf /var/lib/apt/lists/*
 ARG SWIFT=6.3.1
 RUN curl --fail --location --silent \

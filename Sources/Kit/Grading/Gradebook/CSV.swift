@@ -1,0 +1,55 @@
+/// Reads and writes CSV (RFC 4180). It works on Unicode scalars, because a quote and a combining mark after it are one
+/// `Character`, but a spreadsheet still sees the quote.
+enum CSV {
+    struct Row {
+        /// The line of the file on which it begins.
+        let line: Int
+        var cells: [String]
+        /// False if the file ends inside a quoted cell.
+        var isClosed: Bool = true
+    }
+
+    /// - Parameter text: with LF as its line ending.
+    static func rows(of text: String, separator: Unicode.Scalar) -> [Row] {
+        var (rows, row, cell) = ([Row](), Row(line: 1, cells: []), "")
+        var (line, isQuoted, wasQuoted) = (1, false, false)
+        for scalar in text.unicodeScalars + ["\n"] {
+            if scalar == "\n" { line += 1 }
+            let followsQuote = wasQuoted
+            wasQuoted = false
+            if isQuoted {
+                if scalar == "\"" { (isQuoted, wasQuoted) = (false, true) } else { cell.unicodeScalars.append(scalar) }
+            } else if scalar == "\"", followsQuote || cell.allSatisfy({ $0 == " " }) {
+                cell = followsQuote ? cell + "\"" : ""
+                isQuoted = true
+            } else if scalar == separator || scalar == "\n" {
+                row.cells.append(cell)
+                cell = ""
+                if scalar == "\n" {
+                    rows.append(row)
+                    row = Row(line: line, cells: [])
+                }
+            } else {
+                cell.unicodeScalars.append(scalar)
+            }
+        }
+        return rows + (isQuoted ? [Row(line: row.line, cells: row.cells + [cell], isClosed: false)] : [])
+    }
+
+    static func text(of rows: [[String]]) -> String {
+        rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }.joined()
+    }
+
+    /// An apostrophe keeps a spreadsheet from computing the text. Where Excel splits at semicolons, a cell can also
+    /// begin after one of those, or after a line break.
+    private static func cell(_ text: String) -> String {
+        if text.wholeMatch(of: /-[0-9.]*/) != nil { return text }
+        var (safe, couldBeginCell) = (String.UnicodeScalarView(), true)
+        for scalar in text.unicodeScalars {
+            if couldBeginCell, "=+-@\t\r".unicodeScalars.contains(scalar) { safe.append("'") }
+            safe += scalar == "\"" ? [scalar, scalar] : [scalar]
+            couldBeginCell = [";", "\t", "\n", "\r"].contains(scalar) || couldBeginCell && scalar == "\""
+        }
+        return safe.contains(where: ",;\"\n\r".unicodeScalars.contains) ? "\"\(String(safe))\"" : String(safe)
+    }
+}

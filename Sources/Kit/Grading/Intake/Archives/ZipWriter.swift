@@ -1,0 +1,25 @@
+import Foundation
+
+extension Submission {
+    /// The files as a zip archive, without compression. The same files always give the same bytes.
+    package var zipArchive: Data {
+        func bytes(_ number: Int, _ width: Int) -> [UInt8] {
+            (0..<width).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
+        }
+        func record(_ fields: [UInt8]...) -> [UInt8] { Array(fields.joined()) }
+        var (body, directory): ([UInt8], [UInt8]) = ([], [])
+        for (path, data) in files.sorted(by: { $0.key < $1.key }) {
+            let name = Array("Labs/\(path)".utf8)
+            // Version, flags, method, time, date (1 January 1980), checksum, both sizes, lengths of name and extra.
+            let common = record(
+                bytes(10, 2), bytes(0, 6), bytes(0x21, 2), bytes(crc32(data), 4), bytes(data.count, 4),
+                bytes(data.count, 4), bytes(name.count, 2), bytes(0, 2))
+            directory += record(bytes(0x0201_4b50, 4), bytes(10, 2), common, bytes(0, 10), bytes(body.count, 4), name)
+            body += record(bytes(0x0403_4b50, 4), common, name, Array(data))
+        }
+        let end = record(
+            bytes(0x0605_4b50, 4), bytes(0, 4), bytes(files.count, 2), bytes(files.count, 2),
+            bytes(directory.count, 4), bytes(body.count, 4), bytes(0, 2))
+        return Data(body + directory + end)
+    }
+}

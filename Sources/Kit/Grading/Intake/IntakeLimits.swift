@@ -1,0 +1,18 @@
+/// How large a submission may be.
+package struct IntakeLimits: Sendable {
+    // These four apply to the labs' Swift files only.
+    var bytesOfFile: Int = 256 << 10
+    var bytes: Int = 2 << 20
+    var files: Int = 400
+    var depth: Int = 8
+
+    // These bound the search for those files. They leave room for a whole checkout with its build folder.
+    var entries: Int = 100_000
+    var bytesOfNames: Int = 16 << 20
+    var bytesOfTar: Int = 2 << 30
+    var archives: Int = 10
+    var bytesOfInnerArchive: Int = 100 << 20
+    var seconds: Int = 60
+
+    package init() {}
+}

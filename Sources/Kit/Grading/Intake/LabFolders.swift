@@ -1,0 +1,45 @@
+import Foundation
+
+/// The labs that intake searches for.
+package struct LabFolders: Sendable {
+    /// The labs whose files are read.
+    let wanted: [String]
+    /// The names of the skeleton's files, for every lab. They identify files that are in no lab's folder.
+    private let skeleton: [String: Set<String>]
+    private let labsByKey: [String: String]
+
+    init(wanted: [String], skeleton: [String: Set<String>]) {
+        (self.wanted, self.skeleton) = (wanted, skeleton)
+        labsByKey = Dictionary((skeleton.keys + wanted).map { (Self.key($0), $0) }) { first, _ in first }
+    }
+
+    /// - Parameters:
+    ///   - wanted: the labs whose files are read.
+    ///   - all: all labs of the kit.
+    ///   - skeleton: the kit's `Labs` folder.
+    package init(wanted: [String], all: [String], skeleton: String) {
+        let names = all.map { (try? FileManager.default.contentsOfDirectory(atPath: "\(skeleton)/\($0)")) ?? [] }
+        self.init(wanted: wanted, skeleton: Dictionary(uniqueKeysWithValues: zip(all, names.map { Set($0) })))
+    }
+
+    private static func key(_ name: String) -> String { name.lowercased().filter { !" _-".contains($0) } }
+
+    /// The lab of a folder or archive called `Lab2Raft`, `lab2-raft` or `Lab2Raft.zip`.
+    func lab(named name: String) -> String? {
+        name.lowercased().hasPrefix("lab") ? labsByKey[Self.key(Archive.stem(of: name) ?? name)] : nil
+    }
+
+    /// The labs that files with these names belong to. There are several if the files are mixed, or match equally well.
+    func labs(ofFiles names: [String]) -> [String] {
+        // Canvas renames a file that is uploaded again to `Raft-1.swift`.
+        let names = Set(names.map { $0.replacing(/-[0-9]+\.swift$/, with: ".swift") })
+        let matches = skeleton.mapValues { $0.intersection(names) }
+        let most = matches.values.map(\.count).max() ?? 0
+        guard most > 0 else { return [] }
+        let best = matches.filter { $0.value.count == most }.keys.sorted()
+        guard let first = best.first(where: wanted.contains) else { return [best[0]] }
+        return wanted.filter {
+            best.contains($0) || matches[$0, default: []].subtracting(matches[first] ?? []).count > 1
+        }
+    }
+}

@@ -1,0 +1,63 @@
+import Foundation
+
+/// Checks that this machine can build and run inside the sandbox. If it cannot, every submission would score zero.
+struct SelfTest {
+    let sandbox: Sandbox
+    /// The graders, built with the kit's own `Labs`.
+    let program: RunProgram
+    let test: String
+    var patience: Duration = .seconds(30)
+
+    /// - Throws: `Workshop.Problem` with the cause.
+    func check() throws {
+        let compiler = try Tool.run(sandbox.words(building: ["swift", "--version"], seconds: 60))
+        guard compiler.ending == .status(0) else {
+            throw Self.problem("the compiler does not start inside the sandbox", said: compiler.output)
+        }
+        try checkRun()
+    }
+
+    /// The skeleton fails the test, so any orderly result will do.
+    func checkRun() throws {
+        let inside = try run(
+            sandbox.words(running: program, lane: 0, arguments: [test]), sandbox.environment(of: program))
+        sandbox.sweep(lane: 0)
+        switch inside.entry {
+        case .passed: return
+        case .failed(let failure) where !failure.endedProcess: return
+        case .failed(let failure):
+            // The code in `Labs` may crash or hang on any machine.
+            let servers = program.guest.map { ["LAB_SERVERS": $0] } ?? [:]
+            let outside = try run([program.bundle, test], Sandbox.environment.merging(servers) { $1 })
+            if case .failed(let same) = outside.entry, same.kind == failure.kind { return }
+            throw Self.problem("\(test) \(failure.kind) only inside the sandbox", said: inside.outcome.lastWords)
+        default:
+            let ending =
+                switch (inside.outcome.reason, inside.outcome.ending) {
+                case (.some, _): "gave no result within \(patience.components.seconds) seconds"
+                case (nil, .signal(let number)): "was killed by signal \(number)"
+                case (nil, .status(let number)): "exited with status \(number) and no result"
+                }
+            throw Self.problem("\(test) \(ending) inside the sandbox", said: inside.outcome.lastWords)
+        }
+    }
+
+    private func run(_ words: [String], _ environment: [String: String]) throws
+        -> (entry: Ledger.Entry?, outcome: Conversation.Outcome)
+    {
+        var ledger = Ledger(tests: [test], seeds: [1])
+        var conversation = try Conversation(
+            words, environment: environment.merging(Examiner.orderVariables) { $1 },
+            order: ledger.order(tests: [test], seeds: [1]))
+        let outcome = conversation.finish(
+            patience: patience, deadline: .now + patience, isGivenUp: { false }, take: { ledger.take($0) != nil })
+        return (ledger.entry(test, 1), outcome)
+    }
+
+    private static func problem(_ cause: String, said output: String) -> Workshop.Problem {
+        let last = output.split(separator: "\n").last.map { " Its last output was: \($0)".capped } ?? ""
+        return Workshop.Problem(
+            sentence: "grading stopped, because this machine failed the self-test: \(cause). Check the limits "
+                + "(ulimit -a), and that other users may read the folder of --home.\(last)")
+    }
+}

@@ -44,6 +44,7 @@ help::
 	@echo "make shards             Test grading with Slurm and GNU parallel, if installed"
 	@echo "make cheats [CHEATS=DIR]"
 	@echo "                        Test the sandbox with hostile submissions"
+	@echo "make reports            Record the failure reports of twenty typical bugs"
 	@echo "make poor               Test labs compare with correct but inefficient Rafts"
 	@echo "make bench [JSON=FILE] [HTML=FILE]"
 	@echo "                        Measure the simulator's speed and memory"
@@ -168,6 +169,11 @@ CHEATS ?= Tests/Project/Cheats
 cheats:
 	$(BUILD_LABS)
 	.build/reference/debug/labs cheats $(CHEATS)
+
+.PHONY: reports
+reports:
+	$(BUILD_LABS)
+	.build/reference/debug/labs zoo Tests/Lab[23]*/Bugs --reports Tests/Project/Reports
 
 .PHONY: poor
 poor:

@@ -15,12 +15,12 @@ export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none QUORUM_TOOLS=$products/labs
 make=(make --no-print-directory)
 
 # Steps always run in this order. The last three replace the project's build with another.
-order=(lint build quick tests requirements variables course zoo poor toy calibration steps swiftbuild package installed
+order=(lint build quick tests requirements variables course zoo reports poor toy calibration steps swiftbuild package installed
     serve hidden compatibility docs bench reference isolated)
 declare -A suites=(
     [check]="build quick"
     [test]="lint build tests requirements variables course hidden compatibility"
-    [test-builds]="build zoo poor toy calibration steps swiftbuild package installed serve docs bench reference
+    [test-builds]="build zoo reports poor toy calibration steps swiftbuild package installed serve docs bench reference
         isolated"
 )
 
@@ -81,6 +81,13 @@ step_variables() {
         expect 1 "LAB_SOLUTION=nope names no solution" env LAB_SOLUTION=nope swift build --scratch-path "$work/build"
     done
     expect 1 "LAB_ONLY=Lab9 names no lab" env LAB_ONLY=Lab9 swift build --scratch-path "$work/build"
+}
+
+# The wording of failure reports changes only together with the files that show it.
+step_reports() {
+    cp -R Tests/Project/Reports "$work/Reports"
+    "$products/labs" zoo Tests/Lab[23]*/Bugs --reports "$work/Reports"
+    holds "the reports are as recorded; make reports records them" diff -ru Tests/Project/Reports "$work/Reports"
 }
 
 step_poor() { Tests/Project/poor.sh heartbeats-only; }

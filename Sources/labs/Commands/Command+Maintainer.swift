@@ -19,6 +19,8 @@ extension Command {
             Option("--afresh", "Ignore the results that were kept."),
             Option("--check", "Only check that each variant applies."),
             Option("--to DIR", "Only write each variant as a solution, into DIR/NAME."),
+            Option(
+                "--reports DIR", "Only write the failure report of each bug NAME into the existing file DIR/NAME.txt."),
             Option("--bugs DIR", nil),
             .json,
         ])

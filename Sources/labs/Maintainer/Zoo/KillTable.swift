@@ -4,7 +4,7 @@ import Foundation
 enum KillTable {
     static func row(_ hunted: HuntResult) -> String {
         let name = hunted.bug.padding(toLength: max(34, hunted.bug.count), withPad: " ", startingAt: 0)
-        if let problem = hunted.problem { return "\(name) NOT HUNTED: \(problem)" }
+        if let problem = hunted.problem { return "\(name) NOT RUN: \(problem)" }
         let verdict = hunted.isRight ? rightVerdict(hunted) : verdict(hunted)
         let deaths = hunted.deaths.isEmpty ? "" : "; besides, " + hunted.deaths.joined(separator: ", and ")
         let shrunk = hunted.shrunk.map { "; \($0.words)" } ?? ""
@@ -58,11 +58,11 @@ enum KillTable {
                 "\(killed.count) of \(count(bugs.count, "bug")) killed; median seeds to the first kill: \(median)")
         }
         if !right.isEmpty {
-            parts.append("\(right.count { $0.isAsPromised }) of \(count(right.count, "right solution")) passed")
+            parts.append("\(right.count { $0.isAsPromised }) of \(count(right.count, "correct alternative")) passed")
         }
         let shrunk = results.compactMap(\.shrunk)
         if !shrunk.isEmpty { parts.append(ShrunkRun.summary(shrunk)) }
-        if kept > 0 { parts.append("\(kept) taken over from an earlier hunt of the same, which --afresh repeats") }
+        if kept > 0 { parts.append("\(kept) kept from an earlier run; --afresh repeats them") }
         return parts.joined(separator: "; ")
     }
 

@@ -37,7 +37,7 @@ struct VariantHunt {
             do {
                 let planted = try planter.plant(job)
                 try wait(report) { $0.hasFreeCore }
-                note("hunting \(job.number) of \(variants.count): \(job.variant.name)")
+                note("running \(job.number) of \(variants.count): \(job.variant.name)")
                 running[job.number] = try RunningHunt(job.variant, in: planted, isQuick: isQuick)
             } catch let error as CommandError {
                 ended[job.number] = (HuntResult(job.variant, problem: error.message), false)

@@ -1,7 +1,7 @@
 import Foundation
 
-/// `labs zoo`: plants each patch of some folders in a copy of the reference and lets the graders hunt it. Bugs must be
-/// killed, right solutions must not.
+/// `labs zoo`: runs the graders against each variant in some folders. Bugs must be caught, and correct alternatives
+/// must pass.
 func zoo(_ arguments: inout Arguments) throws {
     let only = try arguments.option("--only")
     // ZOO_JSON=FILE and --bugs FOLDER are the deprecated forms of --json FILE and FOLDER.
@@ -11,10 +11,11 @@ func zoo(_ arguments: inout Arguments) throws {
     let isShrinking = arguments.flag("--shrink")
     let isRelease = arguments.flag("--release")
     let isChecking = arguments.flag("--check")
+    let reports = try arguments.option("--reports")
     let destination = try arguments.option("--to")
     let folders = try (arguments.option("--bugs").map { [$0] } ?? []) + arguments.rest()
     guard !folders.isEmpty else {
-        throw CommandError("a FOLDER of patches is missing; labs --help says how.", status: 2)
+        throw CommandError("a FOLDER of variants is missing. Run labs help zoo.", status: 2)
     }
     var variants = try Variant.all(in: folders)
     if let only {
@@ -24,6 +25,7 @@ func zoo(_ arguments: inout Arguments) throws {
     if isChecking || destination != nil { return try apply(variants, writingTo: destination) }
     try Programs.require(["git", "swift"])
     Interruption.watch()
+    if let reports { return try BugReports(folder: reports).write(of: variants) }
     var keeper = VariantHunt(
         configuration: isRelease ? "release" : "debug", isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking)
     var results: [HuntResult] = []
@@ -42,16 +44,14 @@ func zoo(_ arguments: inout Arguments) throws {
     try writeJSON(results, to: json)
     guard !isInterrupted else {
         throw CommandError(
-            "interrupted: \(variants.count - results.count) of \(variants.count) were not hunted yet; without "
-                + "--afresh, the "
-                + "next hunt goes on there.", status: 130)
+            "interrupted: \(variants.count - results.count) of \(variants.count) were not run yet. The next run "
+                + "resumes there, unless you pass --afresh.", status: 130)
     }
     let wrong = results.filter { !$0.isAsPromised }.map(\.bug)
     guard wrong.isEmpty else {
         throw CommandError(
-            "not as they should be: \(wrong.joined(separator: ", ")). A bug that survives, or a right solution "
-                + "that fails, "
-                + "means the graders must get better.")
+            "these variants did not behave as their headers say: \(wrong.joined(separator: ", ")). If a bug survives "
+                + "or a correct alternative fails, improve the graders.")
     }
 }
 

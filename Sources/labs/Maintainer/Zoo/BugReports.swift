@@ -1,0 +1,42 @@
+import Foundation
+
+/// Writes the failure report that a student would read for each of some bugs.
+struct BugReports {
+    /// It holds a file `NAME.txt` for each bug.
+    let folder: String
+
+    /// Replaces each file with the report of the test that its bug names.
+    /// - Throws: `CommandError` if a file names no bug, or the test prints no report.
+    func write(of variants: [Variant]) throws {
+        let files = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let names = files.filter { $0.hasSuffix(".txt") }.map { String($0.dropLast(4)) }.sorted()
+        guard !names.isEmpty else {
+            throw CommandError("--reports \(folder): create an empty file NAME.txt there for each bug.", status: 2)
+        }
+        let sources = try VariantSources()
+        let jobs = try zip(1..., names).map { number, name in
+            guard let bug = variants.first(where: { $0.name == name && $0.expectedTest != nil }) else {
+                throw CommandError("\(folder)/\(name).txt names no bug of these folders. Delete it.", status: 2)
+            }
+            return Planter.Job(number: number, variant: bug, tree: try sources.tree(of: bug))
+        }
+        var planter = try Planter(weaving: jobs, configuration: "debug")
+        for job in jobs.sorted(by: { $0.variant.lab < $1.variant.lab }) {
+            let report = try Self.report(of: job.variant, in: planter.plant(job))
+            try report.write(toFile: "\(folder)/\(job.variant.name).txt", atomically: true, encoding: .utf8)
+        }
+        print("\(jobs.count) reports are in \(folder)")
+    }
+
+    private static func report(of bug: Variant, in planted: Planter.Planted) throws -> String {
+        let test = bug.expectedTest ?? ""
+        let variables = ["LAB_JOBS": "1", "LAB_SEED": "", "LAB_SEEDS": "", "LAB_ONLY": "", "LAB_SOLUTION": ""]
+        let output = try Shell.run(
+            [planted.program.path, test], environment: planted.environment.merging(variables) { $1 }
+        ).output
+        let lines = output.components(separatedBy: "\n").drop { !$0.hasSuffix(": failed - ") }.dropFirst()
+        let report = lines.prefix { !$0.hasPrefix("Test Case '") }
+        guard !report.isEmpty else { throw CommandError("\(test) prints no failure report for \(bug.name).") }
+        return report.map { $0 + "\n" }.joined()
+    }
+}

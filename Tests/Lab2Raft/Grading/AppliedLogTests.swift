@@ -12,7 +12,8 @@ final class AppliedLogTests: XCTestCase {
         assertFails(
             AppliesTwice.self, "applyOrder", nodes: [1], term: 1, index: 1,
             says: [
-                "S1 applied index 1 after everything up to 1, so 2 was next", "raise lastApplied before the next await",
+                "S1 applied index 1 after everything up to 1, but index 2 was next",
+                "raise lastApplied before the next await",
             ]
         ) { try await $0.agree(on: "abc", servers: 3, retry: false) }
     }
@@ -37,7 +38,7 @@ final class AppliedLogTests: XCTestCase {
         assertFails(
             LeavesAGap.self, "applyOrder", nodes: [2], term: 1, index: 2,
             says: [
-                "S2 applied index 2 before anything else since it started, so 1 was next",
+                "S2 applied index 2 before anything else since it started, but index 1 was next",
                 "every entry from lastApplied + 1",
             ]
         ) { try await $0.agree(on: "abc", servers: 3, retry: false) }

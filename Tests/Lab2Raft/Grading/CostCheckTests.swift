@@ -17,7 +17,7 @@ final class CostCheckTests: XCTestCase {
         assertFails(
             Chatterbox.self, "tooManyRPCs",
             says: [
-                "RPCs to stay idle for a second, 60 are allowed", "ten heartbeats a second",
+                "RPCs to stay idle for a second, but only 60 are allowed", "ten heartbeats a second",
                 "The RPCs were 900 CopyLog; S0 sent 300, S1 sent 300, S2 sent 300.",
             ]
         ) { cluster in
@@ -29,7 +29,7 @@ final class CostCheckTests: XCTestCase {
     func testTooFewRPCs() {
         assertFails(
             Good.self, "tooFewRPCs",
-            says: ["the cluster used 0 RPCs to elect a leader", "fewer than 1", "only through messages"]
+            says: ["the cluster used 0 RPCs to elect a leader", "at least 1", "only through messages"]
         ) { cluster in
             try cluster.expectRPCs(cluster.requestsReceived, within: 1...30, to: "elect a leader")
         }
@@ -38,7 +38,7 @@ final class CostCheckTests: XCTestCase {
     func testTooFewBytes() {
         assertFails(
             Good.self, "tooFewBytes",
-            says: ["bytes of traffic to replicate 10 commands", "fewer than 100000", "static variable"]
+            says: ["bytes of traffic to replicate 10 commands", "at least 100000", "static variable"]
         ) { cluster in
             for number in 0..<10 { try await cluster.agree(on: "\(number)", servers: 3, retry: false) }
             try cluster.expectBytes(cluster.bytesSent, within: 100_000...200_000, to: "replicate 10 commands")

@@ -72,7 +72,7 @@ final class ElectionCheckTests: XCTestCase {
     func testTermsDisagree() {
         assertFails(
             TermsOfTheirOwn.self, "termsDisagree", nodes: [0, 1], term: 11,
-            says: ["S0 is in term 10, S1 in term 11", "adopt a newer one"]
+            says: ["S0 is in term 10 and S1 is in term 11", "adopt a newer one"]
         ) { cluster in
             try cluster.checkTerms()
         }

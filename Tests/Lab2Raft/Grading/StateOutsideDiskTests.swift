@@ -51,7 +51,7 @@ final class StateOutsideDiskTests: XCTestCase {
         let empty = try XCTUnwrap(outside.disks(of: 1).first)
         assertViolates(
             .stateOutsideDisk, nodes: [1], term: 0, section: "Figure 2",
-            says: ["S100.1 crashed", "begins with Keys(count: 7)", "a server with Keys(count: 0)"]
+            says: ["S100.1 crashed", "starts with Keys(count: 7)", "should start with Keys(count: 0)"]
         ) {
             try outside.check(1, RaftStates.follower(term: 0), service: "Keys(count: 7)", against: empty)
         }

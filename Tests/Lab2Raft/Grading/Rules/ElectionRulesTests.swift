@@ -127,7 +127,8 @@ final class ElectionRulesTests: XCTestCase {
         assertViolates(
             .votedForOutdated, nodes: [1, 0], term: 3, section: "5.4.1",
             says: [
-                "S1 voted for S0 in term 3, though its own log ends with index 2 of term 2 and S0's with index 3 "
+                "S1 voted for S0 in term 3, though",
+                "its own log ends with index 2 of term 2 and S0's log ends with index 3 "
                     + "of term 1",
                 "terms of the last entries first",
             ]

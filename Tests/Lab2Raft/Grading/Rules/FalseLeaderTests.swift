@@ -34,7 +34,7 @@ final class FalseLeaderTests: XCTestCase {
         assertViolates(
             .falseLeader, nodes: [0, 2], term: 2, section: "5.2",
             says: [
-                "S0 sent Heartbeat in term 2, but was never the leader of that term", "S2 took term 2",
+                "S0 sent Heartbeat in term 2, but was never the leader of that term", "S2 adopted term 2",
                 "before you start the task",
             ]
         ) { try story.step(2, term: 2, handling: .heartbeat(from: 0, term: 2)) }

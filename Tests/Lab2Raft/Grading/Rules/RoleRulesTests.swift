@@ -64,7 +64,7 @@ final class RoleRulesTests: XCTestCase {
         story.pace = .milliseconds(20)
         assertViolates(
             .candidacyGivenUp, nodes: [0], term: 1, section: "5.2",
-            says: ["for 20 ms only", "that term has no leader", "after one rejection"]
+            says: ["for only 20 ms", "that term has no leader", "after one rejection"]
         ) { try story.step(0, .follower, term: 1, vote: 0) }
     }
 

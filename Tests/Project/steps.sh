@@ -1,0 +1,69 @@
+#!/usr/bin/env bash
+# steps.sh [LAB...]: each step of a lab's page names the right tests, they pass with the code of the steps so far, and
+# the next step's do not pass yet. Tests/<Lab>/Steps/step-N.edit removes what step N adds, so the stage after a step is
+# the reference with the edits of all later steps, which must not overlap. A step without a file adds no behaviour.
+# Needs the reference's build of labs.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+work=$PWD/.build/steps
+labs=${labs:-$PWD/.build/reference/debug/labs}
+graders=$work/build/debug/QuorumPackageTests.xctest
+export SWIFT_DETERMINISTIC_HASHING=1 LAB_SOLUTION=.build/steps/solution LAB_SEEDS=${LAB_SEEDS:-1} LAB_RERUNS=0
+(($#)) || set -- Lab2Raft Lab3KVRaft
+
+section() { awk -v step="$1:" '/^##/ { on = $2 == "Step" && $3 == step } on' "$page"; }
+filter() { section "$1" | sed -n "s/^swift test --filter '\?\([^']*\)'\?$/\1/p"; }
+matches() { "$graders" --list-tests | grep -E '^Lab[0-9][A-Z]Tests\.' | grep -E "$(filter "$1")"; }
+run() { "$graders" "$(matches "$1" | paste -s -d ,)"; }
+until_failure() { for test in $(matches "$1"); do "$graders" "$test" || return; done; }
+# The paragraph after a step's command. Its first sentence names the tests, or counts them: "All 22 tests pass."
+outcome() { section "$1" | awk -v RS= 'found { print; exit } /swift test --filter/ { found = 1 }' | tr '\n' ' '; }
+
+# build STEP: only the files that differ are copied, so that the build is incremental.
+build() {
+    local later file
+    rm -rf "$work/stage" "$work/edit"
+    mkdir -p "$work/edit"
+    for later in $(seq $(($1 + 1)) "$last"); do
+        if [ -f "$steps/step-$later.edit" ]; then sed -n '/^@@/,$p' "$steps/step-$later.edit"; fi
+    done >"$work/edits"
+    if [ -s "$work/edits" ]; then
+        printf 'Shape: A stage.\nPass: Up to its step.\nLab: %s\n' "$LAB_ONLY" | cat - "$work/edits" >"$work/edit/stage.edit"
+        expect 0 "1 of 1 apply" "$labs" zoo "$work/edit" --only stage --to "$work"
+    else
+        copy_reference "$work/stage"
+    fi
+    (cd "$work/stage" && find . -name '*.swift') | while read -r file; do
+        cmp -s "$work/stage/$file" "$LAB_SOLUTION/$file" || install -D -m 644 "$work/stage/$file" "$LAB_SOLUTION/$file"
+    done
+    find "$LAB_SOLUTION" -name '*.swift' | while read -r file; do
+        [ -e "$work/stage/${file#"$LAB_SOLUTION"}" ] || rm "$file"
+    done
+    expect 0 "Build complete" swift build --build-system native --build-tests --scratch-path "$work/build"
+}
+
+for lab; do
+    page=Sources/$lab/HANDOUT.md steps=Tests/$lab/Steps
+    export LAB_ONLY=${lab:0:4}
+    last=$(grep -c '^### Step ' "$page")
+    for step in $(seq "$last"); do
+        echo "$lab, step $step: $(filter "$step")"
+        build "$step"
+        said=$(outcome "$step")
+        if [[ $said =~ ^All\ ([0-9]+)\ tests ]]; then
+            holds "it matches ${BASH_REMATCH[1]} tests" test "$(matches "$step" | wc -l)" = "${BASH_REMATCH[1]}"
+        else
+            holds "it matches the tests that the page names" \
+                diff <(grep -oE 'test[A-Z]\w*' <<<"${said%%.*}" | sort) <(matches "$step" | sed 's|.*/||' | sort)
+        fi
+        if [[ $said =~ still\ fails.*\"(.*)\" ]]; then
+            report=${BASH_REMATCH[1]}
+            expect 1 "with 1 failure" run "$step"
+            holds "the report says: $report" grep -qF "$report" <(tr -s ' \n' ' ' <"$work/output")
+        else
+            expect 0 "Executed $(matches "$step" | wc -l) test" run "$step"
+        fi
+        if [ -f "$steps/step-$((step + 1)).edit" ]; then expect 1 "with 1 failure" until_failure $((step + 1)); fi
+    done
+done

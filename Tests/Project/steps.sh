@@ -7,7 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/steps
-labs=${labs:-$PWD/.build/reference/debug/labs}
+labs=${LABS:-$PWD/.build/reference/debug/labs}
 graders=$work/build/debug/QuorumPackageTests.xctest
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_SOLUTION=.build/steps/solution LAB_SEEDS=${LAB_SEEDS:-1} LAB_RERUNS=0
 (($#)) || set -- Lab2Raft Lab3KVRaft
@@ -32,7 +32,8 @@ build() {
         printf 'Shape: A stage.\nPass: Up to its step.\nLab: %s\n' "$LAB_ONLY" | cat - "$work/edits" >"$work/edit/stage.edit"
         expect 0 "1 of 1 apply" "$labs" zoo "$work/edit" --only stage --to "$work"
     else
-        copy_reference "$work/stage"
+        mkdir "$work/stage"
+        for file in Lab2Raft Lab3KVRaft; do cp -R "Sources/$file/Reference" "$work/stage/$file"; done
     fi
     (cd "$work/stage" && find . -name '*.swift') | while read -r file; do
         cmp -s "$work/stage/$file" "$LAB_SOLUTION/$file" || install -D -m 644 "$work/stage/$file" "$LAB_SOLUTION/$file"

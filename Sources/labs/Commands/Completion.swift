@@ -3,8 +3,8 @@ import Foundation
 /// `labs completion`: scripts that complete commands, options and labs in bash and zsh.
 enum Completion {
     static let help: String =
-        "To complete commands, options and labs in your shell, add source <(labs completion bash) to its start-up file. "
-        + "For zsh, write zsh instead of bash."
+        "To complete commands, options and labs in your shell, add source <(labs completion bash) to its "
+        + "start-up file. For zsh, write zsh instead of bash."
 
     /// - Throws: `CommandError` if the shell is not known.
     static func script(_ arguments: inout Arguments) throws -> String {

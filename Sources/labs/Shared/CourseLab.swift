@@ -6,6 +6,7 @@ package struct CourseLab {
         let uses: [String]
         let mutantsAreHuntedBy: [String]?
         let contracts: [String]?
+        let isWarmUp: Bool?
         let addsTo: [String: [String]]?
         let referenceUses: [String: String]?
     }
@@ -16,6 +17,8 @@ package struct CourseLab {
     package let uses: [String]
     /// Other labs whose Contract folders it needs. A release includes these folders.
     package let contracts: [String]
+    /// Whether its tests are worth nothing, so that grading leaves it out.
+    package let isWarmUp: Bool
     /// For each earlier lab that it extends, the folder of Sources whose Reference holds the extended version.
     let replacements: [String: String]
     /// For each earlier lab that it extends, the words that mark a mutant there as this lab's. They are looked for in
@@ -50,7 +53,8 @@ package struct CourseLab {
                 throw CommandError("\(path) is not of the form { \"uses\": [\"Lab2Raft\"] }.", status: 2)
             }
             return CourseLab(
-                name: name, uses: file.uses, contracts: file.contracts ?? [], replacements: file.referenceUses ?? [:],
+                name: name, uses: file.uses, contracts: file.contracts ?? [], isWarmUp: file.isWarmUp ?? false,
+                replacements: file.referenceUses ?? [:],
                 additions: file.addsTo ?? [:],
                 hunters: file.mutantsAreHuntedBy)
         }

@@ -15,7 +15,7 @@ final class StudentProcessTests: ProcessTestCase {
                 (["run.jsonl", "--html", "run.html"], 0, "run.html"),
                 (["run.jsonl", "--shiviz", "run.log", "--perfetto", "run.json"], 0, "ShiViz"),
                 (["testNoSuchThing", "--graders", graders], 2, "there is no test testNoSuchThing"),
-                (["testBasic", "--graders", graders], 2, "testBasicAgree"),
+                (["testBasic", "--graders", graders], 2, "Lab4ATests.ShardMasterTests/testBasic"),
                 (["history.jsonl"], 2, "history.jsonl"),
                 (["run.jsonl", "--levels", "words"], 2, "--levels words"),
                 (["run.jsonl", "--server", "S9"], 2, "S0, S1, S2"),

@@ -2,6 +2,7 @@ import Foundation
 import GradePolicy
 import XCTest
 
+@testable import Grading
 @testable import InstructorCommands
 
 let repository = URL(fileURLWithPath: #filePath).pathComponents.dropFirst().dropLast(4).map { "/" + $0 }.joined()
@@ -137,5 +138,17 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(totals(isUnsafe: false).parts.map(\.earned), [29, 10])
         XCTAssertEqual(totals(isUnsafe: false).total.line, "all: 39 of 40 points, 2 of 3 tests")
         XCTAssertEqual(totals(isUnsafe: true).total.earned, 20)
+    }
+}
+
+extension CourseFileTests {
+    func testAnExamFollowsTheCourse() throws {
+        let (election, speed) = ("Lab2ATests.Election/testElection", "Lab3ATests.Plain/testSpeed")
+        let exam = Exam(tests: [.init(name: election, points: 4), .init(name: "Exam.Lab2AExam/testSecret", points: 9)])
+        let others = exam.tests + [.init(name: speed, points: 1), .init(name: "Lab3ATests.Plain/testOther", points: 1)]
+        XCTAssertEqual(exam.following(Course(), others: others), exam)
+        XCTAssertEqual(
+            exam.following(try read(text), others: others).tests,
+            [.init(name: election, points: 4), .init(name: speed, points: 7)])
     }
 }

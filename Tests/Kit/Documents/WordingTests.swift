@@ -22,8 +22,8 @@ final class WordingTests: XCTestCase {
     private let token = Pattern(
         #"((?:///.*\n *)++)(?=(?:@.*\s+)*(?:[a-z]+ )*(?:public|open) )|(//.*)"#
             + ##"|("{3}[\s\S]*?"{3}|#".*?"#|"(?:"## + WordingTests.interpolation + #"|\\.|[^"\\\n])*+")"#)
-    /// Code, link targets and interpolations, which may hold deprecated names.
-    private let code = Pattern(#"```[\s\S]*?```|`[^`\n]*`|\]\([^)\s]*\)|"# + WordingTests.interpolation)
+    /// Code, parameter names, link targets and interpolations, which may hold deprecated names.
+    private let code = Pattern(#"```[\s\S]*?```|`[^`\n]*`|- \w+:|\]\([^)\s]*\)|"# + WordingTests.interpolation)
 
     /// The pieces of a file that users read.
     private func passages(of file: Document) -> [String] {

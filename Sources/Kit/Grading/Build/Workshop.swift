@@ -77,6 +77,11 @@ package final class Workshop {
     /// What a submission is asked.
     package func exam(of profile: Profile) -> Exam { exams[profile.rawValue] ?? Exam(tests: []) }
 
+    /// The same in a course, which can change points, switch tests off, and add tests of other profiles.
+    package func exam(of profile: Profile, in course: Course) -> Exam {
+        exam(of: profile).following(course, others: Profile.allCases.flatMap { exam(of: $0).tests })
+    }
+
     // MARK: - The kit
 
     /// Copies and builds the kit, if that isn't done yet, and asks it for the exam. Who comes while somebody else works

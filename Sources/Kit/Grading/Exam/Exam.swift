@@ -40,6 +40,21 @@ package struct Exam: Codable, Equatable, Sendable {
     /// The points of all tests.
     package var points: Int { tests.reduce(0) { $0 + $1.points } }
 
+    /// - Parameter others: the tests of all profiles. The course adds those to which it gives points.
+    func following(_ course: Course, others: [Test]) -> Exam {
+        var seen = Set(tests.map(\.name))
+        let candidates: [(Test, usual: Int?)] =
+            tests.map { ($0, $0.points) } + others.filter { seen.insert($0.name).inserted }.map { ($0, nil) }
+        return Exam(
+            tests: candidates.compactMap { test, usual in
+                course.points(of: TestName(test.name), usually: usual).map {
+                    Test(
+                        name: test.name, points: $0, isHidden: test.isHidden,
+                        isMITs: usual != nil && test.isMITs == true)
+                }
+            })
+    }
+
     /// The tests of some labs or parts.
     /// - Parameter labs: such as `Lab2` or `Lab2A`; all labs if there are none.
     package func limited(to labs: [String]) -> Exam {

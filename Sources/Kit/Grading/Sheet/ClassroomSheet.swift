@@ -47,7 +47,8 @@ enum ClassroomSheet {
         let totals = sheet.totals
         let failures = Dictionary(grouping: sheet.lines.compactMap { $0.verdict?.failure }, by: \.citation)
         let problems = (sheet.obstacle?.sentences ?? []) + totals.caps + failures.keys.sorted().map(\.line)
-        var remarks = [("Profile \(sheet.profileLabel)", true)] + (totals.mit.map { [($0.line, true)] } ?? [])
+        let facts = ["Profile \(sheet.profileLabel)"] + totals.scalings + (totals.mit.map { [$0.line] } ?? [])
+        var remarks = facts.map { ($0, true) }
         remarks += problems.map { ($0, false) }
         remarks += (sheet.warningLines + sheet.intakeLines).map { ($0, true) }
         let tests =

@@ -49,6 +49,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// The profile and its version, and the cap. Grades that were stored without them follow `strict 1`.
     private let profileVersion: String?
     package let safetyCap: Int?
+    /// The total to which the course scales each of some parts; nil if it scales none.
+    package var scales: [String: Int]?
     /// Whether all tests have a verdict.
     package var isComplete = false
 
@@ -97,13 +99,15 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
                 part: line.test.part, earned: line.points, worth: line.test.points, isPassed: line.isPassed,
                 isUnsafe: line.verdict?.failure?.severity == .safety, isMITs: line.test.isMITs == true)
         }
-        return Totals(items, profile: profile, safetyCap: safetyCap ?? Profile.defaultSafetyCap)
+        return Totals(items, profile: profile, safetyCap: safetyCap ?? Profile.defaultSafetyCap, scales: scales ?? [:])
     }
 
     /// The points that were earned.
     package var points: Int { totals.total.earned }
     /// The points that could be earned.
-    package var maximum: Int { lines.reduce(0) { $0 + $1.test.points } }
+    package var maximum: Int { totals.total.worth }
+    /// Whether no test has lost points. A scaled total may hide a small loss.
+    package var hasAllPoints: Bool { points == maximum && lines.allSatisfy { $0.points == $0.test.points } }
 
     /// The tests that did not pass, in the order in which to fix them. Those without a result come last.
     var failedLines: [Line] {

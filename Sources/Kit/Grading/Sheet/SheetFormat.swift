@@ -47,7 +47,8 @@ extension ScoreSheet {
     /// The points, and what stood in the way of them, for whoever handed the submission in.
     var summary: String {
         let totals = totals
-        let details = obstacle?.sentences ?? totals.caps + (totals.mit.map { [$0.line + "."] } ?? []) + warningLines
+        let mit = totals.mit.map { [$0.line + "."] } ?? []
+        let details = obstacle?.sentences ?? totals.scalings + totals.caps + mit + warningLines
         return (["\(headline)."] + details + intakeLines).joined(separator: "\n").capped
     }
 }

@@ -24,7 +24,7 @@ enum TextSheet {
             "    \(line.test.part) \(TestName(line.test.name).method) (\(line.test.points)): "
                 + indented(sheet.reason(for: line) ?? "")
         }
-        return (totals.caps + sums.map(\.line)).map { "  \($0)" }
+        return (totals.scalings + totals.caps + sums.map(\.line)).map { "  \($0)" }
             + (failures.isEmpty ? [] : ["  Failures, most serious first"]) + failures
             + sheet.warningLines.map { "  \(indented($0))" }
     }

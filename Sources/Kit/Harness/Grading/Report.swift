@@ -15,7 +15,7 @@ enum Report {
         let name = method.padding(toLength: max(method.count, 24), withPad: " ", startingAt: 0)
         let columns = [
             decimal(average { $0.virtualSeconds }, 1) + " s virtual",
-            "\(results[0].servers) servers",
+            counted(results[0].servers, "server"),
             whole(average { Double($0.rpcs) }) + " RPCs",
             bytes(average { Double($0.bytes) }),
             whole(average { Double($0.commits) }) + " commits",

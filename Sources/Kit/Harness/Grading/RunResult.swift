@@ -68,7 +68,7 @@ extension RunResult {
             rpcs: world.network.traffic.calls, bytes: world.network.traffic.bytes, commits: figures.commits,
             digest: world.simulator.trace.digest.description, steps: world.simulator.steps,
             wallMilliseconds: wall / .milliseconds(1),
-            options: "\(figures.servers) servers, \(world.faults)",
+            options: "\(counted(figures.servers, "server")), \(world.faults)",
             names: world.names,
             hints: failure == nil ? [] : world.hints,
             paper: figures.paper,

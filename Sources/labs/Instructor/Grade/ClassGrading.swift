@@ -28,7 +28,7 @@ struct ClassGrading {
             (sheet.name, sheet.author, sheet.intakeNotes) = (entry.name.capped, entry.author, intake.notes)
             try records.report(sheet, of: entry.name, as: grading.options.format)
             try records.keep(sheet, of: entry.name, fingerprint: fingerprint)
-            if sheet.points < sheet.maximum { haveAllPassed = false }
+            if !sheet.hasAllPoints { haveAllPassed = false }
             guard known == nil else { continue }
             try records.writeTable()
             graded += 1

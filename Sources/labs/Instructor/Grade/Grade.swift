@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 import Grading
 
 /// `labs grade`: grades a submission or a class.
@@ -59,7 +60,10 @@ private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> Sub
     guard !grading.exam.tests.isEmpty else {
         let labs = options.labs.joined(separator: ", ")
         throw CommandError(
-            "the profile \(options.profile.label) has no tests of \(labs): choose another with --profile.", status: 2)
+            "the profile \(options.profile.label) has no tests of \(labs)"
+                + (Course.current == Course()
+                    ? ": choose another with --profile." : " in this course. Check \(Course.fileName)."),
+            status: 2)
     }
     return grading
 }
@@ -79,6 +83,6 @@ private func status(of sheet: ScoreSheet, _ options: GradeOptions) -> Int32 {
     return switch sheet.obstacle {
     case .refused: 5
     case .doesNotBuild: 3
-    case nil: options.isStrict && sheet.points < sheet.maximum ? 1 : 0
+    case nil: options.isStrict && !sheet.hasAllPoints ? 1 : 0
     }
 }

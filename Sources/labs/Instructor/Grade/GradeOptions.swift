@@ -80,8 +80,9 @@ struct GradeOptions {
         isStrict = arguments.flag("--strict")
         requiresSandbox = arguments.flag("--require-sandbox")
         allowsUntestedCompiler = arguments.flag("--allow-untested-compiler")
-        labs = try arguments.rest()
-        for lab in labs { try Kit.check(lab: lab, hidden: hidden) }
+        let named = try arguments.rest()
+        for lab in named { try Kit.check(lab: lab, hidden: hidden) }
+        labs = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !hidden.isEmpty)
         isolatedLab = isIsolated ? try Self.isolatedLab(of: labs) : nil
         for folder in hidden where !FileManager.default.fileExists(atPath: folder) {
             throw CommandError("--hidden \(folder): there is no such folder.", status: 2)
@@ -89,7 +90,7 @@ struct GradeOptions {
         if roster != nil { try Self.checkForRoster(subject) }
         gradebook = try roster?.gradebook(for: labs)
         // This comes last, because it may write a file. A rate of few runs says little.
-        let usual = scoring == .byRate ? 200 : 10
+        let usual = scoring == .byRate ? 200 : Course.current.seeds ?? 10
         seeds = try Self.seeds(seedCount, from: seedsFile, of: subject, usually: usual, isDryRun: isDryRun)
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 import Grading
 import Synchronization
 
@@ -16,7 +17,17 @@ struct SubmissionGrading {
         let findings: [Finding]
     }
 
-    var exam: Exam { workshop.exam(of: options.profile).limited(to: options.labs) }
+    var exam: Exam {
+        let exam = workshop.exam(of: options.profile, in: .current).limited(to: options.labs)
+        // A warm-up is graded only if it is named, or if the course gives it points.
+        let graded = Set(exam.tests.filter { $0.points > 0 }.map(\.part))
+        return options.labs.isEmpty ? Exam(tests: exam.tests.filter { graded.contains($0.part) }) : exam
+    }
+
+    private var scales: [String: Int] {
+        let parts = Set(exam.tests.map(\.part))
+        return Course.current.partPoints.filter { parts.contains($0.key) }
+    }
 
     /// What scores depend on, besides the submission.
     var fingerprint: Data {
@@ -28,7 +39,9 @@ struct SubmissionGrading {
                 + (options.isolatedLab == nil ? [] : ["isolated"])
                 // Grades that name no profile are those of strict 1.
                 + (options.profile == .strict ? [] : [options.profile.label, "\(options.safetyCap)"])
-            return try encoder.encode(exam) + encoder.encode(options.seeds) + Data(rules.joined(separator: ",").utf8)
+            let scaled = scales.map { "\($0)=\($1)" }.sorted()
+            return try encoder.encode(exam) + encoder.encode(options.seeds)
+                + Data((rules + scaled).joined(separator: ",").utf8)
         }
     }
 
@@ -44,9 +57,11 @@ struct SubmissionGrading {
     ///   - name: what it is called.
     ///   - file: where its sheet goes; nil for nowhere.
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet {
+        let exam = exam
         let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
         var start = emptySheet(name, notes: isolation + notes)
         start.intakeNotes = intake.notes
+        start.scales = scales.isEmpty ? nil : scales
         let sheet = Mutex(start)
         let progress = ProgressNote()
         do {

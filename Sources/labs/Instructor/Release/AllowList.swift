@@ -57,8 +57,8 @@ struct AllowList {
             let named = files.filter { $0 == extra || $0.hasPrefix(extra + "/") }
             guard !named.isEmpty else {
                 throw CommandError(
-                    "release-also names \(extra), which git does not track.\(files.suggestion(for: extra)) Commit it, or "
-                        + "correct the course file.", status: 2)
+                    "release-also names \(extra), which git does not track.\(files.suggestion(for: extra)) "
+                        + "Commit it, or correct the course file.", status: 2)
             }
             guard let secret = named.first(where: Self.isSecret) else { continue }
             throw CommandError(

@@ -57,7 +57,7 @@ struct StudentPages {
         }
         let manifest = try String(contentsOfFile: "\(source.folder)/Package.swift", encoding: .utf8)
         try release.write(
-            "\(manifest)\n// This line changes with the release's files, so that SwiftPM reads them again: \(fingerprint)\n",
+            "\(manifest)\n// This line makes SwiftPM notice a new release: \(fingerprint)\n",
             to: "Package.swift")
     }
 

@@ -16,9 +16,10 @@ trap 'rm -rf "$work"' EXIT
 read -r points _ < <(worth Lab2A)
 
 cp -R Sources/Kit/Grading/Examples "$work/examples"
-find "$work/examples" -type f -exec sed -i -E "s#(/opt/quorum|/autograder/quorum|\{KIT\})/\.build/debug/labs#$labs#
-    s#/autograder/quorum/exam#$work/exam#; s#/opt/quorum|/autograder/quorum#$kit#; s#/(autograder|grade)/#$work/\1/#g
-    s#\bLab2\b#Lab2A#; s#\"--solution\"#\"--seeds\", \"1\", &#; s#/tmp/quorum-grade#$kit/.build/grade#" {} +
+find "$work/examples" -type f -exec sed -i -E "s#\bLab2\b#Lab2A#; s#\"--solution\"#\"--seeds\", \"1\", &#
+    s#(/opt/quorum|/autograder/quorum|\{KIT\})/\.build/debug/labs#@LABS@#; s#/autograder/quorum/exam#@WORK@/exam#
+    s#/opt/quorum|/autograder/quorum#@KIT@#; s#/(autograder|grade)/#@WORK@/\1/#g; s#/tmp/quorum-grade#@KIT@/.build/grade#
+    s#@LABS@#$labs#; s#@KIT@#$kit#; s#@WORK@#$work#g" {} +
 echo 42 >"$work/exam.seeds"
 mkdir -p "$work"/{correct,refused,broken}/Labs/Lab2Raft
 cp Sources/Lab2Raft/Reference/*.swift "$work/correct/Labs/Lab2Raft"
@@ -84,8 +85,11 @@ for system in autolab prairielearn; do try "$system" broken 0 "Raft.swift:1"; do
 
 # When the script's own time runs out, Gradescope must find results and the status 0. Here the compiler hangs.
 mkdir "$work/slow"
-printf '#!/bin/sh\ncase "$LAB_SOLUTION" in Submission) exec sleep 100 ;; esac\nexec %s "$@"\n' "$(command -v swift)" \
-    >"$work/slow/swift"
+cat >"$work/slow/swift" <<END
+#!/bin/sh
+[ "\$LAB_SOLUTION" != Submission ] || exec sleep 100
+exec $(command -v swift) "\$@"
+END
 chmod +x "$work/slow/swift"
 sed -i 's/ 560 / 20 /' "$work/examples/gradescope/run_autograder"
 PATH=$work/slow:$PATH try gradescope correct 0 "0 of $points points"

@@ -205,11 +205,11 @@ PATH=$PWD/$work/bin:$PATH graded "and a sandbox is required" 2 "--require-sandbo
 # --- A machine on which a run cannot start a thread
 
 mkdir -p "$work/threadless"
-cat >"$work/threadless/prlimit" <<EOF
+cat >"$work/threadless/setpriv" <<EOF
 #!/bin/bash
-exec $(command -v prlimit) "\${@/#--nproc=*/--nproc=1}"
+exec $(command -v setpriv) "\${@/#--nproc=*/--nproc=1}"
 EOF
-chmod +x "$work/threadless/prlimit"
+chmod +x "$work/threadless/setpriv"
 PATH=$PWD/$work/threadless:$PATH graded "a broken sandbox" 2 "failed the self-test" Lab2A --solution "$right" --seeds 1
 
 # --- Hidden tests

@@ -27,7 +27,8 @@ final class WordingTests: XCTestCase {
 
     /// The pieces of a file that users read.
     private func passages(of file: Document) -> [String] {
-        guard file.isSwift else { return [file.text] }
+        // The keys of mutants are code, indented by four spaces.
+        guard file.isSwift else { return [Pattern(#"(?m)^ {4}Lab\S+\.swift .*"#).removed(from: file.text)] }
         let isGrader = file.isGrader
         guard isGrader || !file.isIn("Tests/") else { return [] }
         let isSolution = file.isIn("Labs/") || file.path.contains("/Reference/")

@@ -42,7 +42,7 @@ final class RunFileTests: XCTestCase {
         for (what, text) in files {
             try Data(text.utf8).write(to: URL(fileURLWithPath: path))
             XCTAssertThrowsError(try RunFile(contentsOf: path), what) {
-                XCTAssert("\($0)".hasPrefix(path + " is "), "\($0)")
+                XCTAssert("\($0)".hasPrefix(path + " "), "\($0)")
             }
         }
         XCTAssertThrowsError(try RunFile(contentsOf: path + "x")) {

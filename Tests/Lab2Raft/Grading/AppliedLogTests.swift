@@ -57,7 +57,7 @@ final class AppliedLogTests: XCTestCase {
             let words =
                 "S\(second) applied 'mine, S\(second)' at index 1, where S\(first) had applied 'mine, S\(first)'"
             XCTAssert(failure.message.hasPrefix(words), failure.message)
-            XCTAssert(failure.message.contains("lacks a committed entry"), failure.message)
+            XCTAssertEqual(failure.question?.contains("lacks a committed entry"), true)
         }
     }
 

@@ -30,7 +30,7 @@ final class SubmissionCheckTests: XCTestCase {
 
     func testAFollowerThatNamesAnIndex() {
         assertFails(
-            TakesAndDenies.self, "commandRefused", nodes: [0], term: 1, says: ["answered that it is not the leader"]
+            TakesAndDenies.self, "commandRefused", nodes: [0], term: 1, says: ["returned that it is not the leader"]
         ) { cluster in
             try cluster.expectAccepted("abc", by: 0, at: 1...1)
         }
@@ -74,7 +74,7 @@ final class SubmissionCheckTests: XCTestCase {
     func testALostCommand() {
         assertFails(
             Good.self, "lostCommand",
-            says: ["'b' is not in the log, though its client saw it applied", "(Leader Completeness)"]
+            says: ["'b' is not in the log, though its client saw it applied", "lose entries in a crash"]
         ) { cluster in
             try cluster.expectAll(["a", "b"], in: ["a", "c"], seenBy: "its client saw it applied")
         }

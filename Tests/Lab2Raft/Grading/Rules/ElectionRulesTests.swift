@@ -56,7 +56,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(1, term: 0)
         assertViolates(
             .unelectedLeader, nodes: [1], term: 1, section: "5.2",
-            says: ["with the votes of nobody", "Does inspect() report votedFor"]
+            says: ["with the votes of no server", "Does inspect() report votedFor"]
         ) { try story.step(1, .leader, term: 1) }
     }
 

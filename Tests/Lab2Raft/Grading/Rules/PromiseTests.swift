@@ -22,7 +22,9 @@ final class PromiseTests: XCTestCase {
         try story.submit("a", to: 0, index: 1, term: 1)
         assertViolates(
             .wrongSubmission, nodes: [0], term: 1, index: 1, section: "5.3",
-            says: ["S0's start() promised index 1 of term 1 to 'b', but S0 had promised it to 'a'", "next free index"]
+            says: [
+                "S0's start() promised index 1 of term 1 to 'b', but S0 had promised it to 'a'", "no await in between",
+            ]
         ) { try story.submit("b", to: 0, index: 1, term: 1) }
     }
 
@@ -31,7 +33,9 @@ final class PromiseTests: XCTestCase {
         try story.submit("a", to: 0, index: 2, term: 1)
         assertViolates(
             .wrongSubmission, nodes: [0], term: 1, index: 1, section: "5.3",
-            says: ["S0 applied 'a' at index 1 of term 1, but start() had promised it index 2 of term 1", "first index"]
+            says: [
+                "S0 applied 'a' at index 1 of term 1, but start() had promised it index 2 of term 1", "counting from 1",
+            ]
         ) { try story.apply("a", on: 0, index: 1, term: 1) }
     }
 
@@ -48,7 +52,7 @@ final class PromiseTests: XCTestCase {
         var story = Story()
         assertViolates(
             .extraEntry, nodes: [0], term: 1, index: 1, section: "5.3",
-            says: ["S0 applied 'x' at index 1 of term 1, but no start() ever promised that index", "but commands"]
+            says: ["S0 applied 'x' at index 1 of term 1, but no start() ever promised that index", "only commands"]
         ) { try story.apply("x", on: 0, index: 1, term: 1) }
     }
 

@@ -27,7 +27,10 @@ struct AllowList {
     ///   - folders: the folders of Sources/Kit and Sources/labs, as paths.
     ///   - extraFiles: files and folders that the course adds.
     init(scope: ReleaseScope, manifest: String, folders: [String], extraFiles: [String]) {
-        let modules = folders.filter { manifest.contains("\"\($0.split(separator: "/").last ?? "")\"") }
+        let modules = folders.filter { folder in
+            let name = folder.split(separator: "/").last ?? ""
+            return ["\"\(name)\"", "\"labs/\(name)\""].contains(where: manifest.contains)
+        }
         let code = modules.flatMap { module in
             ["**.swift", "*.c", "include/*.h", "**Page/*.js", "**Page/*.css", "**Page/*.html"].map { "\(module)/\($0)" }
         }

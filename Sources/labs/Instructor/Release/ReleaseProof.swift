@@ -41,7 +41,8 @@ struct ReleaseProof {
                 in: String(decoding: data, as: UTF8.self), isPatch: path.hasSuffix(".patch") || path.hasSuffix(".edit"))
         }
         func isShown(_ file: String) -> Bool { file.hasPrefix("Labs/") || file.hasSuffix("HANDOUT.md") }
-        let solutions = source.leftOut.filter(AllowList.isSolution)
+        // The unit tests of a reference share idioms with the kit.
+        let solutions = source.leftOut.filter { AllowList.isSolution($0) && fnmatch("Tests/*/Reference/*", $0, 0) != 0 }
         var origins: [String: String] = [:]
         for file in solutions { for passage in passages(Kit.path(file)) { origins[passage.text] = file } }
         for file in (source.files + source.leftOut).filter(isShown) {

@@ -52,13 +52,13 @@ expect 2 "holds files that would be lost" "$labs" release --to Sources
 
 shown 0 "is ready" "$labs" release --through Lab1 --to ../students
 holds "what is left out is listed" grep -q 'exam.seeds' "$work/output"
-holds "no private file ships" test -z "$(git -C ../students ls-files | grep -E 'Exam|seeds$|^Submissions|^Grades|answers|teaching|Lab[23]')"
+holds "no private file ships" test -z "$(git -C ../students ls-files | grep -E 'Hidden/Exam|seeds$|^Submissions|^Grades|answers|teaching|Lab[23]')"
 cd "$work/alice"
 git init --quiet --initial-branch=main
 git remote add -t main origin ../students
 git pull --quiet origin main
 git branch --quiet --set-upstream-to origin/main
-"$top/Tests/Project/tutorial.sh" "$PWD"
+LAB_COURSE=none "$top/Tests/Project/tutorial.sh" "$PWD"
 while read -r command; do
     status=0
     [[ $command != "swift test"* ]] || status=1

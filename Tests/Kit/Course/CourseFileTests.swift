@@ -51,7 +51,7 @@ final class CourseFileTests: XCTestCase {
     private let text = """
         name = Systèmes #2
         labs = Lab3A Lab2   # Raft last
-        profile = mit
+        profile = "mit"
         safety-cap = 60 %
         seeds = 3
 
@@ -98,7 +98,8 @@ final class CourseFileTests: XCTestCase {
             "seeds = 99999999999999999999": "from 1 to 10000", "safety-cap = 101": "from 0 to 100",
             "seeds: 3": "Write NAME = VALUE", "seeds =": "has no value",
             "seeds = 1\nseeds = 2": "already set on line 1",
-            "format = 2": "reads format 1", "[point]": "'[points]'", "Lab2A = 3": "below a line [points]",
+            "# Nothing.": "has no settings", "format = 2": "reads format 1", "[point]": "'[points]'",
+            "Lab2A = 3": "below a line [points]",
             "[points]\nseeds = 3": "above [points]", "[points]\ntestElektion = 3": ":2: 'testElektion' is not a test",
             "[points]\ntestCommentedOut = 3": "is not a test", "[points]\nLab3 = 50": "Write Lab3A or Lab3B",
             "[points]\ntestSpeed = 1": "Write Lab3A/testSpeed or Lab3B/testSpeed",

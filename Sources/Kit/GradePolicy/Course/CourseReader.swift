@@ -28,6 +28,10 @@ package struct CourseReader {
         }
         var reader = CourseReader(file: file, catalogue: catalogue)
         for line in lines { try reader.read(line.trimmed) }
+        // A failed save must not pass for a course with all labs.
+        guard !reader.lines.isEmpty else {
+            throw Course.Problem(description: "\(file) has no settings. Restore it, or delete it to use the defaults.")
+        }
         return reader.course
     }
 
@@ -46,7 +50,10 @@ package struct CourseReader {
         let sides = line.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map { $0.trimmed }
         guard sides.count == 2 else { throw problem("'\(line.prefix(60))' has no '='. Write NAME = VALUE.") }
         // A course's name may contain any character.
-        let value = sides[0] == "name" ? sides[1] : sides[1].withoutComment
+        var value = sides[0] == "name" ? sides[1] : sides[1].withoutComment
+        if value.count > 1, value.hasPrefix("\""), value.hasSuffix("\"") {
+            value = value.dropFirst().dropLast().trimmed
+        }
         guard !value.isEmpty else { throw problem("'\(sides[0])' has no value. Add one, or delete the line.") }
         try isInPoints ? setPoints(of: sides[0], to: value) : set(sides[0], to: value)
     }

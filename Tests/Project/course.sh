@@ -66,7 +66,7 @@ while read -r command; do
 done < <(sed -n '/^```sh/,/^```$/{/^```/!p}' README.md)
 expect 0 "make grade" make help
 holds "make lists nothing for maintainers" lacks "make zoo"
-sed -i '1s|.*|// Alice was here.|' Labs/Lab1Warmup/*.swift
+sed -i '1i // Alice was here.' Labs/Lab1Warmup/*.swift
 commit "Do Lab 1"
 
 # --- The second week. The instructor has changed the same lines as the student.

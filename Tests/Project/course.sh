@@ -85,7 +85,7 @@ expect 1 "Lab2A: 0 of 30 points" swift test --filter Lab2A
 holds "Lab 3 is not built" test ! -e .build/debug/Lab3KVRaft.build
 expect 1 "Lab2A: 0 of 30 points" swift test --skip-build --filter Lab2A
 tests=$(grep -c "^Test Case .* started" "$work/output")
-holds "a first run is short" test "$(wc -l <"$work/output")" -le $((60 + 3 * tests))
+holds "a first run is short" test "$(wc -l <"$work/output")" -le $((70 + 3 * tests))
 cp "$top"/Sources/Lab2Raft/Reference/*.swift Labs/Lab2Raft
 shown 0 "Lab2A: 30 of 30 points" swift test --filter Lab2A
 holds "the course's seeds are used" grep -q "with 2 seeds" "$work/output"

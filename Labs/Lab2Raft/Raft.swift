@@ -60,7 +60,7 @@ public actor Raft: RaftPeer {
     /// Calls a method of the core and carries out its effects. This is the only way to change the core.
     private func step<Result>(_ rule: (inout RaftCore) -> Result) -> Result {
         let (result, _) = durable.step(rule)
-        // Step 2 (2A): replace the _ above with a name for the effects, and carry them out here.
+        // Steps 1 and 2 (2A): replace the _ above with a name for the effects, and carry them out here.
         return result
     }
 

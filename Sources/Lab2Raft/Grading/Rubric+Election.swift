@@ -51,8 +51,8 @@ extension Rubric {
         Requirement(
             "2A.9",
             """
-            Election timeouts are drawn anew for each election, vary by at least 5 ms, never exceed 2.5 s, and do not \
-            grow after a defeat (to 1.75 times a follower's).
+            Election timeouts are drawn anew for each election, vary by at least 5 ms, never exceed 2.5 s, and stay \
+            below 1.75 times a follower's timeout after a lost election.
             """,
             kinds: [.unsuitableTimeout], isGeneral: true, tests: ["testTimeOutsAreDrawnAnew"]),
         Requirement(

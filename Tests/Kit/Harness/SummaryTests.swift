@@ -35,7 +35,7 @@ final class SummaryTests: XCTestCase {
             Score, with 10 seeds for each test (profile standard 1)
               Lab9A: 5 of 17 points, 1 of 5 tests
               MIT's tests: 0 of 6 points, 0 of 1 test
-            Next, replay the first of these failures:
+            Next, replay the shortest run of the first failure:
             \(TestCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
             """)
     }

@@ -43,7 +43,7 @@ final class ChildProcessTests: XCTestCase {
                   testFails
             Score, with 2 seeds for each test (profile standard 1)
               GradingRaftTests: 4 of 8 points, 1 of 2 tests
-            Next, replay the first of these failures:
+            Next, replay the shortest run of the first failure:
             \(replay)
 
             """

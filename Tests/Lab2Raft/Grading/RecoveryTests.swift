@@ -27,7 +27,7 @@ final class RecoveryTests: XCTestCase {
         let failure = try XCTUnwrap(runOnce(VotesForItself.self, stage: .election) { _ in }.failure)
         XCTAssertEqual(failure.kind, .notRecovered)
         XCTAssert(
-            failure.message.contains("In term 1 S1 asked for votes: S0 voted for S0; S2 voted for S2."),
+            failure.message.contains("In term 1 S1 was a candidate: S0 voted for S0; S2 voted for S2."),
             failure.message)
     }
 
@@ -42,7 +42,7 @@ final class RecoveryTests: XCTestCase {
         let failure = try XCTUnwrap(runOnce(OnlyS0Asks.self, stage: .persistence) { $0.restart(2) }.failure)
         XCTAssert(
             failure.message.contains(
-                "In term 1 S0 asked for votes: S1 did not vote; S2 did not vote, because its log is more up-to-date."),
+                "In term 1 S0 was a candidate: S1 did not vote; S2 did not vote, because its log is more up-to-date."),
             failure.message)
     }
 

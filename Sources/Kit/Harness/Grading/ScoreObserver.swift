@@ -25,9 +25,11 @@ final class ScoreObserver: NSObject, XCTestObservation {
         course.partPoints = course.partPoints.filter { part, _ in
             isOver && entries.first { $0.part == part }.map { SelectedTests.isPicked($0.test) } == false
         }
+        let isPicked =
+            isOver && environment.order == nil && entries.first.map { SelectedTests.isPicked($0.test) } == true
         let summary = Summary(
             entries: entries, seeds: environment.seeds.count, profile: environment.profile,
-            safetyCap: environment.safetyCap, course: course, isOver: isOver)
+            safetyCap: environment.safetyCap, course: course, isPicked: isPicked, isOver: isOver)
         if let text = summary.text {
             print(text)
         } else if let replay = environment.replay {

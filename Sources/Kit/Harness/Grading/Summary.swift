@@ -12,6 +12,8 @@ struct Summary {
     var profile: Profile = .standard
     var safetyCap: Int = Profile.defaultSafetyCap
     var course: Course = Course()
+    /// Whether only some tests of a part were asked for, as in a step of a lab's page.
+    var isPicked: Bool = false
     /// Whether all tests that were asked for have run.
     var isOver: Bool = true
 
@@ -92,7 +94,7 @@ struct Summary {
 
     private func nextStep(after failure: Group?) -> (why: String, command: TestCommand)? {
         if let first = failure?.tests.first {
-            return ("replay the first of these failures", .replay(first.entry.test, seed: first.runs.seed))
+            return ("replay the shortest run of the first failure", .replay(first.entry.test, seed: first.runs.seed))
         }
         if let first = ordered.first(where: { $0.beginning != nil }) {
             return ("follow the steps on the lab's page, and then run", TestCommand(filter: first.test))
@@ -102,7 +104,9 @@ struct Summary {
             let filter = entries.count == 1 ? entries[0].test : common(ran)
             return ("run more seeds than \(seeds)", TestCommand(filter: filter))
         }
-        if entries.count == 1 { return ("run all tests of this part", TestCommand(filter: ran[0])) }
+        if entries.count == 1 || isPicked {
+            return ("continue with the lab's page, or run all tests of this part", TestCommand(filter: ran[0]))
+        }
         if seeds < 100 {
             return ("run many seeds to find rare bugs", TestCommand(variables: ["LAB_SEEDS=100"], filter: common(ran)))
         }

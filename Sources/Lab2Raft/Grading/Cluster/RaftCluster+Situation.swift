@@ -87,7 +87,7 @@ extension RaftCluster {
         return candidates.keys.sorted().compactMap { candidate in
             let refusals = (0..<size).compactMap { refusal(of: $0, to: candidate, in: term, cluster) }
             if refusals.isEmpty { return nil }
-            return "In term \(term) S\(candidate) asked for votes: \(refusals.joined(separator: "; "))."
+            return "In term \(term) S\(candidate) was a candidate: \(refusals.joined(separator: "; "))."
         }
     }
 

@@ -37,6 +37,7 @@ struct BugReports {
         let lines = output.components(separatedBy: "\n").drop { !$0.hasSuffix(": failed - ") }.dropFirst()
         let report = lines.prefix { !$0.hasPrefix("Test Case '") }
         guard !report.isEmpty else { throw CommandError("\(test) prints no failure report for \(bug.name).") }
-        return report.map { $0 + "\n" }.joined()
+        // The commands name the place of this build, which differs between machines.
+        return report.map { $0.replacing(/\ --scratch-path ('[^']*'|\S+)/, with: "") + "\n" }.joined()
     }
 }

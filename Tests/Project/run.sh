@@ -98,10 +98,14 @@ step_bench() {
     holds "BENCH_JSON names the file of figures" grep -q figures "$work/bench.json"
 }
 
+# The README's commands. The tutorial runs the first, and the last is this script.
 step_reference() {
-    local points
-    read -r points _ < <(worth Lab2A)
-    expect 0 "Lab2A: $points of $points points" "${make[@]}" reference LAB=Lab2A SEEDS=1
+    local points commands
+    mapfile -t commands < <(sed -n '/^```sh/,/^```$/{/^```/!{s/ *#.*//;p}}' README.md)
+    holds "the README has three commands" test "${#commands[@]}: ${commands[2]}" = "3: make test"
+    holds "the first is in the tutorial" grep -qxF "${commands[0]}" Sources/Lab1Warmup/HANDOUT.md
+    read -r points _ < <(worth Lab2)
+    expect 0 "all: $points of $points points" env MAKEFLAGS=--no-print-directory SEEDS=1 bash -c "${commands[1]}"
     holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 20
     holds "its log has the rest" grep -qF 'testReElection ' .build/reference.log
 }

@@ -59,6 +59,7 @@ git remote add -t main origin ../students
 git pull --quiet origin main
 git branch --quiet --set-upstream-to origin/main
 LAB_COURSE=none "$top/Tests/Project/tutorial.sh" "$PWD"
+# shellcheck disable=SC2016 # The backticks are those of Markdown.
 while read -r command; do
     status=0
     [[ $command != "swift test"* ]] || status=1

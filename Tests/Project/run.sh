@@ -98,12 +98,13 @@ step_bench() {
     holds "BENCH_JSON names the file of figures" grep -q figures "$work/bench.json"
 }
 
-# The README's commands. The tutorial runs the first, and the last is this script.
+# The README's commands. course.sh runs the first in a release, and the last is this script.
 step_reference() {
     local points commands
+    # shellcheck disable=SC2016 # The backticks are those of Markdown.
     mapfile -t commands < <(sed -n '/^```sh/,/^```$/{/^```/!{s/ *#.*//;p}}' README.md)
     holds "the README has three commands" test "${#commands[@]}: ${commands[2]}" = "3: make test"
-    holds "the first is in the tutorial" grep -qxF "${commands[0]}" Sources/Lab1Warmup/HANDOUT.md
+    holds "the first is that of a release" test "${commands[0]}" = "swift test --filter Lab1A"
     read -r points _ < <(worth Lab2)
     expect 0 "all: $points of $points points" env MAKEFLAGS=--no-print-directory SEEDS=1 bash -c "${commands[1]}"
     holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 20

@@ -1,3 +1,5 @@
+/* global above, box, canvas, gutter, pen, scrolledAway, theme */
+/* exported drawLabels, label, widthOf */
 // Places the text of the timeline so that no two labels overlap. Drawing code only requests labels. They are placed at the
 // end, most important first, and a label that does not fit in the remaining space is shortened or omitted.
 

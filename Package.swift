@@ -298,7 +298,7 @@ let kitTargets: [Target] = [
     kitTarget("LabRPC", imports: ["Simulation"]),
     kitTarget("LabKit", imports: ["Wire"], and: "Contract"),
     kitTarget("SimulatedWorld", imports: ["LabKit", "LabRPC", "RunRecord", "Simulation", "Wire"]),
-    kitTarget("Harness", imports: ["BuildLayout", "CRunOrder", "Experiments", "SimulatedWorld"]),
+    kitTarget("Harness", imports: ["BuildLayout", "CRunOrder", "Experiments", "GradePolicy", "SimulatedWorld"]),
     kitTarget("LinearizabilityCore"),
     kitTarget("Linearizability", imports: ["CPages", "LinearizabilityCore"]),
     kitTarget("KeyValueClients", imports: ["Harness", "Linearizability"]),
@@ -412,15 +412,21 @@ func commandTarget(_ name: String, of folders: [String], imports: [String]) -> T
         exclude: everything(in: "Sources/labs", but: folders), sources: folders, swiftSettings: everywhere)
 }
 
+/// Indirect imports are listed too, because SwiftPM recompiles a module only when a direct dependency changes.
+let commandBase: [String] = ["CommandCore", "CommandSupport", "GradePolicy"]
+let graderBase: [String] = commandBase + ["GraderProcesses", "RunRecord"]
+
 let commandTargets: [Target] = [
     commandTarget("CommandCore", of: ["Commands", "Common"], imports: ["GradePolicy"]),
-    commandTarget("CommandSupport", of: ["Shared"], imports: ["CommandCore"]),
-    commandTarget("GraderProcesses", of: ["Graders"], imports: ["CommandSupport", "RunRecord"]),
-    commandTarget("StudentCommands", of: ["Student"], imports: ["Experiments", "GraderProcesses"]),
-    commandTarget("CheckCommands", of: ["Check"], imports: ["CommandSupport", "Linearizability"]),
-    commandTarget("ServeCommands", of: ["Serve"], imports: ["CheckCommands", "CSpawn", "LiveClients", "LiveSupport"]),
-    commandTarget("InstructorCommands", of: ["Instructor"], imports: ["CommandSupport", "Grading"]),
-    commandTarget("MaintainerCommands", of: ["Maintainer"], imports: ["StudentCommands"]),
+    commandTarget("CommandSupport", of: ["Shared"], imports: ["CommandCore", "GradePolicy"]),
+    commandTarget("GraderProcesses", of: ["Graders"], imports: commandBase + ["RunRecord"]),
+    commandTarget("StudentCommands", of: ["Student"], imports: graderBase + ["Experiments"]),
+    commandTarget("CheckCommands", of: ["Check"], imports: commandBase + ["Linearizability"]),
+    commandTarget(
+        "ServeCommands", of: ["Serve"],
+        imports: commandBase + ["CheckCommands", "CSpawn", "Linearizability", "LiveClients", "LiveSupport"]),
+    commandTarget("InstructorCommands", of: ["Instructor"], imports: commandBase + ["Grading"]),
+    commandTarget("MaintainerCommands", of: ["Maintainer"], imports: graderBase + ["Experiments", "StudentCommands"]),
 ]
 
 /// The labs' benchmarks, except those that import a lab which a release does not have.
@@ -434,7 +440,7 @@ let benchFolders: [String] =
     }
 
 let benchTarget: Target = .target(
-    name: "BenchCommands", dependencies: dependencies(["GraderProcesses", "LabHarness", "Linearizability"] + labs),
+    name: "BenchCommands", dependencies: dependencies(graderBase + ["LabHarness", "Linearizability"] + labs),
     path: "Sources", exclude: everything(in: "Sources", but: benchFolders), sources: benchFolders,
     swiftSettings: everywhere)
 
@@ -452,10 +458,11 @@ func program(_ name: String, in folder: String, imports: [String]) -> Target {
         swiftSettings: everywhere + imports.map { .define($0) })
 }
 
-let launcher: Target = program("labs", in: "Launcher", imports: ["BuildLayout", "CBuildSettings", "CommandCore"])
+let launcher: Target = program(
+    "labs", in: "Launcher", imports: ["BuildLayout", "CBuildSettings", "CommandCore", "GradePolicy"])
 
 /// The project's tests run this program, so that they need not build each tool a second time.
-let allTools: Target = program("labs-all", in: "Main", imports: tools["all"] ?? [])
+let allTools: Target = program("labs-all", in: "Main", imports: commandBase + tools["all", default: []])
 
 // MARK: - The package
 
@@ -490,7 +497,7 @@ let libraries: [String: [String]] = [
 /// What must be built. Of all other targets, the package holds only those that these import.
 let wanted: [Target] =
     if let modules = tools[toolName] {
-        [program("labs-\(toolName)", in: "Main", imports: modules)]
+        [program("labs-\(toolName)", in: "Main", imports: commandBase + modules)]
     } else if !servedLab.isEmpty {
         [serverTarget]
     } else if allLabs.isEmpty {

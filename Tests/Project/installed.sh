@@ -44,7 +44,7 @@ expect 2 "there is no lab 'Lab2Z'" labs grade Lab2Z --solution alice
 expect 5 "there is no submission" labs grade Lab2A --solution nowhere
 expect 2 "can't be written" labs grade Lab2A --solution alice --out nowhere/sheet
 expect 2 "holds no submission" labs grade Lab2A --class nowhere --to Nothing
-expect 2 "there is no test testNoSuchThing" labs replay testNoSuchThing
+expect 2 "there is no test testThatNoFileMentions" labs replay testThatNoFileMentions
 mkdir newer few zips
 printf '#!/bin/sh\necho "Swift version 9.9 (swift-9.9-RELEASE)"; exit 1\n' >newer/swift
 chmod +x newer/swift

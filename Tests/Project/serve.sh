@@ -247,5 +247,5 @@ SWIFT
 # Without snapshots, this bug is certain to show in the reads after the last restart.
 expect 1 "history.jsonl: not linearizable" env -C "$work" "$labs" serve Lab3 --check --minutes 0.1 \
     --max-raft-state 1000000000
-holds "the violation has a page" grep -q '</html>' "$work/$(sed -n 's/^The violation as a page: //p' "$work/output")"
+holds "the violation has a page" grep -q '</html>' "$work/$(sed -n 's/^The timeline of the violation: //p' "$work/output")"
 LAB_SOLUTION='' expect 5 "its servers elect no leader. Pass Lab2 first" "$labs" serve Lab3 --port 0 --data "$work/none"

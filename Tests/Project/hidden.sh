@@ -16,9 +16,15 @@ swift_test=(swift test --build-system native --disable-swift-testing --scratch-p
 # carries_points TARGET: the hidden test ran as a part of this target, and earned its points.
 carries_points() { grep -qE '"passed":true,"points":10,.*"test":"'"$1"'.Lab2AHiddenLeaderTests/' "$LAB_RESULTS"; }
 
-expect 0 "Lab2A: " "${swift_test[@]}"
-cp -R Tests/Project/HiddenExample "Tests/Hidden/$target"
-expect 0 "Lab2A: " "${swift_test[@]}"
-holds "with the cached manifest, its class's name selects it" carries_points HiddenTests
-expect 0 "Lab2A: " "${swift_test[@]}" --manifest-cache none
+# add OPTION...: adds the folder to a package that was just built without it, and runs the tests.
+add() {
+    rm -rf "Tests/Hidden/$target"
+    expect 0 "Lab2A: " "${swift_test[@]}"
+    cp -R Tests/Project/HiddenExample "Tests/Hidden/$target"
+    expect 0 "Lab2A: " "${swift_test[@]}" "$@"
+}
+
+add --manifest-cache none
 holds "without the cache, it is a target of its own" carries_points "$target"
+add
+holds "with the cached manifest, its class's name selects it" carries_points HiddenTests

@@ -107,7 +107,11 @@ Student,ID,SIS User ID,SIS Login ID,Section,Lab2A (77)
 "Clark, Carol",103,s3,carol,A,
 CSV
 cd "$work/course"
-grade=("$labs" grade Lab2A --class ../Submissions --roster ../canvas.csv)
+# The sandbox's user may be unable to enter the checkout.
+home=$(mktemp -d)
+trap 'rm -rf "$home"' EXIT
+chmod 755 "$home"
+grade=("$labs" grade Lab2A --class ../Submissions --roster ../canvas.csv --home "$home/grade")
 shown 0 "Clark, Carol" "${grade[@]}" --dry-run
 expect 2 "Lab4 is not in this course" "$labs" grade Lab4 --solution ../alice
 shown 0 "2 graded" "${grade[@]}" --to ../Grades

@@ -83,7 +83,7 @@ holds "the page follows the course" grep -q '^| .testReElection. | 12 |' "$page"
 holds "it omits a test that is off" test -z "$(grep '^| .testManyElections' "$page")"
 holds "the course file names no hidden test" test -z "$(grep testLeaderSurvives course.ini)"
 expect 1 "Lab2A: 0 of 30 points" swift test --filter Lab2A
-holds "Lab 3 is not built" test ! -e .build/debug/Lab3KVRaft.build
+holds "Lab 3 is not released yet" test ! -e Sources/Lab3KVRaft -a ! -e Labs/Lab3KVRaft
 expect 1 "Lab2A: 0 of 30 points" swift test --skip-build --filter Lab2A
 tests=$(grep -c "^Test Case .* started" "$work/output")
 holds "a first run is short" test "$(wc -l <"$work/output")" -le $((70 + 3 * tests))

@@ -16,6 +16,10 @@ public struct Experiment: Codable, Hashable, Sendable {
     public var events = 0
     /// Whether to measure the solution instead of running the test.
     public var isMeasured = false
+    /// Whether to return the abstract states that the run reaches.
+    public var wantsStates: Bool = false
+    /// Whether to make all the runs that grading makes for the seed, and return the one that fails.
+    public var isSeries: Bool = false
 
     /// - Parameters:
     ///   - seed: the run's seed.
@@ -37,6 +41,8 @@ public struct Outcome: Codable, Sendable {
         public let message: String
         /// Whether an invariant was violated, as opposed to an expectation of the test.
         public let isOfRule: Bool
+        /// Whether it is only a slip against efficiency or convention.
+        public var isSlip: Bool?
 
         /// - Parameters:
         ///   - rule: the kind of the failure.
@@ -71,6 +77,12 @@ public struct Outcome: Codable, Sendable {
     public var spare: [String: Spare]
     /// The measurements, if they were requested.
     public var measured: Measured?
+    /// The abstract states that the run reached, if they were requested, in the order in which it reached them.
+    public var visits: [Corpus.Visit]?
+    /// The seed of the run, if it was a later one of a series.
+    public var seed: UInt64?
+    /// The processor time that the experiment took, in seconds. It decides nothing in a run.
+    public var processorTime: Double?
 
     /// - Parameters:
     ///   - failure: the failure, if any.

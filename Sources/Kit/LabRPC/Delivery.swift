@@ -31,6 +31,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     private(set) var replyNumber = 0
     /// Whether it waits until somebody lets it go.
     private var isHeld = false
+    /// Whether its next arrival has been decided already, so that the network's gate is not asked.
+    private var skipsGate: Bool = false
     /// What the network's observer noted when the request arrived.
     private var stamp = 0
     /// The step in which the request began to be handled.
@@ -56,6 +58,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     func happen() {
         if stage == .request || stage == .reply, network.simulator.choices?.losesArrival() == true { doom() }
+        if let gate = network.gate, stage == .request || stage == .reply, !passes(gate) { return }
         switch stage {
         case .request: requestArrives()
         case .reply: replyArrives()
@@ -238,9 +241,32 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     /// Ends the hold, if there is one: it arrives now, or is lost.
     func letGo(isLost: Bool) {
         guard isHeld else { return }
-        isHeld = false
+        (isHeld, skipsGate) = (false, true)
         if isLost { doom() }
         network.simulator.schedule(self, at: network.simulator.now)
+    }
+
+    /// Lets another copy of the request arrive now, however long ago it was sent.
+    func repeatRequest() {
+        call.willBeRepeated()
+        let copy = Delivery(call: call, network: network)
+        copy.skipsGate = true
+        network.simulator.schedule(copy, at: network.simulator.now)
+    }
+
+    /// - Returns: whether the message arrives or is lost now.
+    private func passes(_ gate: any ArrivalGate) -> Bool {
+        defer { skipsGate = false }
+        switch skipsGate ? .delivered : gate.fate(ofArriving: Message(self, isReply: stage == .reply)) {
+        case .delivered: return true
+        case .lost:
+            doom()
+            return true
+        case .blocked: meetSilence()
+        case .held: hold()
+        case .postponed: network.simulator.schedule(self, at: network.simulator.now.advanced(byNanoseconds: 1))
+        }
+        return false
     }
 
     /// It will be lost on its way.

@@ -63,6 +63,9 @@ public final class Message: @unchecked Sendable {
 
     /// Drops the message, if it is held.
     public func lose() { delivery.letGo(isLost: true) }
+
+    /// Delivers another copy of the request now.
+    package func repeatRequest() { delivery.repeatRequest() }
 }
 
 extension TraceEvent {

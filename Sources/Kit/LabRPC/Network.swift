@@ -45,6 +45,9 @@ public final class Network: @unchecked Sendable {
     /// Decides what happens to individual messages. Set it to nil after the run.
     public var interceptor: (any MessageInterceptor)?
 
+    /// Decides about messages as they arrive. Set it to nil after the run.
+    package var gate: (any ArrivalGate)?
+
     let simulator: Simulator
     /// The requests that servers are handling.
     let handled: HandledRequests

@@ -82,7 +82,7 @@ package struct Weather: Sendable, Equatable {
         requestDelay != nil || replyHold > 0 || crashAfterReply > 0 || crashAfterSave > 0 || hasLongPartitions
     }
 
-    private init(_ name: String) { self.name = name }
+    fileprivate init(_ name: String) { self.name = name }
 
     private init(_ name: String, _ change: (inout Weather) -> Void) {
         self.init(name)
@@ -134,6 +134,10 @@ extension World {
         let weather = weathers[stream(for: "weather").decide(turn, below: weathers.count, about: .unnamed)]
         begin(isTimed && weather.isSlow ? .fair : weather)
     }
+
+    /// Replaces the fault profile with the faults of an adversary.
+    /// - Parameter name: what the report says of them.
+    package func beginFaults(named name: String) { begin(Weather(name)) }
 
     private func begin(_ weather: Weather) {
         faults.weather = weather

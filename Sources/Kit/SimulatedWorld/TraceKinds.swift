@@ -14,4 +14,6 @@ extension TraceKind {
     package static let paused = TraceKind(code: 34, verb: "stands still for")
     /// A machine's clock runs at another rate from now on.
     package static let clockChanged = TraceKind(code: 35, verb: "has a clock from now on that runs at")
+    /// The adversary of a search makes a move.
+    package static let adversary: TraceKind = TraceKind(code: 36, verb: "makes a move:")
 }

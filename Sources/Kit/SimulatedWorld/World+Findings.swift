@@ -12,6 +12,8 @@ package struct Findings {
 
     /// Whether the run goes on after a finding. The harness decides that by the profile.
     package var isTolerated: (LabFailure) -> Bool = { _ in false }
+    /// Whether only violations of safety are findings. An adversary makes any bound on time or cost meaningless.
+    package var areOnlyOfSafety: Bool = false
     /// The first finding of each kind and requirement, in order.
     package fileprivate(set) var tolerated: [LabFailure] = []
     /// Nil unless somebody compares the bounds with the requirements.
@@ -48,6 +50,7 @@ extension World {
     }
 
     private func tolerates(_ failure: LabFailure) -> Bool {
+        if findings.areOnlyOfSafety, failure.severity != .safety { return true }
         guard simulator.ending == nil, findings.isTolerated(failure) else { return false }
         if !findings.tolerated.contains(where: { $0.kind == failure.kind && $0.requirement == failure.requirement }) {
             var failure = dated(failure)

@@ -26,6 +26,12 @@ public final class World: @unchecked Sendable {
     /// What the run has found without ending.
     package var findings: Findings = Findings()
 
+    /// Whether each declared `Mark` has been reached.
+    package internal(set) var marks: [String: Bool] = [:]
+
+    /// The abstract states of the cluster with the step at which each was first seen, if a search asks for them.
+    package var states: [UInt64: Int]?
+
     /// How many servers fewer there are than the test says, in a run that was made smaller.
     package var serversLeftOut = 0
 
@@ -102,6 +108,7 @@ public final class World: @unchecked Sendable {
             for number in platforms.keys.sorted() { crash(platforms[number]!) }
             directory.runDidEnd()
             messages.close()
+            network.gate = nil
         }
         do {
             try simulator.run(on: tester, body)
@@ -229,6 +236,9 @@ public final class World: @unchecked Sendable {
         }
     }
 
+    /// Starts a task on the test's own machine.
+    package func spawn(_ body: @escaping @Sendable () async -> Void) { tester.spawn(body) }
+
     /// Makes a machine's clock run at another rate from now on, also after a restart, until all faults end.
     /// - Parameter rate: 1 is true time, 1.01 gains 1 %.
     package func setClockRate(_ rate: Double, of machine: Int) {
@@ -242,6 +252,9 @@ public final class World: @unchecked Sendable {
         simulator.trace.record(.paused, subject: machine, text: "\(duration)")
         platforms[machine]?.machine.pause(for: duration)
     }
+
+    /// Ends a machine's pause early.
+    package func resume(_ machine: Int) { platforms[machine]?.machine.endPause() }
 
     /// Ends a machine's pause, and lets its clock show how true time passes, if the test had changed that.
     func endFaultsOfTime(on machine: Int) {

@@ -15,6 +15,7 @@ extension ChoiceBook.Name {
         case ("network", _): return "how long \(first)'s reply to \(second) is delayed"
         case ("nemesis", _): return "whether \(first) crashes"
         case ("test", _): return "what the test does next"
+        case ("adversary", _): return "what the adversary does with a message"
         case ("service", _): return "how long the service takes for an entry"
         case (let purpose, _) where purpose.hasPrefix("boot "):
             return "the number that \(purpose.split(separator: " ").last ?? "") draws from node.random"

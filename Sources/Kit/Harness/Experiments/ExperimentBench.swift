@@ -17,10 +17,13 @@ struct ExperimentBench {
     /// Runs a test as long as somebody asks.
     func serve(_ run: (Experiment) -> Outcome) {
         var orders = LineReader(.standardInput)
+        var spent = clock()
         while let order = orders.next() {
-            guard let experiment = try? JSONDecoder().decode(Experiment.self, from: order),
-                let outcome = try? JSONEncoder().encode(run(experiment))
-            else { return }
+            guard let experiment = try? JSONDecoder().decode(Experiment.self, from: order) else { return }
+            var result = run(experiment)
+            let now = clock()
+            (result.processorTime, spent) = (Double(now - spent) / Double(CLOCKS_PER_SEC), now)
+            guard let outcome = try? JSONEncoder().encode(result) else { return }
             // Lab code may have written there, too, and left its line open.
             try? FileHandle.standardError.write(contentsOf: Data("\n".utf8) + outcome + Data("\n".utf8))
         }

@@ -11,6 +11,7 @@ extension Scenario {
             isOrdinary
             ? nil : ChoiceBook(seed: experiment.seed, plan: experiment.plan, isKept: experiment.wantsScript)
         let world = world(seed: experiment.seed, steps: experiment.steps, choices: book)
+        if experiment.wantsStates { world.states = [:] }
         if let end = experiment.end {
             world.simulator.schedule(End(of: world.simulator), at: VirtualTime(nanoseconds: end))
         }
@@ -28,13 +29,15 @@ extension Scenario {
             untilSlip.judge.target = slip.kind
             return untilSlip.run(experiment)
         }
-        return Outcome(
+        var outcome = Outcome(
             failure: isCut ? nil : failure.map(Outcome.Failure.init),
             steps: steps, end: simulator.now.nanoseconds, digest: simulator.trace.digest.description,
             eventCount: simulator.trace.count,
             events: TraceReport.plainEvents(experiment.events, in: simulator.trace, names: world.names),
             lastChoices: (book?.names(ofStep: steps - 1) ?? []).map { $0.words(world.names) }.uniqued(),
             script: experiment.wantsScript ? book?.script : nil, spare: book?.spare ?? [:])
+        outcome.visits = world.states?.map(Corpus.Visit.init).sorted { ($0.step, $0.state) < ($1.step, $1.state) }
+        return outcome
     }
 
     private func chargedSlip(in world: World) -> LabFailure? {
@@ -47,6 +50,7 @@ extension Outcome.Failure {
         let place: [Int?] = failure.nodes.map { $0 } + [failure.term, failure.index]
         self.init(
             rule: failure.kind.rawValue, place: place, message: failure.message, isOfRule: failure.isOfRule)
+        isSlip = failure.severity.isSlip
     }
 }
 

@@ -38,28 +38,43 @@ open class LabTestCase: XCTestCase {
         timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (Subject) async throws -> Void
     ) {
+        grade(rubric: Subject.rubric, points: points, measuring: cluster, file: file, line: line) { judge in
+            let scenario = Scenario(
+                cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
+            // The runs of the strict profile never change.
+            return Series(retries: LabEnvironment.current.profile != .strict) { _ in scenario }
+        }
+    }
+
+    /// Runs a series for every seed.
+    /// - Parameters:
+    ///   - rubric: the requirements, unless the test class names its own.
+    ///   - cluster: what `labs compare` measures instead of running the test.
+    func grade(
+        rubric: Rubric, points: Int, measuring cluster: any Cluster.Type, file: StaticString, line: UInt,
+        series makeSeries: (Judge) -> Series
+    ) {
         let (test, environment) = (testName, LabEnvironment.current)
-        let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? Subject.rubric
+        let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric
         if let file = environment.survey {
             Logbook.prepare()
             return Survey.describe(test, declared: points, rubric: rubric, to: file)
         }
         let judge = Judge(test: test, rubric: rubric, profile: environment.profile)
-        let scenario = Scenario(
-            cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
+        let series = makeSeries(judge)
         if let bench = ExperimentBench.current {
-            return bench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : scenario.run($0) }
+            return bench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : series.run($0) }
         }
         let usual = rubric.points(of: TestName(test), declared: points, in: environment.profile)
         let worth = environment.course.points(of: TestName(test), usually: usual)
         let excluder = usual == nil ? "the profile \(environment.profile.label)" : "the course"
         guard worth != nil || runsWithoutPoints(test, excludedBy: excluder) else { return }
-        let replay = environment.replay?.run
         grade(by: judge, points: worth ?? 0, file: file, line: line) { seed, traceEnd, isRecorded in
-            let choices = replay?.choices.map {
-                ChoiceBook(seed: seed, plan: ChoicePlan(script: $0), isKept: false)
+            guard let script = environment.replay?.run.choices else {
+                return series.run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded)
             }
-            return scenario.run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: choices)
+            let choices = ChoiceBook(seed: seed, plan: ChoicePlan(script: script), isKept: false)
+            return series.scenario(seed).run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: choices)
         }
     }
 

@@ -22,7 +22,11 @@ enum Report {
             results.count == 1 ? "1 seed" : "\(results.count) seeds",
             decimal(wall, wall < 10 ? 1 : 0) + " ms",
         ]
-        return "\(name) passed: " + columns.joined(separator: ", ")
+        let marks = results.reduce(into: [:]) { $0.merge($1.marks) { $0 || $1 } }
+        let missed = marks.filter { !$0.value }.keys.sorted().flatMap {
+            wrapped("note: no run reached this situation, so it is untested, which costs no points: \($0)", indent: 2)
+        }
+        return (["\(name) passed: " + columns.joined(separator: ", ")] + missed).joined(separator: "\n")
     }
 
     /// The events of a run that passed, for who wants to see them.

@@ -3,25 +3,25 @@ import Simulation
 /// What came of one run of one test with one seed.
 package struct RunResult: Sendable {
     /// The seed from which the run follows.
-    package let seed: UInt64
+    package var seed: UInt64
     /// What was wrong; nil if the run passed.
     package var failure: LabFailure?
     /// Virtual seconds that the run took.
-    package let virtualSeconds: Double
+    package var virtualSeconds: Double
     /// Servers in the cluster.
     package let servers: Int
     /// Calls made.
-    package let rpcs: Int
+    package var rpcs: Int
     /// Bytes that crossed the network.
-    package let bytes: Int
+    package var bytes: Int
     /// The highest index that was applied.
-    package let commits: Int
+    package var commits: Int
     /// The fingerprint of all that happened.
     package let digest: String
     /// Steps that the simulation took: what the run cost, the same on every machine.
-    package let steps: Int
+    package var steps: Int
     /// Real milliseconds that the run took; for information only.
-    package let wallMilliseconds: Double
+    package var wallMilliseconds: Double
     /// The seed's choices, in words.
     package let options: String
     /// What people call the machines.
@@ -46,6 +46,9 @@ package struct RunResult: Sendable {
     package var warnings: [Finding] = []
     /// The last events before each warning, in a run that was repeated to find them.
     var warningEvents: [Citation: [String]] = [:]
+
+    /// Whether each `Mark` of the test was reached.
+    package var marks: [String: Bool] = [:]
 
     /// The failure with its requirement.
     package var finding: Finding? {
@@ -78,7 +81,15 @@ extension RunResult {
                 ? TraceReport.lastEvents(
                     environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [],
                     until: failure?.lastEvent) : [],
-            record: world.recorder?.finish(), isOfCourse: figures.isOfCourse)
+            record: world.recorder?.finish(), isOfCourse: figures.isOfCourse, marks: world.marks)
+    }
+
+    /// Adds what another run of the same search took.
+    mutating func addCosts(of other: RunResult) {
+        (steps, rpcs, bytes) = (steps + other.steps, rpcs + other.rpcs, bytes + other.bytes)
+        commits += other.commits
+        virtualSeconds += other.virtualSeconds
+        wallMilliseconds += other.wallMilliseconds
     }
 
     /// Compares this run with a second one of the same seed: runs that differ can't be trusted, replayed or graded.

@@ -121,6 +121,7 @@ extension RunResult {
             bytes: line.bytes, commits: line.commits, digest: line.digest, steps: 0,
             wallMilliseconds: line.wallMilliseconds, options: "", names: MachineNames(), hints: [], paper: "",
             beginning: nil, events: [])
+        marks = line.marks ?? [:]
         warnings = (line.warnings ?? []).map { warning in
             let kind = LabFailure.Kind(rawValue: warning.kind, severity: warning.citation.severity)
             return Finding(LabFailure(kind, message: warning.message), warning.citation)

@@ -20,6 +20,8 @@ package struct ResultLine: Codable, Sendable {
     package let failure: Failure?
     /// The findings that do not decide the test; nil if there are none.
     package var warnings: [Failure]?
+    /// Whether the run reached each situation that its test is about; nil if the test marks none.
+    package var marks: [String: Bool]?
     /// The profile and its version, such as `standard 1`.
     package var profile: String?
     /// Of a run that was ordered and passed (`RunOrder`).

@@ -1,0 +1,64 @@
+import Experiments
+import Simulation
+
+/// A scenario, whatever its cluster.
+package protocol Runnable: Sendable {
+    func run(seed: UInt64, traceEnd: VirtualTime?, isRecorded: Bool, choices: ChoiceBook?) -> RunResult
+    func run(_ experiment: Experiment) -> Outcome
+}
+
+extension Scenario: Runnable {}
+
+/// The runs that grading makes for one seed of a test.
+///
+/// The first run has that seed, and each later run has a seed derived from it. A search continues until it has used its
+/// steps. A scripted test continues only if it has missed a `Mark`.
+package struct Series {
+    /// The most runs in which a scripted test tries to reach its marks.
+    private static let attempts: Int = 5
+
+    /// The steps after which a search starts no further run; zero for a scripted test.
+    let steps: Int
+    /// Whether a missed mark causes another run.
+    let retries: Bool
+    /// The scenario for a run's own seed.
+    let scenario: (UInt64) -> any Runnable
+
+    package init(steps: Int = 0, retries: Bool, scenario: @escaping (UInt64) -> any Runnable) {
+        (self.steps, self.retries, self.scenario) = (steps, retries, scenario)
+    }
+
+    /// - Returns: the run that failed, or else the first, with the marks of all. Either is listed under `seed`.
+    package func run(seed: UInt64, traceEnd: VirtualTime? = nil, isRecorded: Bool = false) -> RunResult {
+        var result = decisiveRun(of: seed, traceEnd: traceEnd, isRecorded: isRecorded)
+        result.seed = seed
+        return result
+    }
+
+    /// An experiment concerns one run, unless it asks for the one in the series that fails.
+    package func run(_ experiment: Experiment) -> Outcome {
+        var experiment = experiment
+        if experiment.isSeries { experiment.seed = decisiveRun(of: experiment.seed).seed }
+        var outcome = scenario(experiment.seed).run(experiment)
+        if experiment.isSeries { outcome.seed = experiment.seed }
+        return outcome
+    }
+
+    private func decisiveRun(of seed: UInt64, traceEnd: VirtualTime? = nil, isRecorded: Bool = false) -> RunResult {
+        func run(_ seed: UInt64, isRecorded: Bool) -> RunResult {
+            scenario(seed).run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: nil)
+        }
+        var result = run(seed, isRecorded: isRecorded)
+        var (seeds, count) = (SeededGenerator(seed: seed, purpose: "series"), 1)
+        while result.failure == nil,
+            result.steps < steps || retries && count < Self.attempts && result.marks.values.contains(false)
+        {
+            let next = run(seeds.next(), isRecorded: false)
+            if next.failure != nil { return isRecorded ? run(next.seed, isRecorded: true) : next }
+            count += 1
+            result.marks.merge(next.marks) { $0 || $1 }
+            if steps > 0 { result.addCosts(of: next) }
+        }
+        return result
+    }
+}

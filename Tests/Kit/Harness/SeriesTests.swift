@@ -1,0 +1,69 @@
+import Experiments
+import XCTest
+
+@testable import Harness
+
+final class SeriesTests: XCTestCase {
+    private let runs = Counter()
+
+    private func series(
+        steps: Int = 0, retries: Bool = true, _ body: @escaping @Sendable (World, _ run: Int) async throws -> Void
+    ) -> Series {
+        let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9)) { [runs] cluster in
+            runs.count += 1
+            try await body(cluster.world, runs.count)
+        }
+        return Series(steps: steps, retries: retries) { _ in scenario }
+    }
+
+    func testATestThatReachesItsMarkRunsOnce() {
+        let result = series { world, _ in world.mark("it happens").reach() }.run(seed: 1)
+        XCTAssertEqual(runs.count, 1)
+        XCTAssertFalse(Report.passed([result], test: "T.C/test").contains("note"))
+    }
+
+    func testAMissedMarkIsRetriedAndTheFirstRunIsReported() {
+        let retried = series { world, run in
+            world.mark("it happens").reach(if: run == 3)
+            try await world.sleep(for: .seconds(run))
+        }
+        let result = retried.run(seed: 7)
+        XCTAssertEqual(runs.count, 3)
+        XCTAssertEqual(result.marks, ["it happens": true])
+        XCTAssertEqual(result.seed, 7)
+        XCTAssertEqual(result.virtualSeconds, 1)
+    }
+
+    func testAMarkThatIsNeverReachedIsANoteAndNoFailure() {
+        let result = series { world, _ in _ = world.mark("it happens") }.run(seed: 1)
+        XCTAssertEqual(runs.count, 5)
+        XCTAssertNil(result.failure)
+        XCTAssert(Report.passed([result], test: "T.C/test").hasSuffix("it happens"))
+    }
+
+    func testWithoutRetriesAMissedMarkCausesNoRun() {
+        _ = series(retries: false) { world, _ in _ = world.mark("it happens") }.run(seed: 1)
+        XCTAssertEqual(runs.count, 1)
+    }
+
+    func testASearchStopsWithTheRunThatSpendsItsBudget() {
+        let result = series(steps: 100) { world, _ in try await world.sleep(for: .seconds(1)) }.run(seed: 1)
+        XCTAssertGreaterThanOrEqual(result.steps, 100)
+        XCTAssertLessThan(result.steps - result.steps / runs.count, 100)
+    }
+
+    func testALaterRunFailsTheSeedAndExperimentsFindIt() throws {
+        let search = series(steps: 10_000) { world, _ in
+            if world.seed > 1, world.random(below: 10) == 0 { throw LabFailure(.testError, message: "planted") }
+        }
+        let result = search.run(seed: 1)
+        XCTAssertEqual(result.failure?.message, "planted")
+        XCTAssertEqual(result.seed, 1)
+
+        var experiment = Experiment(seed: 1)
+        XCTAssertNil(search.run(experiment).failure)
+        experiment.isSeries = true
+        let own = try XCTUnwrap(search.run(experiment).seed)
+        XCTAssertEqual(search.run(Experiment(seed: own)).digest, result.digest)
+    }
+}

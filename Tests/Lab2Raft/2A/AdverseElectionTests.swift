@@ -98,6 +98,7 @@ final class AdverseElectionTests: LabTestCase {
     /// its late requests must change nothing.
     func testASlowRivalOfTheSameTerm() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
+            let rivalry = cluster.world.mark("a candidate wins the term in which a slow rival is also a candidate")
             for _ in 0..<8 {
                 let leader = try await cluster.checkOneLeader()
                 let slow = (leader + 1 + cluster.random(below: 4)) % 5
@@ -107,6 +108,7 @@ final class AdverseElectionTests: LabTestCase {
                 let winner = try await cluster.waitForLeader(among: others, within: .seconds(2))
                 if let winner, let term = cluster.status(of: winner)?.term, cluster.status(of: slow)?.term ?? 0 <= term
                 {
+                    rivalry.reach(if: cluster.inspect(slow).map { $0.term == term && $0.votedFor == slow } ?? false)
                     try await cluster.sleep(for: .seconds(3))
                     try cluster.expectStillLeading(winner, inTerm: term, despite: slow)
                 }
@@ -173,6 +175,8 @@ final class AdverseElectionTests: LabTestCase {
     /// followers and stop requesting votes.
     func testANewerTermMeetsCandidates() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
+            let newerTerm = cluster.world.mark(
+                "a server with a much newer term starts an election just after it returns")
             for _ in 0..<12 {
                 let leader = try await cluster.checkOneLeader()
                 let ahead = (leader + 1 + cluster.random(below: 4)) % 5
@@ -184,7 +188,8 @@ final class AdverseElectionTests: LabTestCase {
                 cluster.connect(ahead)
                 // Its next election comes before any of the others'. What they send is not to wait.
                 cluster.conditions.timerWait = .milliseconds(500)
-                try await cluster.waitForElection(of: ahead, within: .milliseconds(240))
+                let hasStarted = try await cluster.waitForElection(of: ahead, within: .milliseconds(240))
+                newerTerm.reach(if: hasStarted)
                 cluster.conditions.timerWait = .zero
                 try await cluster.sleep(for: .milliseconds(600))
                 cluster.connect(leader)
@@ -220,6 +225,7 @@ final class AdverseElectionTests: LabTestCase {
 extension RaftCluster {
     /// A rejection with a newer term deposes the leader. If it wins the next election, it must send heartbeats again.
     fileprivate func expectHeartbeatsOfWhoLeadsAgain() async throws {
+        let reelection = world.mark("a deposed leader wins the next election")
         let leader = try await checkOneLeader()
         let (ahead, old) = ((leader + 1) % 5, status(of: leader)?.term ?? 0)
         disconnect(ahead)
@@ -236,6 +242,7 @@ extension RaftCluster {
         guard let status = status(of: leader), status.isLeader, status.term > old,
             connectedServers.allSatisfy({ self.status(of: $0)?.term == status.term })
         else { return }
+        reelection.reach()
         let (calls, before) = (callsMade(by: leader), traffic)
         try await sleep(for: .seconds(1))
         try expectSameTerm(
@@ -276,8 +283,10 @@ extension RaftCluster {
     }
 
     /// Waits until a server that is not the leader sends a request, which means an election or a PreVote round.
-    fileprivate func waitForElection(of server: Int, within limit: Duration) async throws {
+    /// - Returns: whether it sent one within the limit.
+    @discardableResult
+    fileprivate func waitForElection(of server: Int, within limit: Duration) async throws -> Bool {
         let calls = callsMade(by: server)
-        try await world.wait(within: limit, lookingEvery: .milliseconds(1)) { callsMade(by: server) > calls }
+        return try await world.wait(within: limit, lookingEvery: .milliseconds(1)) { callsMade(by: server) > calls }
     }
 }

@@ -43,6 +43,7 @@ final class LostMessageTests: LabTestCase {
     /// A vote arrives after its candidate has started the next election. The candidate must not count it.
     func testAVoteComesLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
+            let lateVote = cluster.world.mark("a vote arrives after its election has ended")
             let (messages, old) = (cluster.world.messages, try await cluster.checkOneLeader())
             let (candidate, voter) = ((old + 1) % 3, (old + 2) % 3)
             let first = cluster.status(of: old)?.term ?? 0
@@ -51,10 +52,15 @@ final class LostMessageTests: LabTestCase {
             cluster.disconnect(old)
             let vote = messages.hold(.replies(from: [voter], to: [candidate]))
             // Who asks first whether it could win hears nothing, and begins no election: then there is nothing to see.
-            try await cluster.world.wait(within: .seconds(3)) { cluster.status(of: voter)?.term ?? 0 > first }
+            let hasVoted = try await cluster.world.wait(within: .seconds(3)) {
+                cluster.status(of: voter)?.term ?? 0 > first
+            }
             messages.drop(.requests(from: [candidate], to: [voter]))
             let term = cluster.status(of: voter)?.term ?? 0
-            try await cluster.world.wait(within: .seconds(3)) { cluster.status(of: candidate)?.term ?? 0 > term }
+            let hasMovedOn = try await cluster.world.wait(within: .seconds(3)) {
+                cluster.status(of: candidate)?.term ?? 0 > term
+            }
+            lateVote.reach(if: hasVoted && hasMovedOn && vote.heldCount > 0)
             vote.end()
             try await cluster.sleep(for: .milliseconds(100))
         }
@@ -67,6 +73,7 @@ final class LostMessageTests: LabTestCase {
     /// leader. A server that adopts the term of a stale rejection must also clear its vote.
     func testRefusalsComeLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
+            let lateRejection = cluster.world.mark("a rejection arrives after a new leader has been elected")
             let messages = cluster.world.messages
             for isAboutElection in [true, false] {
                 let old = try await cluster.checkOneLeader()
@@ -82,9 +89,10 @@ final class LostMessageTests: LabTestCase {
                 try await cluster.world.wait(within: .seconds(1)) { refusals[0].heldCount > 0 }
                 // The third hears the leader no more, and is elected with its vote.
                 messages.drop(.requests(from: [old], to: [next]))
-                try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
+                let isElected = try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
                     cluster.status(of: next)?.isLeader == true && refusals[1].heldCount > 0
                 }
+                lateRejection.reach(if: isElected && refusals[0].heldCount > 0)
                 let term = cluster.status(of: next)?.term
                 refusals[isAboutElection ? 1 : 0].release(1)
                 try await cluster.sleep(for: .milliseconds(400))
@@ -103,6 +111,7 @@ final class LostMessageTests: LabTestCase {
     /// which it was elected.
     func testANewerTermMeetsTheLastVote() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
+            let collision = cluster.world.mark("the deciding vote arrives together with another candidate's request")
             let messages = cluster.world.messages
             for _ in 0..<6 {
                 let old = try await cluster.checkOneLeader()
@@ -120,6 +129,7 @@ final class LostMessageTests: LabTestCase {
                 try await cluster.world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
                     votes.heldCount > 0
                 }
+                collision.reach(if: votes.heldCount > 0 && news.heldCount > 0)
                 votes.release(1)
                 news.release(1)
                 try await cluster.sleep(for: .milliseconds(20))
@@ -144,6 +154,7 @@ final class LostMessageTests: LabTestCase {
     /// another.
     func testANewLeaderIsCutOffAtOnce() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
+            let earlyCut = cluster.world.mark("a leader is disconnected just after its election")
             // Longer than the time between two looks for a leader.
             cluster.conditions.latency = .constant(.milliseconds(30))
             for _ in 0..<4 {
@@ -152,6 +163,7 @@ final class LostMessageTests: LabTestCase {
                 let others = (0..<5).filter { $0 != old }
                 let winner = try await cluster.waitForLeader(among: others, within: .seconds(5))
                 if let winner { cluster.disconnect(winner) }
+                earlyCut.reach(if: winner != nil)
                 try await cluster.checkOneLeader(among: others.filter { $0 != winner })
                 for server in 0..<5 { cluster.connect(server) }
             }

@@ -82,6 +82,7 @@ extension RaftCluster {
     /// Of three servers, one lacks a large command, and refuses what a new leader sends it. Its first refusals arrive
     /// when it has long had the command.
     fileprivate func hearLateOfRefusals() async throws {
+        let lateReplies = world.mark("a follower's old replies arrive after it has caught up")
         let behind = (try await checkOneLeader() + 1) % size
         disconnect(behind)
         let index = try await agree(on: randomCommand(length: 100_000), servers: size - 1, retry: true)
@@ -97,6 +98,7 @@ extension RaftCluster {
         guard try await world.wait(within: .seconds(2), until: { lastApplied(on: behind) >= index }) else { return }
         try await sleep(for: .milliseconds(300))
         let before = bytesSent
+        lateReplies.reach(if: late.heldCount > 0)
         late.end()
         try await sleep(for: .milliseconds(500))
         try expectBytes(

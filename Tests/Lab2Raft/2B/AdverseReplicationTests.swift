@@ -27,6 +27,7 @@ final class AdverseReplicationTests: LabTestCase {
     /// election.
     func testAMuteFollowerThatRefusesStaysQuiet() {
         raft(Raft.self, servers: 5, points: 3, stage: .replication) { cluster in
+            let sameTerm = cluster.world.mark("a follower whose replies are lost enters the new leader's term")
             try await cluster.agree(on: "with all", servers: 5, retry: true)
             let mute = try await cluster.checkOneLeader()
             cluster.disconnect(mute)
@@ -41,6 +42,7 @@ final class AdverseReplicationTests: LabTestCase {
             let term = cluster.status(of: leader)?.term ?? 0
             while cluster.status(of: mute)?.term ?? term < term { try await cluster.sleep(for: .milliseconds(10)) }
             guard cluster.status(of: mute)?.term == term else { return }
+            sameTerm.reach()
             try await cluster.sleep(for: .seconds(4))
             try cluster.expectSameTerm(term, as: try cluster.settledTerm())
         }
@@ -163,6 +165,7 @@ final class AdverseReplicationTests: LabTestCase {
     /// a majority.
     func testAReplyOfAnEarlierTerm() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
+            let lateReply = cluster.world.mark("a re-elected leader has an uncommitted entry when an old reply is due")
             try await cluster.agree(on: "with all", servers: 5, retry: true)
             let leader = try await cluster.checkOneLeader()
             let others = (0..<5).filter { $0 != leader }
@@ -214,6 +217,7 @@ final class AdverseReplicationTests: LabTestCase {
             let stays = rest.first { cluster.isConnected($0) && $0 != second }!
             for server in others where server != stays { cluster.setLink(from: leader, to: server, isUp: false) }
             guard let submission = cluster.submit("on two of five", to: leader), submission.isLeader else { return }
+            lateReply.reach()
             try await cluster.sleep(for: .milliseconds(220))
             let reason = "only its leader and one follower store it"
             try cluster.expectNothingCommitted(at: submission.index, because: reason)
@@ -246,6 +250,7 @@ final class AdverseReplicationTests: LabTestCase {
     /// A leader that receives no replies must not commit anything.
     func testALeaderThatHearsNothing() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
+            let noReplies = cluster.world.mark("a leader receives no replies and no successor commits in its place")
             try await cluster.agree(on: "with all", servers: 5, retry: true)
             let deaf = try await cluster.checkOneLeader()
             for server in 0..<5 where server != deaf { cluster.setLink(from: server, to: deaf, isUp: false) }
@@ -253,6 +258,7 @@ final class AdverseReplicationTests: LabTestCase {
             try await cluster.sleep(for: cluster.electionTimeout)
             // If it steps down, its successor may commit the command together with a no-op.
             guard cluster.commitCount <= index else { return }
+            noReplies.reach()
             try cluster.expectNothingCommitted(at: index, because: "its leader received no reply from any follower")
         }
     }
@@ -293,6 +299,7 @@ final class AdverseReplicationTests: LabTestCase {
     /// A disconnected server must also apply what it knows to be committed.
     func testTheLastCommand() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
+            let backlog = cluster.world.mark("a server is disconnected before it has applied all committed entries")
             try await cluster.agree(on: "the first", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
             let followers = (0..<3).filter { $0 != leader }
@@ -318,6 +325,7 @@ final class AdverseReplicationTests: LabTestCase {
                 try await cluster.world.wait(
                     within: .seconds(1), until: { cluster.inspect(away)?.commitIndex ?? 0 >= last.index })
             else { return }
+            backlog.reach()
             cluster.disconnect(away)
             try await cluster.expectAllApplied("S\(away) knew that it was committed before it was cut off")
         }

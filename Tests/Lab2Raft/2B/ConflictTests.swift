@@ -127,6 +127,7 @@ extension RaftCluster {
     /// reaches the new leader's term through its own elections, so it never receives a newer term. It must still reject
     /// that leader's first request.
     fileprivate func bringBackACandidate() async throws {
+        let sameTerm = world.mark("a candidate with a wrong entry reaches the leader's term on its own")
         let old = try await checkOneLeader()
         let (follower, rest) = ((old + 1) % 5, (2...4).map { (old + $0) % 5 })
         partition([[old, follower], rest])
@@ -144,9 +145,10 @@ extension RaftCluster {
 
         // One that asks first whether it could win (PreVote) never gets there.
         partition([rest])
-        try await world.wait(within: .seconds(4), lookingEvery: .milliseconds(10)) {
+        let hasCaughtUp = try await world.wait(within: .seconds(4), lookingEvery: .milliseconds(10)) {
             status(of: follower)?.term ?? 0 >= term
         }
+        sameTerm.reach(if: hasCaughtUp)
         partition([rest + [follower]])
         try await sleep(for: .milliseconds(300))
         heal()
@@ -156,11 +158,14 @@ extension RaftCluster {
     /// Checks that a server with an unused vote grants it to a candidate.
     /// - Parameter refused: the candidate that the voter has rejected in that term.
     fileprivate func expectVote(of voter: Int, for candidate: Int, in term: Int, after refused: Int) async throws {
+        let secondCandidate = world.mark("a server rejects one candidate, and another asks it in the same term")
+        let hasVoteLeft = inspect(voter).map { $0.term == term && $0.votedFor == nil } ?? false
         // The voter's own time-out may end first, and then it is in a newer term.
         try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
             status(of: candidate)?.term == term || status(of: voter)?.term != term
         }
         try await sleep(for: .milliseconds(100))
+        secondCandidate.reach(if: hasVoteLeft && [voter, candidate].allSatisfy { inspect($0)?.term == term })
         guard let asks = inspect(candidate), let asked = inspect(voter), asks.role == .candidate, asks.term == term,
             asked.term == term, asked.votedFor == nil
         else { return }

@@ -48,6 +48,7 @@ final class AdversePersistenceTests: LabTestCase {
     /// The entries that the follower confirmed are replaced on all other servers while the follower is down.
     func testALeaderLeadsAgain() {
         raft(Raft.self, servers: 5, points: 4) { cluster in
+            let reelection = cluster.world.mark("the first leader is elected again")
             try await cluster.agree(on: "with all", servers: 5, retry: true)
             let first = try await cluster.checkOneLeader()
             let follower = (first + 1) % 5
@@ -63,6 +64,7 @@ final class AdversePersistenceTests: LabTestCase {
             }
             for _ in 0..<30 {
                 let leader = try await cluster.checkOneLeader()
+                reelection.reach(if: leader == first)
                 if leader == first { break }
                 cluster.restart(leader)
             }
@@ -120,6 +122,7 @@ final class AdversePersistenceTests: LabTestCase {
     /// log again.
     func testAFollowerRestartsInAQuietCluster() {
         raft(Raft.self, servers: 3, points: 2) { cluster in
+            let replay = cluster.world.mark("a restarted follower applies its log again without a new command")
             for number in 1...3 { try await cluster.agree(on: "number \(number)", servers: 3, retry: true) }
             let leader = try await cluster.checkOneLeader()
             let (follower, last, term) = ((leader + 1) % 3, cluster.lastApplied, cluster.status(of: leader)?.term)
@@ -130,6 +133,7 @@ final class AdversePersistenceTests: LabTestCase {
             let isSettled = try await cluster.world.wait(within: .seconds(3)) {
                 cluster.lastApplied(on: follower) >= last || cluster.status(of: leader)?.term != term
             }
+            replay.reach(if: cluster.lastApplied(on: follower) >= last)
             if isSettled { return }
             throw LabFailure(
                 .noAgreement, nodes: [follower, leader], term: term, index: last, section: "5.3",

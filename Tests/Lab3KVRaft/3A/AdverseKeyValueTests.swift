@@ -188,6 +188,7 @@ final class AdverseKeyValueTests: LabTestCase {
     /// their clerks find the new leader.
     func testAWaitingRequestHearsOfTheNewLeader() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
+            let waiting = cluster.world.mark("requests wait in the log of a leader that is cut off")
             let rounds = 3
             for round in 0..<rounds {
                 let other = cluster.makeClient()
@@ -195,6 +196,7 @@ final class AdverseKeyValueTests: LabTestCase {
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
                 cluster.servers.partition([[leader], others])
+                let end = cluster.servers.inspect(leader)?.lastIndex ?? 0
                 let client = cluster.makeClient()
                 cluster.setReach(of: client, to: [leader])
                 let answered = Flag()
@@ -204,6 +206,7 @@ final class AdverseKeyValueTests: LabTestCase {
                 }
                 defer { work.cancel() }
                 try await cluster.askAndLeave(leader, clients: 6)
+                waiting.reach(if: cluster.servers.inspect(leader)?.lastIndex ?? 0 > end)
                 _ = try await cluster.servers.checkOneLeader(among: others)
                 cluster.servers.heal()
                 cluster.setReach(of: client, to: Array(0..<cluster.size))
@@ -243,6 +246,8 @@ final class AdverseKeyValueTests: LabTestCase {
     /// a request waits on another server. That request must not receive the old entry's result.
     func testALeaderLeadsAgain() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
+            let reelection = cluster.world.mark("a leader that lost a request's entry is elected again")
+            let takenIndex = cluster.world.mark("a request waits at an index where an older entry is committed")
             let other = cluster.makeClient()
             try await other.put("k", "begin")
             let leader = try await cluster.servers.checkOneLeader()
@@ -260,6 +265,7 @@ final class AdverseKeyValueTests: LabTestCase {
             try await other.append("k", " elsewhere")
             cluster.servers.heal()
             guard try await cluster.makeLeader(leader) else { return }
+            reelection.reach()
             let limit = Duration.seconds(5)
             cluster.world.enforces(limit, .unanswered)
             guard try await cluster.world.wait(within: limit, until: { answered.isSet }) else {
@@ -275,7 +281,7 @@ final class AdverseKeyValueTests: LabTestCase {
                         forget a request completely when it fails that request?
                         """)
             }
-            try await cluster.waitWhereAnOlderEntryIsCommitted()
+            try await cluster.waitWhereAnOlderEntryIsCommitted(reaching: takenIndex)
         }
     }
 
@@ -427,7 +433,7 @@ extension KVCluster {
 
     /// Figure 8 with three servers. A leader that is cut off appends entries, and commits them when it is elected
     /// again. The leader in between has meanwhile given one of these indexes to a client's append.
-    fileprivate func waitWhereAnOlderEntryIsCommitted() async throws {
+    fileprivate func waitWhereAnOlderEntryIsCommitted(reaching mark: Mark) async throws {
         let (writer, client) = (makeClient(), makeClient())
         try await writer.put("x", "begin")
         let first = try await servers.checkOneLeader()
@@ -442,7 +448,8 @@ extension KVCluster {
         let last = servers.inspect(second)?.lastIndex ?? 0
         setReach(of: client, to: [second])
         async let append: Void = client.append("x", " and more")
-        try await world.wait(within: .seconds(3)) { servers.inspect(second)?.lastIndex ?? 0 > last }
+        let isWaiting = try await world.wait(within: .seconds(3)) { servers.inspect(second)?.lastIndex ?? 0 > last }
+        mark.reach(if: isWaiting)
         // This keeps a rejection from deposing it: the first message that it receives contains the other leader's
         // commits.
         let unheard = world.messages.drop(.requests(from: [second], to: Set(rest)))

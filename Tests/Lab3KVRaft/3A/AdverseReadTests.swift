@@ -35,6 +35,7 @@ final class AdverseReadTests: LabTestCase {
     /// newer get.
     func testAnEarlierWriteVouchesForNoGet() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
+            let lateReplies = cluster.world.mark("late replies reach a deposed leader while a get is in progress")
             for round in 0..<2 {
                 let (early, reader, writer) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
                 try await writer.put("k", "old \(round)")
@@ -57,6 +58,7 @@ final class AdverseReadTests: LabTestCase {
                 try await writer.put("k", "new \(round)")
                 async let read: String = reader.get("k")
                 try await cluster.sleep(for: .milliseconds(50))
+                lateReplies.reach(if: answers.heldCount > 0)
                 answers.end()
                 try await cluster.sleep(for: .milliseconds(100))
                 messages.endAll()
@@ -70,6 +72,7 @@ final class AdverseReadTests: LabTestCase {
     /// from its own state.
     func testFollowersMayElectAnotherAtOnce() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
+            let takeover = cluster.world.mark("a rival is elected while the old leader still reaches a majority")
             for round in 0..<4 {
                 let reader = cluster.makeClient()
                 try await reader.put("k", "old \(round)")
@@ -80,9 +83,10 @@ final class AdverseReadTests: LabTestCase {
                 try await reader.get("k")
                 cluster.servers.setLink(from: leader, to: rival, isUp: false)
                 cluster.servers.setLink(from: rival, to: leader, isUp: false)
-                try await cluster.world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
+                let isElected = try await cluster.world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
                     cluster.servers.status(of: rival)?.isLeader == true
                 }
+                takeover.reach(if: isElected)
                 cluster.servers.partition([[leader], others])
                 let writers = (0..<8).map { _ in cluster.makeClient() }
                 for writer in writers { cluster.setReach(of: writer, to: others) }

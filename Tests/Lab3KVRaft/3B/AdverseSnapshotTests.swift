@@ -36,6 +36,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// Later the follower starts elections, and the leader learns the new term only from one reply to InstallSnapshot.
     func testAMuteFollowerThatNeedsASnapshot() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
+            let reply = cluster.world.mark("a follower that needs a snapshot reaches its leader only with a reply")
             cluster.snapshotInterval = 5
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
@@ -55,6 +56,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             cluster.heal()
             try await cluster.world.wait(within: .seconds(1)) { answer.heldCount > 0 }
             cluster.setLink(from: leader, to: mute, isUp: false)
+            reply.reach(if: answer.heldCount > 0)
             answer.end()
             try await cluster.sleep(for: .milliseconds(600))
         }
@@ -63,6 +65,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// A leader of an older term sends snapshots. The receiver must reject them, and must not reset its election timer.
     func testSnapshotsOfAnOlderTermChangeNothing() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
+            let staleLeader = cluster.world.mark("a server that needs a snapshot is in a newer term than the leader")
             cluster.snapshotInterval = 5
             try await cluster.agree(on: "with all", servers: cluster.size, retry: true)
             let behind = (try await cluster.checkOneLeader() + 1) % cluster.size
@@ -90,6 +93,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             guard let its = cluster.inspect(behind), let leaders = cluster.inspect(leader), leaders.role == .leader,
                 its.term > leaders.term
             else { return }
+            staleLeader.reach()
             try await cluster.expectElections(by: behind, despite: leader)
         }
     }
@@ -215,6 +219,9 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// arrives late.
     func testANewLeaderSendsNobodyItsSnapshot() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 3) { cluster in
+            let election = cluster.world.mark("a leader is elected when all servers have the same snapshot")
+            let catchUp = cluster.world.mark("a server returns and needs only entries after the leader's snapshot")
+            let lateReply = cluster.world.mark("a follower's old replies arrive after it has caught up")
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 2000))
             for number in 0..<40 {
                 try await client.put("\(number)", value)
@@ -234,10 +241,11 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             try await cluster.sleep(for: .seconds(1))
             let purpose = "elect a leader and stay idle when all servers have the same snapshot of 80,000 bytes"
             try cluster.servers.expectBytes(cluster.servers.bytesSent - before, within: 0...40_000, to: purpose)
+            election.reach()
             for isWrong in [false, true] {
-                try await cluster.bringBack(withWrongEntries: isWrong, behind: end, by: client)
+                try await cluster.bringBack(withWrongEntries: isWrong, behind: end, by: client, reaching: catchUp)
             }
-            try await cluster.answerASnapshotLate(by: client)
+            try await cluster.answerASnapshotLate(by: client, reaching: lateReply)
         }
     }
 
@@ -322,7 +330,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 
 extension KVCluster {
     /// Holds a follower's first replies until it has caught up and the leader has newer snapshots.
-    fileprivate func answerASnapshotLate(by client: KVClient<Clerk>) async throws {
+    fileprivate func answerASnapshotLate(by client: KVClient<Clerk>, reaching mark: Mark) async throws {
         setReach(of: client, to: Array(0..<size))
         let leader = try await servers.checkOneLeader()
         let (behind, value) = ((leader + 1) % size, String(repeating: "w", count: 2000))
@@ -344,6 +352,7 @@ extension KVCluster {
         guard haveAll else { return }
         try await sleep(for: .milliseconds(300))
         let before = servers.bytesSent
+        mark.reach(if: late.heldCount > 0)
         late.end()
         try await sleep(for: .seconds(1))
         try servers.expectBytes(
@@ -353,19 +362,23 @@ extension KVCluster {
 
     /// Restarts the other servers with very slow clocks, so that the given server's election timer expires first.
     fileprivate func prefer(_ heir: Int) async throws {
+        let election = world.mark("the follower that was behind becomes the leader")
         let others = (0..<size).filter { $0 != heir }
         for server in others {
             servers.setClockRate(0.05, of: server)
             servers.restart(server)
         }
-        try await world.wait(within: .seconds(3)) { servers.status(of: heir)?.isLeader == true }
+        let isElected = try await world.wait(within: .seconds(3)) { servers.status(of: heir)?.isLeader == true }
+        election.reach(if: isElected)
         for server in others { servers.setClockRate(1, of: server) }
     }
 
     /// Reconnects an old leader that lacks the last entry and may have conflicting ones. The new leader's log has all
     /// the entries that it needs.
     /// - Parameter end: the last log index when all servers last restarted.
-    fileprivate func bringBack(withWrongEntries: Bool, behind end: Int, by client: KVClient<Clerk>) async throws {
+    fileprivate func bringBack(
+        withWrongEntries: Bool, behind end: Int, by client: KVClient<Clerk>, reaching mark: Mark
+    ) async throws {
         let stranded = makeClient()
         try await stranded.put("k", "with all")
         let leader = try await servers.checkOneLeader()
@@ -386,6 +399,7 @@ extension KVCluster {
         try await sleep(for: .seconds(2))
         // A server that has taken another snapshot in the meantime may have to send it.
         guard others.allSatisfy({ servers.inspect($0)?.snapshotIndex ?? .max <= end }) else { return }
+        mark.reach()
         try servers.expectBytes(
             servers.bytesSent - before, within: 0...40_000,
             to: "catch up S\(leader), which has the same snapshot of 80,000 bytes and needs only the entries after it")
@@ -446,6 +460,7 @@ extension RaftCluster {
     /// One of three servers needs a snapshot, but rejects it because it is in a newer term. One rejection deposes the
     /// leader, and the others arrive after it has been elected again.
     fileprivate func hearLateOfARefusedSnapshot() async throws {
+        let lateRejection = world.mark("a rejection arrives after the leader has been elected again")
         let leader = try await checkOneLeader()
         let (behind, third) = ((leader + 1) % size, (leader + 2) % size)
         let term = status(of: leader)?.term ?? 0
@@ -464,7 +479,10 @@ extension RaftCluster {
         try await world.wait(within: .milliseconds(500)) { refusals.heldCount > 1 }
         messages.drop(toBehind)
         refusals.release(1)
-        try await world.wait(within: .seconds(2)) { status(of: leader).map { $0.isLeader && $0.term > term } ?? false }
+        let isElected = try await world.wait(within: .seconds(2)) {
+            status(of: leader).map { $0.isLeader && $0.term > term } ?? false
+        }
+        lateRejection.reach(if: isElected && refusals.heldCount > 0)
         refusals.end()
         try await sleep(for: .milliseconds(20))
         messages.endAll()

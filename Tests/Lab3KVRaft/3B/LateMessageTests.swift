@@ -119,6 +119,8 @@ final class LateMessageTests: LabTestCase, HasRubric {
     /// follower what is missing.
     func testTheLeaderGoesOnBeforeTheAnswer() {
         raft(Raft.self, servers: 3, points: 3) { cluster in
+            let slowReply = cluster.world.mark(
+                "the leader receives commands while the reply to a snapshot is in flight")
             cluster.snapshotInterval = 4
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             for round in 0..<2 {
@@ -131,9 +133,10 @@ final class LateMessageTests: LabTestCase, HasRubric {
                 let before = cluster.inspect(leader)?.snapshotIndex ?? 0
                 cluster.setLatency(.milliseconds(100), from: behind, to: leader)
                 cluster.start(behind)
-                try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(200)) {
+                let isInstalled = try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(200)) {
                     cluster.inspect(behind)?.snapshotIndex ?? 0 >= before
                 }
+                slowReply.reach(if: isInstalled)
                 // Fewer than two heartbeats are lost, and the reply still arrives.
                 cluster.setLink(from: leader, to: behind, isUp: false)
                 for number in 0..<4 { _ = cluster.submit("round \(round), meanwhile, \(number)", to: leader) }
@@ -192,6 +195,7 @@ final class LateMessageTests: LabTestCase, HasRubric {
     /// a lagging follower.
     func testASnapshotIsPassedOn() {
         raft(Raft.self, servers: 5, points: 3) { cluster in
+            let election = cluster.world.mark("a server that installed a snapshot becomes the leader")
             cluster.snapshotInterval = 4
             for number in 1...4 { try await cluster.agree(on: "with all, \(number)", servers: 5, retry: true) }
             let leader = try await cluster.checkOneLeader()
@@ -206,7 +210,10 @@ final class LateMessageTests: LabTestCase, HasRubric {
                 cluster.setClockRate(0.05, of: server)
                 cluster.restart(server)
             }
-            try await cluster.world.wait(within: .seconds(3)) { cluster.status(of: heir)?.isLeader == true }
+            let isElected = try await cluster.world.wait(within: .seconds(3)) {
+                cluster.status(of: heir)?.isLeader == true
+            }
+            election.reach(if: isElected)
             for server in others { cluster.setClockRate(1, of: server) }
             cluster.start(last)
             try await cluster.agree(on: "with all again", servers: 5, retry: true)
@@ -290,6 +297,7 @@ extension RaftCluster {
     /// An isolated server becomes a candidate in the current leader's term, and then receives that leader's snapshot.
     /// - Parameter server: the server that becomes the candidate.
     fileprivate func sendSnapshotToCandidate(_ server: Int) async throws {
+        let sameTerm = world.mark("a server that needs a snapshot is a candidate in the leader's term")
         crash(server)
         heal()
         // The others must be several terms ahead, because the isolated server keeps starting new terms.
@@ -301,10 +309,11 @@ extension RaftCluster {
             setLink(from: other, to: server, isUp: false)
         }
         start(server)
-        try await world.wait(within: .seconds(6), lookingEvery: .milliseconds(1)) {
+        let isCandidate = try await world.wait(within: .seconds(6), lookingEvery: .milliseconds(1)) {
             guard let its = inspect(server), let leads = inspect(leader) else { return true }
             return its.role == .candidate && its.term == leads.term
         }
+        sameTerm.reach(if: isCandidate)
         for other in 0..<size where other != server { setLink(from: other, to: server, isUp: true) }
         try await sleep(for: .milliseconds(300))
         heal()

@@ -72,6 +72,7 @@ extension AdverseShardKVTests {
     /// The group that joins is sometimes the one that left. A client that remembers the last owner must wait too.
     func testTheLastGroupLeaves() {
         shardKV(Lab4.self, maxRaftState: 100, isTimed: true, points: 3) { cluster in
+            let noOwner = cluster.world.mark("all groups apply a configuration in which no shard has an owner")
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
@@ -91,6 +92,7 @@ extension AdverseShardKVTests {
                 }()
                 try await cluster.sleep(for: .milliseconds(100))
                 if isNobodys, isAnswered.isSet { throw cluster.answeredForNobody() }
+                noOwner.reach(if: isNobodys)
                 cluster.restartAll()
                 async let answer: Void = reader.expect(known[0], at: "0")
                 try await cluster.sleep(for: .milliseconds(100 + cluster.random(below: 500)))

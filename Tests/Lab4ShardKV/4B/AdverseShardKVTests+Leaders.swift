@@ -8,6 +8,7 @@ extension AdverseShardKVTests {
     /// group or moves.
     func testADeposedLeaderAnswersNobody() {
         shardKV(Lab4.self, isTimed: true, points: 5) { cluster in
+            let staleLeader = cluster.world.mark("gets are sent to a leader that is cut off and has stale values")
             try await cluster.join(100, 101)
             let writer = cluster.makeClient()
             _ = try await cluster.fill(by: writer)
@@ -30,6 +31,7 @@ extension AdverseShardKVTests {
                     mend()
                     try await tasks.waitForAll()
                 }
+                staleLeader.reach(if: !keys.isEmpty)
                 if round % 2 == 1 { try await cluster.join(group) }
             }
         }
@@ -39,6 +41,7 @@ extension AdverseShardKVTests {
     /// before it answers a get.
     func testTheNextLeaderKnowsWhatWasWritten() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+            let crash = cluster.world.mark("the leader crashes just after a write is committed")
             try await cluster.join(100)
             let writer = cluster.makeClient()
             var value = ""
@@ -52,6 +55,7 @@ extension AdverseShardKVTests {
                 try await writer.append("0", " \(round)")
                 value += " \(round)"
                 cluster[100].crash(leader)
+                crash.reach()
                 cluster.setLinksBetween([servers[leader]], servers, areUp: false)
                 try await withThrowingTaskGroup(of: Void.self) { [value] tasks in
                     for _ in 0..<5 {
@@ -71,6 +75,7 @@ extension AdverseShardKVTests {
     /// overwritten.
     func testAnArrivalIsNotCommitted() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
+            let isolation = cluster.world.mark("a shard can reach only a leader that cannot commit")
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
@@ -86,6 +91,7 @@ extension AdverseShardKVTests {
                 cluster.setLinksBetween([leader], followers, areUp: false)
                 cluster.setLinksBetween(cluster.machines(of: [giver]), [leader], areUp: true)
                 try await cluster.sleep(for: .seconds(2))
+                isolation.reach()
                 // The others have elected a leader, whose first command overwrites the entries that only the old leader
                 // has.
                 cluster.setLinksBetween(cluster.machines(of: [giver]), [leader], areUp: false)
@@ -124,6 +130,8 @@ extension AdverseShardKVTests {
     /// not answer either from the snapshot.
     func testASnapshotAnswersNobody() {
         shardKV(Lab4.self, maxRaftState: 300, isTimed: true, points: 3) { cluster in
+            let staleLeader = cluster.world.mark(
+                "a write and a get are sent to a deposed leader just before it rejoins")
             try await cluster.join(100)
             for round in 0..<4 {
                 let (client, reader, other) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
@@ -137,6 +145,7 @@ extension AdverseShardKVTests {
                 async let write: Void = client.append("k", " and more")
                 async let read: Void = reader.expect("\(round).14", at: "other")
                 try await cluster.sleep(for: .milliseconds(20))
+                staleLeader.reach()
                 cluster.setLinksInGroup(100, of: leader, areUp: true)
                 _ = try await (write, read)
                 try await client.expect("begin \(round) and more", at: "k")
@@ -149,6 +158,7 @@ extension AdverseShardKVTests {
     /// not acknowledge the shard.
     func testAnotherEntryIsNoArrival() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
+            let arrival = cluster.world.mark("a deposed leader appends an entry when a shard can reach it")
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
@@ -161,9 +171,10 @@ extension AdverseShardKVTests {
                     try await cluster.sleep(for: .milliseconds(1200))
                     let end = cluster.lastIndex(of: leader, in: 101)
                     cluster.setLinksBetween(cluster.machines(of: [100]), [cluster[101].numbers[leader]], areUp: true)
-                    try await cluster.world.wait(within: .seconds(8), lookingEvery: .milliseconds(5)) {
+                    let isAppended = try await cluster.world.wait(within: .seconds(8), lookingEvery: .milliseconds(5)) {
                         cluster.lastIndex(of: leader, in: 101) > end
                     }
+                    arrival.reach(if: isAppended)
                     cluster.setLinksInGroup(101, of: leader, areUp: true)
                     try await cluster.sleep(for: .milliseconds(400))
                 }
@@ -176,6 +187,7 @@ extension AdverseShardKVTests {
     /// answer newer gets.
     func testAnArrivalVouchesForNoGet() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+            let lateReplies = cluster.world.mark("late replies about a shard's installation reach a deposed leader")
             try await cluster.join(100, 101)
             let writer = cluster.makeClient()
             _ = try await cluster.fill(by: writer)
@@ -193,13 +205,16 @@ extension AdverseShardKVTests {
             let (others, messages) = (Set(cluster[101].numbers).subtracting([old]), cluster.world.messages)
             let answers = messages.hold(.replies(from: others, to: [old]))
             let end = cluster.lastIndex(of: leader, in: 101)
-            try await cluster.world.wait(within: .seconds(8)) { cluster.lastIndex(of: leader, in: 101) > end }
+            let isAppended = try await cluster.world.wait(within: .seconds(8)) {
+                cluster.lastIndex(of: leader, in: 101) > end
+            }
             try await cluster.sleep(for: .milliseconds(120))
             messages.drop(.requests(from: [old], to: others))
             messages.drop(.requests(from: Set(cluster.machines(of: [100, 101]) + [writer.machineNumber]), to: [old]))
             try await writer.put(key, "new")
             async let before = readers[0].get(key)
             try await cluster.sleep(for: .milliseconds(30))
+            lateReplies.reach(if: isAppended && answers.heldCount > 0)
             answers.end()
             try await cluster.sleep(for: .milliseconds(10))
             async let after = readers[1].get(key)
@@ -232,6 +247,7 @@ extension ShardCluster {
     /// Moves a shard from group 100 to group 101, and cuts off the leader that alone knows the installation is
     /// committed. The shard must then move on to group 102, where a client reads it.
     fileprivate func passOnWhatOnlyTheLeaderKnows(_ values: [String], by client: KVClient<Clerk>) async throws {
+        let isolation = world.mark("a leader is cut off just after it has installed a shard")
         let shard = try await shards(of: 100)[0]
         guard let key = (0..<10).first(where: { self.shard(of: $0) == shard }) else { return }
         let cut = Flag()
@@ -246,6 +262,7 @@ extension ShardCluster {
         // Let the acknowledgement reach the previous owner.
         try await sleep(for: .milliseconds(300))
         didArrive = nil
+        isolation.reach(if: cut.isSet)
         self[101].leader.map { setAllLinks(of: self[101].numbers[$0], areUp: false) }
         try await administrator.move(shard: shard, to: 102)
         try await sleep(for: .seconds(2))
@@ -285,6 +302,7 @@ extension ShardCluster {
 
     /// Cuts off one leader after another until every server of a group has been the leader.
     fileprivate func letEveryServerLead(of group: Int) async throws {
+        let rotation = world.mark("every server of a group has been the leader")
         var have: Set<Int> = []
         for _ in 0..<12 where have.count < self[group].size {
             guard let leader = self[group].leader else {
@@ -297,6 +315,7 @@ extension ShardCluster {
             setLinksInGroup(group, of: leader, areUp: true)
             try await sleep(for: .milliseconds(300))
         }
+        rotation.reach(if: have.count == self[group].size)
     }
 
     /// Cuts or restores the links between a server and the rest of its group.

@@ -411,6 +411,7 @@ extension ShardCluster {
     /// acknowledgements arrive, so its entries for the deletion are lost. The leaders in between cannot reach the other
     /// groups, and the network heals when the first leader is elected again.
     fileprivate func loseTheEntriesForDeletion() async throws {
+        let reelection = world.mark("a leader that was cut off during a hand-over is elected again")
         guard let leader = self[100].leader else { return }
         let (givers, takers) = (machines(of: [100]), machines(of: [101, 102]))
         didArrive = { [unowned self] _, group in
@@ -426,6 +427,7 @@ extension ShardCluster {
         for _ in 0..<12 {
             try await sleep(for: .seconds(1))
             guard let newest = self[100].leader else { continue }
+            reelection.reach(if: newest == leader)
             if newest == leader { break }
             self[100].crash(newest)
             self[100].start(newest)

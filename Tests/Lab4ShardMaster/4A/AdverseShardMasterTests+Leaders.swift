@@ -8,6 +8,7 @@ extension AdverseShardMasterTests {
     /// keep retrying.
     func testADeposedLeaderAnswersNobody() {
         shardMaster(ShardMaster.self, Clerk.self, servers: 5, isTimed: true, points: 4) { cluster in
+            let staleLeader = cluster.world.mark("a query and a join are sent to a leader that is cut off")
             let writer = cluster.makeAdministrator()
             for round in 0..<4 {
                 try await writer.join(cluster.names([10 + round]))
@@ -27,6 +28,7 @@ extension AdverseShardMasterTests {
                 async let join: Void = joiner.join(cluster.names([10 + round]))
                 // An administrator must not give up, however long the wait.
                 try await cluster.sleep(for: round == 3 ? .seconds(15) : .milliseconds(800))
+                staleLeader.reach()
                 cluster.setLinks(of: leader, areUp: true)
                 for administrator in [reader, joiner, writer] {
                     cluster.setReach(of: administrator, to: Array(0..<cluster.servers.size))
@@ -40,6 +42,7 @@ extension AdverseShardMasterTests {
     /// request's result.
     func testAnotherEntryIsNoAnswer() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            let staleLeader = cluster.world.mark("a join is sent to a deposed leader just before it rejoins")
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<4 {
                 let (joiner, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
@@ -52,6 +55,7 @@ extension AdverseShardMasterTests {
                 for shard in 0..<4 { try await writer.move(shard: shard, to: 1) }
                 async let join: Void = joiner.join(cluster.names([10 + round]))
                 try await cluster.sleep(for: .milliseconds(20))
+                staleLeader.reach()
                 cluster.setLinks(of: leader, areUp: true)
                 try await join
                 try await cluster.sleep(for: .seconds(1))
@@ -63,6 +67,7 @@ extension AdverseShardMasterTests {
     /// newer queries.
     func testAnEarlierQueryVouchesForNoOther() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            let lateReplies = cluster.world.mark("late replies reach a deposed leader while a query is in progress")
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<2 {
                 let (readers, writer) = ((0..<3).map { _ in cluster.makeAdministrator() }, cluster.makeAdministrator())
@@ -84,6 +89,7 @@ extension AdverseShardMasterTests {
                 try await writer.join(cluster.names([round + 1]))
                 async let before = readers[1].query()
                 try await cluster.sleep(for: .milliseconds(30))
+                lateReplies.reach(if: answers.heldCount > 0)
                 answers.end()
                 try await cluster.sleep(for: .milliseconds(10))
                 async let after = readers[2].query()
@@ -109,12 +115,14 @@ extension AdverseShardMasterTests {
     /// leader within 10 s.
     func testClerksLeaveALeaderThatIsCutOff() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
+            let isolation = cluster.world.mark("the leader that the clerks know is cut off")
             try await cluster.makeAdministrator().join(cluster.names([999]))
             let (reader, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
             // After this, the clerks try the leader first.
             for administrator in [reader, writer] { try await administrator.query() }
             guard let leader = cluster.servers.leader else { return }
             cluster.setLinks(of: leader, areUp: false)
+            isolation.reach()
             let limit = Duration.seconds(10)
             cluster.world.enforces(limit, .unanswered)
             let areDone = try await cluster.world.ends(within: limit) {
@@ -167,6 +175,7 @@ extension AdverseShardMasterTests {
     /// retried join.
     func testALeaderLeadsAgain() {
         shardMaster(ShardMaster.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
+            let reelection = cluster.world.mark("a leader that lost a join's entry is elected again")
             let (administrator, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
             try await other.join(cluster.names([1]))
             guard let leader = cluster.servers.leader else { return }
@@ -185,6 +194,7 @@ extension AdverseShardMasterTests {
                 cluster.servers.start(newest)
             }
             guard cluster.servers.leader == leader else { return }
+            reelection.reach()
             let limit = Duration.seconds(5)
             cluster.world.enforces(limit, .unanswered)
             guard try await cluster.world.ends(within: limit, { try await join.value }) else {

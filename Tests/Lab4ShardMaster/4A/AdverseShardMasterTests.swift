@@ -90,6 +90,7 @@ final class AdverseShardMasterTests: LabTestCase {
     /// before it answers a query.
     func testTheNextLeaderKnowsWhatWasDone() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            let crash = cluster.world.mark("the leader crashes while joins are in progress")
             let administrators = (0..<4).map { _ in cluster.makeAdministrator() }
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<10 {
@@ -108,6 +109,7 @@ final class AdverseShardMasterTests: LabTestCase {
                     try await cluster.makeAdministrator().query()
                     try await tasks.waitForAll()
                 }
+                crash.reach()
                 cluster.setLatency(nil, from: leader)
                 cluster.setLinks(of: leader, areUp: true)
                 cluster.servers.start(leader)
@@ -202,6 +204,7 @@ final class AdverseShardMasterTests: LabTestCase {
     /// after all servers restart.
     func testWhatIsThereIsDecidedAtExecution() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            let overlap = cluster.world.mark("a move names a group whose leave is in progress")
             let (administrator, mover) = (cluster.makeAdministrator(), cluster.makeAdministrator())
             try await administrator.join(cluster.names([1, 2, 3, 4, 5]))
             for group in [5, 4] {
@@ -213,6 +216,7 @@ final class AdverseShardMasterTests: LabTestCase {
                 try await cluster.sleep(for: .milliseconds(20))
                 try await mover.move(shard: 0, to: group)
                 try await leave
+                overlap.reach()
                 cluster.setLatency(nil, from: leader)
             }
             let owner = try await administrator.query().shards[0]

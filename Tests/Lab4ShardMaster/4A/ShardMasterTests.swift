@@ -66,6 +66,7 @@ final class ShardMasterTests: LabTestCase {
     /// The leader crashes repeatedly, and each new leader must return the same configuration as its predecessor.
     func testSameConfigurationOnAllServers() {
         shardMaster(ShardMaster.self, Clerk.self, points: 4) { cluster in
+            let takeover = cluster.world.mark("a new leader answers the same query as its predecessor")
             let administrator = cluster.makeAdministrator()
             try await administrator.join(cluster.names(Array(1...7)))
             for _ in 0..<cluster.servers.size {
@@ -73,6 +74,7 @@ final class ShardMasterTests: LabTestCase {
                 guard let leader = cluster.servers.leader else { continue }
                 cluster.servers.crash(leader)
                 let after = try await administrator.query()
+                takeover.reach()
                 guard before == after else {
                     throw LabFailure(
                         .configurationsDiffer, nodes: cluster.servers.numbers, index: after.number,

@@ -28,6 +28,7 @@ extension MembershipTests {
     /// S6 is a learner before and after the change, so it must keep receiving the log under every leader.
     func testTheLeaderCrashesOnTheWay() {
         members(MemberServer.self, servers: 7, points: 5) { cluster in
+            let crash = cluster.world.mark("the leader crashes just after a step of a change")
             _ = try await cluster.settle()
             cluster.beginWriting()
             try await cluster.commit(Membership(voters: trio(0), learners: [6]))
@@ -36,11 +37,12 @@ extension MembershipTests {
                 let leader = try await cluster.leader()
                 cluster.change(to: goal, at: leader)
                 var (seen, last) = (0, cluster.membership(of: leader)?.index)
-                try await cluster.world.wait(within: .seconds(2), lookingEvery: .microseconds(500)) {
+                let hasStepped = try await cluster.world.wait(within: .seconds(2), lookingEvery: .microseconds(500)) {
                     let index = cluster.membership(of: leader)?.index
                     if index != last { (seen, last) = (seen + 1, index) }
                     return seen == steps
                 }
+                crash.reach(if: hasStepped)
                 cluster.servers.crash(leader)
                 try await cluster.expectLearning(6, after: leader, onTheWayTo: goal)
                 try await cluster.change(to: goal)

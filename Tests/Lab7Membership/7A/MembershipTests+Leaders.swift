@@ -11,6 +11,7 @@ extension MembershipTests {
     /// outdated, even if that entry had the larger index.
     func testAChangeIsTakenBack() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
+            let staleProposal = cluster.world.mark("a proposal names an entry that only a deposed leader has")
             let (old, new) = (trio(0), trio(1))
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
@@ -40,6 +41,7 @@ extension MembershipTests {
             let next = try await cluster.leader(among: rest)
             try await cluster.commit(Membership(voters: old, learners: [4]))
             guard cluster.leaders.first == next, cluster.membership(of: next)?.index != lost else { return }
+            staleProposal.reach()
             try cluster.expect(
                 .outdated, to: Membership(voters: old, learners: [3, 5]), at: next, after: lost,
                 for: """
@@ -138,14 +140,16 @@ extension MembershipTests {
     /// It does not learn that its removal is committed. The other two voters elect a new leader and commit a write.
     func testAReadAtALeaderThatLeaves() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 4) { cluster in
+            let removal = cluster.world.mark("two voters have the leader's removal before it is cut off")
             let leader = try await cluster.settle()
             let others = (0..<4).filter { $0 != leader }
             let friends = Array(others.dropFirst())
             let unanswered = cluster.messages.drop(.replies(from: Set(others), to: [leader]))
             let index = try await cluster.accept(Membership(voters: .majority(others))).index
-            try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
+            let isKnown = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 friends.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
+            removal.reach(if: isKnown)
             cluster.servers.partition([[leader, others[0]], friends])
             unanswered.end()
             try await cluster.write(among: friends)
@@ -208,6 +212,7 @@ extension MembershipTests {
     /// The first vote requests reach a follower that does not have the removal entry yet. More arrive seconds later.
     func testARemovedServerIsBack() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 6) { cluster in
+            let disruption = cluster.world.mark("a server that missed its own removal asks for votes")
             let leader = try await cluster.settle()
             let (removed, last) = ((leader + 1) % 4, (leader + 2) % 4)
             let others = Set((0..<4).filter { $0 != removed })
@@ -223,6 +228,7 @@ extension MembershipTests {
             let late = cluster.messages.hold(.requests(from: [leader], to: [last]))
             try await cluster.commit(Membership(voters: .majority(others.sorted())))
             let term = cluster.servers.status(of: leader)?.term
+            disruption.reach(if: candidacies.heldCount > 0)
             candidacies.release()
             try await cluster.sleep(for: .milliseconds(10))
             late.end()
@@ -249,6 +255,9 @@ extension MembershipTests {
     /// The test then repeats this with an AppendEntries that the learner rejects because it does not match its log.
     func testOnlyASnapshotWasHeard() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 4) { cluster in
+            let afterSnapshot = cluster.world.mark("a learner is asked for its vote just after it installs a snapshot")
+            let afterRejection = cluster.world.mark(
+                "a learner that lacks entries is asked for its vote just after a reply")
             let leader = try await cluster.settle()
             let (removed, learner, other) = ((leader + 1) % 4, (leader + 2) % 4, (leader + 3) % 4)
             let unheard = cluster.messages.drop(.requests(from: [leader, learner, other], to: [removed]))
@@ -263,11 +272,12 @@ extension MembershipTests {
             try await cluster.sleep(for: .seconds(2))
             silence.end()
             let last = cluster.servers.inspect(learner)?.snapshotIndex
-            try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
+            let isInstalled = try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
                 cluster.servers.inspect(learner)?.snapshotIndex != last
             }
             let late = cluster.messages.hold(.requests(from: [leader], to: [learner]))
             let term = cluster.servers.status(of: leader)?.term
+            afterSnapshot.reach(if: isInstalled && candidacies.heldCount > 0)
             candidacies.release()
             try await cluster.sleep(for: .milliseconds(10))
             late.end()
@@ -288,6 +298,7 @@ extension MembershipTests {
             try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
                 refusals.heldCount > 0
             }
+            afterRejection.reach(if: refusals.heldCount > 0 && candidacies.heldCount > 0)
             candidacies.release()
             try await cluster.sleep(for: .milliseconds(10))
             refusals.end()

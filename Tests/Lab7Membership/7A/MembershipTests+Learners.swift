@@ -71,12 +71,14 @@ extension MembershipTests {
     /// Those replies claim that the server has hundreds of entries.
     func testALostDisk() {
         members(MemberServer.self, servers: 3, points: 5) { cluster in
+            let lateReply = cluster.world.mark("a reply arrives after its sender has lost its disk")
             let leader = try await cluster.settle()
             let lost = (leader + 1) % 3
             try await cluster.write(many: 200)
             cluster.servers.conditions.repliesOutliveServers = true
             let late = cluster.messages.hold(.replies(from: [lost], to: [leader]))
-            try await cluster.world.wait(within: .seconds(1)) { late.heldCount > 0 }
+            let isHeld = try await cluster.world.wait(within: .seconds(1)) { late.heldCount > 0 }
+            lateReply.reach(if: isHeld)
             try await cluster.replaceDisk(of: lost, at: leader, before: late)
         }
     }
@@ -85,6 +87,7 @@ extension MembershipTests {
     /// acknowledgement.
     func testALostSnapshot() {
         members(MemberServer.self, servers: 3, points: 5) { cluster in
+            let lateReply = cluster.world.mark("the reply to a snapshot arrives after its sender has lost its disk")
             cluster.servers.snapshotInterval = 20
             let leader = try await cluster.settle()
             let lost = (leader + 1) % 3
@@ -94,11 +97,12 @@ extension MembershipTests {
             let late = cluster.messages.hold(.replies(from: [lost], to: [leader]))
             cluster.servers.start(lost)
             // Deliver the replies that it sends before it has the snapshot.
-            try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
+            let isHeld = try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
                 if cluster.servers.inspect(lost)?.snapshotIndex ?? 0 > 0 { return late.heldCount > 0 }
                 late.release()
                 return false
             }
+            lateReply.reach(if: isHeld)
             try await cluster.replaceDisk(of: lost, at: leader, before: late)
         }
     }
@@ -124,14 +128,16 @@ extension MembershipTests {
     /// believe they are learners.
     func testNewVotersDoNotKnowYet() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
+            let crash = cluster.world.mark("the leader crashes when only the old voters have the joint configuration")
             let (old, new) = (trio(0), trio(1))
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             for server in new.servers { cluster.servers.setLink(from: leader, to: server, isUp: false) }
             let index = try await cluster.accept(Membership(voters: .all([old, new]))).index
-            try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
+            let isKnown = try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
                 old.servers.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
+            crash.reach(if: isKnown)
             cluster.servers.crash(leader)
             cluster.servers.heal()
             try await cluster.write()
@@ -144,14 +150,16 @@ extension MembershipTests {
     /// It cannot know whether its promotion is committed.
     func testOnlyTheNewVoterKnows() {
         members(MemberServer.self, servers: 3, first: .majority([0, 1]), points: 5) { cluster in
+            let crash = cluster.world.mark("the leader crashes when only the learner has received its promotion")
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: .majority([0, 1]), learners: [2]))
             try await cluster.sleep(for: .milliseconds(150))
             cluster.servers.setLink(from: leader, to: 1 - leader, isUp: false)
             let index = try await cluster.accept(Membership(voters: trio(0))).index
-            try await cluster.world.wait(within: .seconds(1), lookingEvery: .microseconds(500)) {
+            let isKnown = try await cluster.world.wait(within: .seconds(1), lookingEvery: .microseconds(500)) {
                 cluster.membership(of: 2)?.index == index
             }
+            crash.reach(if: isKnown)
             cluster.servers.crash(leader)
             cluster.servers.heal()
             // The other voter also starts elections, and need not contact a server that it believes is a learner. With
@@ -194,6 +202,7 @@ extension MembershipTests {
     func testARemovedServerIsNeeded() {
         let all = Voters.majority([0, 1, 2, 3])
         members(MemberServer.self, servers: 4, first: all, points: 5) { cluster in
+            let crash = cluster.world.mark("the leader crashes when only the other voters know that a server is back")
             let leader = try await cluster.settle()
             let removed = (leader + 1) % 4
             let rest = (0..<4).filter { $0 != removed }
@@ -203,9 +212,10 @@ extension MembershipTests {
             try await cluster.commit(Membership(voters: .majority(rest), learners: [removed]))
             // The log is so short that the server lacks fewer than 100 entries.
             let index = try await cluster.accept(Membership(voters: all)).index
-            try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
+            let isKnown = try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
                 rest.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
+            crash.reach(if: isKnown)
             cluster.servers.crash(leader)
             cluster.servers.heal()
             try await cluster.write()

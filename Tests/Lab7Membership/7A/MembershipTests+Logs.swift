@@ -29,6 +29,7 @@ extension MembershipTests {
     /// membership.
     func testTheMembersBeforeASnapshot() {
         members(MemberServer.self, servers: 5, points: 5) { cluster in
+            let boundary = cluster.world.mark("a membership follows an entry that all voters have")
             let leader = try await cluster.settle()
             let others = (0..<5).filter { $0 != leader }
             try await cluster.commit(Membership(voters: trio(0), learners: [3]))
@@ -36,9 +37,10 @@ extension MembershipTests {
             _ = cluster.servers.submit("the last of the snapshot", to: leader)
             let end = cluster.servers.inspect(leader)?.lastIndex ?? 0
             // The replies are now in flight. Drop the leader's next requests.
-            try await cluster.world.wait(within: .seconds(1), lookingEvery: .microseconds(500)) {
+            let isReplicated = try await cluster.world.wait(within: .seconds(1), lookingEvery: .microseconds(500)) {
                 (0..<3).allSatisfy { cluster.servers.inspect($0)?.lastIndex == end }
             }
+            boundary.reach(if: isReplicated)
             let unheard = cluster.messages.drop(.requests(from: [leader], to: Set(others)))
             _ = cluster.propose(Membership(voters: trio(0), learners: [3, 4]), at: leader)
             try await cluster.sleep(for: .milliseconds(20))
@@ -58,6 +60,7 @@ extension MembershipTests {
     /// membership.
     func testTheMembersAfterASnapshot() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
+            let olderSnapshot = cluster.world.mark("the leader's snapshot ends before a membership that a follower has")
             let leader = try await cluster.settle()
             let other = (leader + 1) % 3
             let unanswered = cluster.messages.drop(.replies(from: [other], to: [leader]))
@@ -68,14 +71,17 @@ extension MembershipTests {
             // The snapshot ends among these commands, and the next one is due only after the membership.
             let last = start + (cluster.world.seed % 2 == 0 ? 5 : 8)
             cluster.servers.snapshotInterval = last
-            try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .microseconds(500)) {
+            let isReplicated = try await cluster.world.wait(
+                within: .milliseconds(200), lookingEvery: .microseconds(500)
+            ) {
                 cluster.servers.inspect(other)?.lastIndex == end
             }
             // The follower does not learn yet that these entries are committed.
             let unheard = cluster.messages.drop(.requests(from: [leader], to: [other]))
-            try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
+            let isCompacted = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 cluster.servers.inspect(leader)?.snapshotIndex == last
             }
+            olderSnapshot.reach(if: isReplicated && isCompacted)
             for rule in [unanswered, unheard] { rule.end() }
             try await cluster.expectAllApplied(on: other, after: "its link to S\(leader) was restored")
         }
@@ -128,6 +134,7 @@ extension MembershipTests {
     func testOneOfTwoChangesStays() {
         let voters = Voters.majority(Array(0..<5))
         members(MemberServer.self, servers: 6, first: voters, points: 4) { cluster in
+            let bothChanges = cluster.world.mark("a follower receives both changes before the second is overwritten")
             let leader = try await cluster.settle()
             let absent = (leader + 1) % 5
             let others = (0..<6).filter { $0 != leader && $0 != absent }
@@ -136,9 +143,10 @@ extension MembershipTests {
             cluster.servers.partition([[leader, absent], others])
             _ = cluster.propose(Membership(voters: voters), at: leader)
             cluster.servers.start(absent)
-            try await cluster.world.wait(within: .milliseconds(300), lookingEvery: .milliseconds(1)) {
+            let hasBoth = try await cluster.world.wait(within: .milliseconds(300), lookingEvery: .milliseconds(1)) {
                 cluster.membership(of: absent) == cluster.membership(of: leader)
             }
+            bothChanges.reach(if: hasBoth)
             // The restart discards anything that it kept only in memory.
             cluster.servers.restart(absent)
             try await cluster.write(among: others)
@@ -152,6 +160,7 @@ extension MembershipTests {
     /// membership.
     func testALateRequest() {
         members(MemberServer.self, servers: 4, points: 4) { cluster in
+            let lateRequest = cluster.world.mark("an old request reaches a follower that has a newer membership")
             let leader = try await cluster.settle()
             let other = (leader + 1) % 3
             let requests = MessageMatch.requests(from: [leader], to: [other])
@@ -163,9 +172,10 @@ extension MembershipTests {
             // Later requests are delivered normally.
             let rest = cluster.messages.delay(requests, by: .zero)
             let index = try await cluster.accept(Membership(voters: trio(0), learners: [3])).index
-            try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
+            let isKnown = try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
                 cluster.membership(of: other)?.index == index
             }
+            lateRequest.reach(if: isKnown && late.heldCount > 0)
             for rule in [late, rest] { rule.end() }
             try await cluster.write()
             try await cluster.expectAllApplied(on: other, after: "a delayed request arrived")

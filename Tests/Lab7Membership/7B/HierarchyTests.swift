@@ -11,6 +11,7 @@ final class HierarchyTests: LabTestCase {
     /// Each seed tries a third of the cases, so three consecutive seeds cover them all.
     func testEveryWayToLoseServers() {
         members(MemberServer.self, servers: 9, first: nested, points: 8) { cluster in
+            let noQuorum = cluster.world.mark("a leader is left among servers that are not a quorum")
             _ = try await cluster.settle()
             // Neighbours in a Gray code differ in one bit, so few servers crash or start between consecutive sets.
             let sets = (0..<512).map { place in (0..<9).filter { (place ^ place >> 1) >> $0 & 1 == 1 } }
@@ -22,6 +23,7 @@ final class HierarchyTests: LabTestCase {
                 if full >= 2 {
                     try await cluster.write(among: live)
                 } else if let leader = cluster.leaders.first {
+                    noQuorum.reach()
                     try await cluster.expectNoWrite(
                         at: leader, for: .milliseconds(20),
                         because: "only \(cluster.servers.names(live)) are running, and a quorum is \(nested.words)")

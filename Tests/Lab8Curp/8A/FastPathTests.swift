@@ -197,6 +197,7 @@ final class FastPathTests: LabTestCase {
     /// second.
     func testALateRecord() {
         curp(CurpServer.self, Clerk.self, points: 4) { cluster in
+            let outOfOrder = cluster.world.mark("a witness accepts a client's command after executing a later one")
             let client = cluster.makeClient()
             let active = try await cluster.settle(client)
             let witness = cluster.others(than: active.leader)[0]
@@ -219,6 +220,7 @@ final class FastPathTests: LabTestCase {
             try await cluster.expectEverywhere("2", at: "second")
             // The leader receives the command only afterwards, so no server can have executed it at this check.
             if await script.record(first, at: [witness], in: active.view) == [.accepted] {
+                outOfOrder.reach()
                 try cluster.expectOnRecord(first, at: witness, after: second)
             }
             _ = await script.propose(first, to: active.leader, in: active.view)

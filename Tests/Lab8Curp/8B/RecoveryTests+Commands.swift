@@ -131,6 +131,7 @@ extension RecoveryTests {
     /// command runs once.
     func testAnAnswerIsLost() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
+            let retry = cluster.world.mark("a clerk retries an executed command after the view has changed")
             let client = cluster.makeClient()
             let active = try await cluster.settle(client)
             let answers = cluster.messages.drop(.replies(from: Set(0..<3), to: [client.machine]))
@@ -142,11 +143,12 @@ extension RecoveryTests {
             let proposals = cluster.messages.drop(.requests(Propose.self, from: [client.machine]))
             let refusals = cluster.messages.count(.replies(to: Record.self, to: [client.machine]))
             answers.end()
-            try await cluster.world.wait(within: .seconds(5)) { refusals.count > 0 }
+            let isRefused = try await cluster.world.wait(within: .seconds(5)) { refusals.count > 0 }
             let count = proposals.count
-            try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
+            let isRetried = try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
                 proposals.count > count
             }
+            retry.reach(if: isRefused && isRetried)
             proposals.end()
             try await cluster.expect(attempt, roundTrips: 2000, since: "the command has been executed")
             try await cluster.expectEverywhere("1 ", at: "x")
@@ -189,6 +191,7 @@ extension RecoveryTests {
     /// witness. Finally, the leader must detect a conflict with an uncommitted orphan in its log.
     func testAnOrphan() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
+            let lostReports = cluster.world.mark("the followers' first reports of orphans are lost")
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
             let active = try await cluster.settle(client)
             let others = cluster.others(than: active.leader)
@@ -202,7 +205,8 @@ extension RecoveryTests {
                     let orphan = script.command(operations[number % operations.count], at: key)
                     _ = await script.record(orphan, at: witnesses, in: active.view)
                 }
-                try await cluster.world.wait(within: .seconds(1)) { losses.allSatisfy { $0.count > 0 } }
+                let areLost = try await cluster.world.wait(within: .seconds(1)) { losses.allSatisfy { $0.count > 0 } }
+                lostReports.reach(if: areLost)
                 for loss in losses { loss.end() }
                 try await cluster.expectQuiet()
                 try await cluster.expect(roundTrips: 1, since: "nothing is on record any more") {

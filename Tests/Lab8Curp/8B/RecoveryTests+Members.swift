@@ -37,6 +37,7 @@ extension RecoveryTests {
     /// add that member.
     func testAGoalOfLongAgo() {
         curp(CurpServer.self, Clerk.self, servers: 4, members: 3, points: 4) { cluster in
+            let reelection = cluster.world.mark("a leader that was deposed before its view opened is elected again")
             let first = try await cluster.settle(cluster.makeClient())
             let reports = cluster.messages.hold(.replies(to: Collect.self, from: [0, 1, 2]))
             cluster.servers.restart(first.leader)
@@ -55,6 +56,7 @@ extension RecoveryTests {
             silence.end()
             // The election may fail if the previous leader refuses its vote.
             guard successor != nil else { return }
+            reelection.reach()
             _ = try await cluster.waitForView(after: last.view)
             try await cluster.expectNoMember(3, by: leader)
         }
@@ -240,6 +242,7 @@ extension RecoveryTests {
     /// The second view begins because a server leaves.
     func testTwoViewsOfOneTerm() {
         curp(CurpServer.self, Clerk.self, servers: 6, members: 5, points: 5) { cluster in
+            let election = cluster.world.mark("a server that has not executed the term's second marker is elected")
             let script = cluster.makeScript()
             let first = try await cluster.settle(cluster.makeClient())
             let followers = (0..<5).filter { $0 != first.leader }
@@ -259,7 +262,8 @@ extension RecoveryTests {
             }
             // It could not be elected without the marker in its log.
             guard cluster.lastIndex(at: late) == cluster.lastIndex(at: active.leader) else { return }
-            try await cluster.lose(active, to: late, isolatedBy: isolation, script)
+            let isElected = try await cluster.lose(active, to: late, isolatedBy: isolation, script)
+            election.reach(if: isElected)
         }
     }
 
@@ -319,6 +323,7 @@ extension RecoveryTests {
     /// departing servers do not know that.
     func testAGetWhileMembersChange() {
         curp(CurpServer.self, Clerk.self, servers: 6, members: 5, points: 5) { cluster in
+            let split = cluster.world.mark("the remaining members have the last change before the leader is cut off")
             let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
             _ = try await cluster.settle(writer)
             let leader = try await cluster.settle(reader).leader
@@ -329,9 +334,10 @@ extension RecoveryTests {
             func knows(_ server: Int) -> Bool { cluster.membership(of: server)?.voters == .majority(goal) }
             try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) { knows(leader) }
             let agreement = cluster.messages.hold(.replies(from: Set(others), to: [leader]))
-            try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
+            let isKnown = try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
                 staying.allSatisfy(knows)
             }
+            split.reach(if: isKnown)
             cluster.servers.partition([leaving + [leader], staying])
             agreement.lose()
             agreement.end()

@@ -11,6 +11,7 @@ extension RecoveryTests {
     /// witness whose Raft has not learned the new term.
     func testWitnessesAreFrozen() {
         curp(CurpServer.self, Clerk.self, points: 7) { cluster in
+            let onlyCollect = cluster.world.mark("a witness replies to Collect before its Raft learns the new term")
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
             let active = try await cluster.settle(client)
             let others = cluster.others(than: active.leader)
@@ -76,6 +77,7 @@ extension RecoveryTests {
             let report = cluster.messages.hold(.replies(to: Collect.self, from: [deaf]))
             cluster.servers.restart(next.leader)
             if try await cluster.world.wait(within: .seconds(5), until: { report.heldCount > 0 }) {
+                onlyCollect.reach()
                 await script.repeatQuestions(ofTerm: next.view.term, to: [deaf])
                 try await expectFrozen(
                     [deaf], in: next.view,
@@ -134,9 +136,11 @@ extension RecoveryTests {
     /// other witnesses report.
     func testALeaderInAnOlderView() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 6) { cluster in
+            let election = cluster.world.mark("a server that has not executed the last marker is elected")
             let script = cluster.makeScript()
             let (active, late, isolation) = try await cluster.openViewUnseenByOne()
-            try await cluster.lose(active, to: late, isolatedBy: isolation, script)
+            let isElected = try await cluster.lose(active, to: late, isolatedBy: isolation, script)
+            election.reach(if: isElected)
         }
     }
 
@@ -144,6 +148,7 @@ extension RecoveryTests {
     /// frozen.
     func testAMarkerOfThePredecessor() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 5) { cluster in
+            let earlyReply = cluster.world.mark("a witness replies to Collect before it executes the previous marker")
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
             let (active, late, isolation) = try await cluster.openViewUnseenByOne()
             let others = Set(cluster.others(than: active.leader)).subtracting([late])
@@ -159,6 +164,7 @@ extension RecoveryTests {
             questions.release()
             try await cluster.sleep(for: cluster.latency)
             let hasReported = report.count > 0
+            earlyReply.reach(if: hasReported)
             news.release()
             try await cluster.sleep(for: cluster.latency)
             let command = script.command(.put("1"), at: "k")
@@ -180,6 +186,7 @@ extension RecoveryTests {
     /// A server leads, is replaced, and leads again. It must collect the records again and recover a completed command.
     func testAServerLeadsAgain() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
+            let reelection = cluster.world.mark("the first leader is elected again")
             let (client, other) = (cluster.makeClient(), cluster.makeClient())
             let first = try await cluster.settle(client)
             let others = cluster.others(than: first.leader)
@@ -197,7 +204,8 @@ extension RecoveryTests {
             cluster.servers.crash(second.leader)
             log.lose()
             log.end()
-            _ = try await cluster.servers.waitForLeader(among: [first.leader], within: .seconds(5))
+            let elected = try await cluster.servers.waitForLeader(among: [first.leader], within: .seconds(5))
+            reelection.reach(if: elected != nil)
             silence.lose()
             silence.end()
             try await other.expect("1 ", at: "x")
@@ -207,6 +215,7 @@ extension RecoveryTests {
     /// A leader is deposed after one reply to `Collect`. When it leads again, it must not reuse that outdated reply.
     func testQuestionsBrokenOff() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 5) { cluster in
+            let reelection = cluster.world.mark("a leader that was deposed while it collected records is elected again")
             let script = cluster.makeScript()
             let first = try await cluster.settle(cluster.makeClient())
             let (server, witness) = (cluster.others(than: first.leader)[0], cluster.others(than: first.leader)[1])
@@ -215,7 +224,7 @@ extension RecoveryTests {
             var reports = cluster.messages.hold(.replies(to: Collect.self, from: others.subtracting([witness])))
             let report = cluster.messages.count(.replies(to: Collect.self, from: [witness]))
             _ = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
-            try await cluster.world.wait(within: .seconds(1)) { report.count > 0 }
+            let hasReported = try await cluster.world.wait(within: .seconds(1)) { report.count > 0 }
             try await cluster.sleep(for: cluster.latency * 2)
             // Another server is elected, but not that witness.
             cluster.servers.partition([[server], others.sorted()])
@@ -240,7 +249,8 @@ extension RecoveryTests {
             cluster.servers.crash(active.leader)
             log.lose()
             log.end()
-            _ = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
+            let elected = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
+            reelection.reach(if: hasReported && elected != nil)
             silence.lose()
             silence.end()
             try await cluster.expectRecovered("1 ", at: "k", after: active.view)

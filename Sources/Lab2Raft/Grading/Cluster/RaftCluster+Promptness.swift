@@ -4,10 +4,12 @@ extension RaftCluster {
     /// Checks that the next leader among these servers sends its first heartbeats to the others at once.
     /// - Throws: `tooSlow`.
     public func expectHeartbeatsAtOnce(among servers: [Int]) async throws {
+        let election = world.mark("a new leader is elected and its first heartbeats are due")
         let look = Duration.milliseconds(1)
         guard let leader = try await waitForLeader(among: servers, within: .seconds(5), lookingEvery: look),
             let term = status(of: leader)?.term
         else { return }
+        election.reach()
         // Who looks every 50 ms what there is to do is quick enough; the next interval comes after 100.
         let (sight, limit) = (world.now, Duration.milliseconds(80))
         world.enforces(limit, .tooSlow)

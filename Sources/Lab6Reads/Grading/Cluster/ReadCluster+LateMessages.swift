@@ -55,6 +55,7 @@ extension ReadCluster {
     /// Completes a write while the leader is confirming one get, and then sends another get to a lagging follower. Each
     /// get needs the index from the time when it arrived.
     public func readWhileTheLeaderAsks() async throws {
+        let overlap = world.mark("a write completes while replies to the leader are held")
         let writer = makeClient()
         let leader = try await settle(writer, "before")
         let follower = (leader + 1) % size
@@ -72,7 +73,9 @@ extension ReadCluster {
         try await sleep(for: latency * 1.8)
         // By now the replies for the write have left, but those for the confirmation have not.
         let answers = messages.hold(.replies(from: Set(others(than: leader)), to: [leader]))
-        if try await !wait(within: latency * 10, until: { isWritten.isSet }) { answers.end() }
+        let isInTime = try await wait(within: latency * 10) { isWritten.isSet }
+        overlap.reach(if: isInTime)
+        if !isInTime { answers.end() }
         try await write
         let reading = readers[1].begin("x")
         try await sleep(for: latency * 3)
@@ -89,6 +92,7 @@ extension ReadCluster {
     /// arrives after the late replies, which must not count for it either.
     /// - Parameter isAlone: whether the leader is cut off alone. Otherwise one follower stays and sends fresh replies.
     public func readAmongOldAnswers(by modes: [ReadMode], isAlone: Bool = true) async throws {
+        let lateReplies = world.mark("old replies reach a deposed leader while a get is in progress")
         let writer = makeClient()
         for mode in modes {
             let leader = try await settle(writer, "1")
@@ -107,6 +111,7 @@ extension ReadCluster {
             let reading = readers[1].begin("x")
             // Give the remaining follower time to answer a newer heartbeat.
             try await sleep(for: latency * (isAlone ? 4 : 30))
+            lateReplies.reach(if: late.heldCount > 0)
             late.release()
             try await sleep(for: latency * 2)
             let last = readers[2].begin("x")

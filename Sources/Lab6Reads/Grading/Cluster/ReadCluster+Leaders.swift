@@ -132,6 +132,7 @@ extension ReadCluster {
     /// The servers that lack the write elect the other follower, and at first reject its entries. Those rejections
     /// confirm its leadership, but not what is committed.
     public func readAtALeaderThatIsRefused(by mode: ReadMode) async throws {
+        let election = world.mark("a new leader is elected by servers that lack the last write")
         let writer = makeClient()
         let leader = try await settle(writer, "before")
         let others = others(than: leader)
@@ -139,7 +140,8 @@ extension ReadCluster {
         try await crash(leader, afterCommitting: "after", for: writer, with: [successor, witness])
         servers.crash(witness)
         // No other server has all entries.
-        try await wait(within: .seconds(10)) { servers.status(of: successor)?.isLeader == true }
+        let isElected = try await wait(within: .seconds(10)) { servers.status(of: successor)?.isLeader == true }
+        election.reach(if: isElected)
         // Hold the first rejection until the get has arrived.
         let late = messages.hold(.replies(from: Set(strangers), to: [successor]))
         let reading = makeClient(mode, nearest: successor).begin("x")

@@ -18,6 +18,7 @@ extension ReadCluster {
         of leader: Int, by mode: ReadMode = .lease, standing rival: Int? = nil,
         after prelude: (Int) async throws -> Void = { _ in }
     ) async throws {
+        let rivalry = world.mark("a rival asks for votes just after the leader was confirmed")
         try await makeClient(nearest: leader).put("x", "before")
         let reader = makeClient(mode, nearest: leader)
         try await reader.expect("before", at: "x")
@@ -28,6 +29,7 @@ extension ReadCluster {
         try await waitForCandidacy(of: rival, after: leader)
         try await waitForHeartbeats(of: leader)
         try await prelude(rival)
+        rivalry.reach(if: candidacy.heldCount > 0)
         candidacy.end()
         try await cutOff(leader, reader, "after")
         messages.endAll()
@@ -35,6 +37,7 @@ extension ReadCluster {
 
     /// Delivers a rival's vote requests at the last moment of a cut-off leader's lease, with the worst allowed clocks.
     public func defyALateRival() async throws {
+        let rivalry = world.mark("a rival asks for votes just before the leader's lease ends")
         // An election, a write and a get must fit into a few milliseconds.
         setLatency(.milliseconds(1))
         var lease: Duration?
@@ -51,6 +54,7 @@ extension ReadCluster {
             setClockRates(of: leader, 1 - clockError, andOthers: 1 + clockError)
             if let lease {
                 try await sleep(for: max(.zero, lease - latency * 10))
+                rivalry.reach(if: candidacy.heldCount > 0)
                 candidacy.end()
                 try await cutOff(leader, reader, "after")
             } else {
@@ -121,6 +125,7 @@ extension ReadCluster {
     /// Lets a voter that lacks an entry reject a new leader's request. The leader may count that as a confirmation, so
     /// it binds the voter too. Then the third server asks for its vote.
     public func askAVoterThatRefuses() async throws {
+        let election = world.mark("a new leader takes over while a voter lacks an entry")
         let leader = try await settle(makeClient(), "1")
         let (successor, voter) = (others(than: leader)[0], others(than: leader)[1])
         let unheard = messages.drop(.requests(from: [leader], to: [voter]))
@@ -134,6 +139,7 @@ extension ReadCluster {
         }
         unheard.end()
         guard isElected else { return refusals.end() }
+        election.reach()
         try await defyARival(of: successor, standing: leader) { _ in
             refusals.end()
             try await self.letOneRequestPass(from: successor, to: voter)
@@ -143,6 +149,7 @@ extension ReadCluster {
     /// Lets a former leader learn of a newer term from a late reply, just after it has confirmed its successor. It can
     /// no longer follow the successor, but it has still promised not to vote for the third server.
     public func askAVoterWhoseTermGrows() async throws {
+        let election = world.mark("a transfer completes without the third server's vote")
         let voter = try await settle(makeClient(), "1")
         let (leader, rival) = (others(than: voter)[0], others(than: voter)[1])
         let late = messages.hold(.requests(from: [voter], to: [rival]))
@@ -152,6 +159,7 @@ extension ReadCluster {
             self.servers.status(of: leader)?.isLeader == true
         }
         guard isElected else { return late.end() }
+        election.reach()
         try await defyARival(of: leader, standing: rival) { _ in
             late.end()
             try await self.sleep(for: self.latency * 2.2)

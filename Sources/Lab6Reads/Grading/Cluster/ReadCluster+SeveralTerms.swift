@@ -9,6 +9,7 @@ extension ReadCluster {
     /// It must learn again what is committed. Earlier gets still wait there for uncommitted indexes beyond the end of
     /// its current log, and must not block new requests.
     public func readAtALeaderThatReturns(by mode: ReadMode) async throws {
+        let reelection = world.mark("a deposed leader is elected again")
         let writer = makeClient()
         let leader = try await settle(writer, "1")
         try await makeClient(mode, nearest: leader).expect("1", at: "x")
@@ -26,7 +27,8 @@ extension ReadCluster {
         try await crash(successor, afterCommitting: "4", for: writer)
         // No other server can be elected.
         let unheard = messages.drop(.requests(from: Set(others), to: Set(0..<size)))
-        try await wait(within: .seconds(10)) { servers.status(of: leader)?.isLeader == true }
+        let isElected = try await wait(within: .seconds(10)) { servers.status(of: leader)?.isLeader == true }
+        reelection.reach(if: isElected)
         unheard.end()
         try await expect(makeClient(mode, nearest: leader).begin("x"), "4")
         try await expectToTakeWrites(
@@ -64,6 +66,7 @@ extension ReadCluster {
     /// It is then in the same term as all others, but was never the leader of that term. The entry that it appended to
     /// learn the commit index has been overwritten.
     public func readWhileALeaderBeginsToFollow() async throws {
+        let staleLeader = world.mark("gets are sent to a new leader that is already deposed")
         let writer = makeClient()
         let first = try await settle(writer, "1")
         servers.crash(first)
@@ -74,6 +77,7 @@ extension ReadCluster {
         for reading in try await beginGets(by: [.clientDriven, .readIndex], atDeposed: leader, writer) {
             try await expect(reading, "3")
         }
+        staleLeader.reach()
     }
 
     /// Transfers leadership away and straight back. No majority answers the leader in its new term, so it has no lease,
@@ -81,6 +85,7 @@ extension ReadCluster {
     /// - Parameter isAnswered: whether one follower answers, and another's reply from the earlier term arrives late.
     /// - Throws: `staleRead`.
     public func readAtALeaderThatIsBackAtOnce(isAnswered: Bool) async throws {
+        let roundTrip = world.mark("leadership is transferred away and straight back")
         defer { messages.endAll() }
         let writer = makeClient()
         let leader = try await settle(writer, "1")
@@ -96,6 +101,7 @@ extension ReadCluster {
             guard try await wait(within: .milliseconds(500), until: { servers.status(of: to)?.isLeader == true })
             else { return }
         }
+        roundTrip.reach()
         messages.drop(.replies(from: Set(others.dropFirst(isAnswered ? 1 : 0)), to: [leader]))
         // Make a wrongly held lease last until another leader is elected.
         servers.setClockRate(0.02, of: leader)

@@ -89,12 +89,16 @@ extension ReadCluster {
 
     /// Transfers leadership, and delays the old leader's messages to two voters until there is a new leader.
     public func handOverWithLateReleases(from leader: Int) async throws {
+        let lateMessages = world.mark("a transfer's messages reach two voters after the election")
         let others = others(than: leader)
         let late = messages.hold(.requests(from: [leader], to: Set(others.suffix(2))))
         transferLeadership(from: leader, to: others[0])
         // The other votes are enough. A solution that waits for more does not reach this case.
-        try await wait(within: .milliseconds(500)) { self.servers.status(of: others[0])?.isLeader == true }
+        let isElected = try await wait(within: .milliseconds(500)) {
+            self.servers.status(of: others[0])?.isLeader == true
+        }
         try await sleep(for: latency * 4)
+        lateMessages.reach(if: isElected && late.heldCount > 0)
         late.end()
         try await sleep(for: latency * 4)
     }
@@ -102,6 +106,7 @@ extension ReadCluster {
     /// Starts a transfer to one server, and then completes a transfer to another. The first server receives its message
     /// only after the election, and must ignore it.
     public func handOverTwice(from leader: Int) async throws {
+        let secondTransfer = world.mark("a second transfer completes while the first is delayed")
         let (hasty, successor) = (others(than: leader)[0], others(than: leader)[1])
         try await waitForQuiet()
         let late = messages.hold(.requests(from: [leader], to: [hasty]))
@@ -114,6 +119,7 @@ extension ReadCluster {
         try await sleep(for: latency * 4)
         late.end()
         guard isHandedOver else { return }
+        secondTransfer.reach()
         let term = servers.status(of: successor)?.term ?? 0
         try await expectToLeadOn(
             successor, for: .milliseconds(500), despite: hasty,
@@ -156,6 +162,7 @@ extension ReadCluster {
     /// successor starts its own transfer to a crashed server, and then receives the old messages. They concern the
     /// lease of another term.
     public func hearLateOfATransfer() async throws {
+        let lateMessages = world.mark("messages of an earlier transfer reach a leader during its own transfer")
         let leader = try await settle(makeClient(), "1")
         let (successor, dead) = (others(than: leader)[0], others(than: leader)[1])
         let late = messages.hold(.requests(from: [leader], to: [successor]))
@@ -165,6 +172,7 @@ extension ReadCluster {
         servers.crash(dead)
         transferLeadership(from: successor, to: dead)
         try await sleep(for: latency * 4)
+        lateMessages.reach(if: late.heldCount > 0)
         late.end()
         try await sleep(for: latency * 4)
         try await defyARival(of: successor)
@@ -186,6 +194,7 @@ extension ReadCluster {
     /// accept writes.
     /// - Throws: `notRecovered`.
     public func leadAgainAfterABrokenTransfer() async throws {
+        let interruption = world.mark("a leader is deposed during a transfer")
         let writer = makeClient()
         let leader = try await settle(writer, "begin")
         let (successor, rival) = (others(than: leader)[0], others(than: leader)[1])
@@ -199,7 +208,8 @@ extension ReadCluster {
         transferLeadership(from: leader, to: successor)
         try await sleep(for: latency * 1.5)
         candidacy.end()
-        try await wait(within: .milliseconds(500)) { servers.status(of: leader)?.isLeader == false }
+        let isDeposed = try await wait(within: .milliseconds(500)) { servers.status(of: leader)?.isLeader == false }
+        interruption.reach(if: isDeposed)
         try await sleep(for: .milliseconds(200))
         messages.endAll()
 

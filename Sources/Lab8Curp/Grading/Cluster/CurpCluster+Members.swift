@@ -61,6 +61,7 @@ extension CurpCluster {
     /// must still reply to the waiting requests.
     /// - Throws: `unanswered`.
     public func waitInALeaderThatLeaves(members: [Int]) async throws {
+        let departure = world.mark("a leader removes itself and steps down while a command waits in it")
         defer { messages.endAll() }
         guard let leader = newestLeader(among: members) else { return }
         let (active, script) = (leaderView(of: leader), makeScript())
@@ -82,6 +83,7 @@ extension CurpCluster {
         // A solution that needs more replies to step down is still the leader, so there is nothing to check.
         guard try await world.wait(within: .seconds(1), until: { servers.status(of: leader)?.isLeader == false })
         else { return }
+        departure.reach()
         try await expect(
             answered, toReach: asked, by: leader, who: "removed itself and stepped down without a term change")
     }

@@ -152,10 +152,12 @@ extension CurpCluster {
     ///   - late: the server to elect. All others are in the leader's view.
     ///   - isolation: the rules that have blocked its entries and its vote requests.
     ///   - script: the client that sends the command.
+    /// - Returns: whether `late` was elected.
     /// - Throws: `wrongValue` if the next leader does not recover the command.
+    @discardableResult
     public func lose(
         _ active: LeaderView, to late: Int, isolatedBy isolation: [MessageRule], _ script: ScriptedClient
-    ) async throws {
+    ) async throws -> Bool {
         let log = holdLog(of: active.leader)
         try await complete(script.command(.append("1 "), at: "k"), by: script, in: active, without: late)
         // No other server can request votes.
@@ -166,10 +168,11 @@ extension CurpCluster {
             rule.lose()
             rule.end()
         }
-        _ = try await servers.waitForLeader(among: [late], within: .seconds(5))
+        let elected = try await servers.waitForLeader(among: [late], within: .seconds(5))
         silence.lose()
         silence.end()
         try await expectRecovered("1 ", at: "k", after: active.view)
+        return elected != nil
     }
 
     /// Reads from a deposed leader just after it has learned the new term, and before it receives any new entries.
@@ -177,6 +180,7 @@ extension CurpCluster {
     public func read(
         _ expected: String, at key: String, by client: CurpClient<Clerk>, whenDeposed leader: Int
     ) async throws {
+        let newTerm = world.mark("a get is sent to a deposed leader just as it learns the new term")
         let others = Set(others(than: leader))
         let log = messages.hold(.requests(from: others, to: [leader]))
         let news = messages.hold(.replies(from: others, to: [leader]))
@@ -186,6 +190,7 @@ extension CurpCluster {
         let questions = messages.hold(.requests(from: [client.machine], to: [leader]))
         let attempt = client.begin { try await $0.expect(expected, at: key) }
         try await sleep(for: .microseconds(100))
+        newTerm.reach(if: news.heldCount > 0)
         news.end()
         try await sleep(for: .microseconds(100))
         questions.end()

@@ -244,7 +244,10 @@ let strictly: [SwiftSetting] = everywhere + [.enableUpcomingFeature("MemberImpor
 /// Tests/Project/compatibility.sh would notice.
 let hotModules: [String] =
     ["", "bench"].contains(toolName)
-    ? ["KeyValueClients", "LabKit", "LabRPC", "LinearizabilityCore", "SimulatedWorld", "Simulation", "Wire"]
+    ? [
+        "Adversary", "KeyValueClients", "LabKit", "LabRPC", "LinearizabilityCore", "SimulatedWorld", "Simulation",
+        "Wire",
+    ]
     : ["Experiments", "Grading", "Linearizability", "LinearizabilityCore", "LiveClients", "RunRecord"]
 
 // MARK: - The kit
@@ -299,9 +302,10 @@ let kitTargets: [Target] = [
     kitTarget("LabKit", imports: ["Wire"], and: "Contract"),
     kitTarget("SimulatedWorld", imports: ["LabKit", "LabRPC", "RunRecord", "Simulation", "Wire"]),
     kitTarget("Harness", imports: ["BuildLayout", "CRunOrder", "Experiments", "GradePolicy", "SimulatedWorld"]),
+    kitTarget("Adversary", imports: ["LabRPC", "SimulatedWorld", "Simulation"]),
     kitTarget("LinearizabilityCore"),
     kitTarget("Linearizability", imports: ["CPages", "LinearizabilityCore"]),
-    kitTarget("KeyValueClients", imports: ["Harness", "Linearizability"]),
+    kitTarget("KeyValueClients", imports: ["Adversary", "Harness", "Linearizability"]),
     kitTarget("LabHarness", imports: gradings.map { "\($0)Grading" }, settings: kit + gradings.map { .define($0) }),
     kitTarget("Grading", imports: ["CSpawn", "GradePolicy"], settings: everywhere),
     kitTarget("IsolationGuest", imports: ["LabKit", "Simulation"], and: "Isolation"),
@@ -323,7 +327,8 @@ let gradingTargets: [Target] = gradings.flatMap { lab -> [Target] in
                 swiftSettings: kit + optimised)
         ] : []
     let earlier = closure(of: lab).dropLast().filter(gradings.contains).map { "\($0)Grading" }
-    let imports = ["Harness"] + (hasClients(lab) ? ["KeyValueClients"] : []) + earlier + rules.map(\.name)
+    let imports =
+        ["Adversary", "Harness"] + (hasClients(lab) ? ["KeyValueClients"] : []) + earlier + rules.map(\.name)
     return rules + [
         .target(
             name: "\(lab)Grading", dependencies: dependencies(imports), path: "Sources/\(lab)/Grading",
@@ -426,7 +431,9 @@ let commandTargets: [Target] = [
         "ServeCommands", of: ["Serve"],
         imports: commandBase + ["CheckCommands", "CSpawn", "Linearizability", "LiveClients", "LiveSupport"]),
     commandTarget("InstructorCommands", of: ["Instructor"], imports: commandBase + ["Grading"]),
-    commandTarget("MaintainerCommands", of: ["Maintainer"], imports: graderBase + ["Experiments", "StudentCommands"]),
+    commandTarget(
+        "MaintainerCommands", of: ["Maintainer"],
+        imports: graderBase + ["Experiments", "Simulation", "StudentCommands"]),
 ]
 
 /// The labs' benchmarks, except those that import a lab which a release does not have.

@@ -138,6 +138,6 @@ extension Rubric {
             When all faults have ended, a leader is elected within 5 s, and from Lab 2B on all servers apply a new \
             command within 10 s.
             """,
-            kinds: [.notRecovered], isGeneral: true, tests: ["testElectionsInChaos"]),
+            kinds: [.notRecovered], isGeneral: true, tests: ["testElectionsInChaos", "testSearchElections"]),
     ]
 }

@@ -50,7 +50,10 @@ extension Rubric {
             "2C.8",
             "No committed entry is lost, however often leaders and followers crash.",
             kinds: [.incompleteLeader, .lostCommand],
-            tests: ["testFigure8", "testReliableChurn", "testUnreliableChurn", "testRestartsBetweenLeaders"]),
+            tests: [
+                "testFigure8", "testReliableChurn", "testUnreliableChurn", "testRestartsBetweenLeaders",
+                "testSearchPersistence",
+            ]),
         Requirement(
             "2C.9",
             """

@@ -21,5 +21,6 @@ extension Rubric {
             "testCommandsDoNotWaitForHeartbeats": 2, "testLateAnswersHoldUpNoCommands": 1, "testSteadyStream": 2,
             "testSlowServicesHoldUpNobody": 1, "testALongConflictIsResolvedQuickly": 2, "testALostMessageAmongMany": 1,
             "testAMuteFollowerThatRefusesStaysQuiet": 1, "testANewLeaderSendsNobodyWhatTheyHave": 1,
-        ])
+        ],
+        standardOnly: ["testSearchElections", "testSearchReplication", "testSearchPersistence"])
 }

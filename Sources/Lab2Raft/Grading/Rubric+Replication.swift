@@ -90,7 +90,8 @@ extension Rubric {
         Requirement(
             "2B.15",
             "No two servers commit or apply different entries at the same index (State Machine Safety).",
-            kinds: [.commitMismatch, .applyMismatch], isGeneral: true, tests: ["testReplicationInChaos"]),
+            kinds: [.commitMismatch, .applyMismatch], isGeneral: true,
+            tests: ["testReplicationInChaos", "testSearchReplication"]),
         Requirement(
             "2B.16",
             """

@@ -92,7 +92,7 @@ package final class ClusterView {
     var electorate: (any Electorate)?
 
     /// What leaders send, and what candidates send.
-    private(set) var requestKinds = RequestKinds()
+    var requestKinds = RequestKinds()
 
     /// - Parameter names: the servers' names.
     init(names: [String]) {

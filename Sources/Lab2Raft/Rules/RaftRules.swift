@@ -95,6 +95,9 @@ package final class RaftRules: LifeObserver, StepObserver {
     /// From now on somebody else says whose agreement decides: until then it is a majority of all.
     package func follow(_ electorate: any Electorate) { monitor?.follow(electorate) }
 
+    /// From now on an adversary decides which requests arrive, and how often.
+    package func expectAdversary() { monitor?.cluster.requestKinds.needsEntries = true }
+
     // MARK: - Lives
 
     /// On a disk that says less a server must know less: that is tried before it restarts.

@@ -34,9 +34,13 @@ struct RequestKinds {
     /// The kinds by which leaders have changed others' logs.
     private var carriers: Set<ObjectIdentifier> = []
 
+    /// Whether repetition alone proves nothing, because an adversary repeats old requests of any kind.
+    var needsEntries: Bool = false
+
     /// Whether only leaders send requests of this kind, as far as is known.
     func isLeaders(_ method: any Method.Type) -> Bool {
-        leaders.contains(ObjectIdentifier(method)) && !voters.contains(ObjectIdentifier(method))
+        let kind = ObjectIdentifier(method)
+        return leaders.contains(kind) && !voters.contains(kind) && (!needsEntries || carriers.contains(kind))
     }
 
     /// Whether requests of this kind end a candidacy and restart the election timer: AppendEntries does (Figure 2), and

@@ -24,5 +24,6 @@ extension Rubric {
             "testManyClientsComeAndGo": 2, "testANewLeaderSendsNobodyItsSnapshot": 2,
             "testAMuteFollowerThatNeedsASnapshot": 2, "testSnapshotsOfAnOlderTermChangeNothing": 1,
             "testASnapshotReachesAnIdleService": 1, "testSnapshotsWhileClientsOnlyRead": 2,
-        ])
+        ],
+        standardOnly: ["testSearchStore", "testSearchSnapshots"])
 }

@@ -27,7 +27,7 @@ extension Rubric {
             kinds: [.wrongSnapshot], isGeneral: true,
             tests: [
                 "testSnapshotBasic", "testASnapshotOvertakesTheService", "testASnapshotIsTakenWhileOneLeaves",
-                "testASnapshotIsPassedOn", "testSnapshotsInChaos",
+                "testASnapshotIsPassedOn", "testSnapshotsInChaos", "testSearchSnapshots",
             ]),
         Requirement(
             "3B.3",

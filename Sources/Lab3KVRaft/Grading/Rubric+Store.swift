@@ -184,7 +184,7 @@ extension Rubric {
             When all faults have ended, a leader is elected within 5 s, and within 10 s a new client completes a put \
             and a get, or Raft alone applies a new command everywhere.
             """,
-            kinds: [.notRecovered], isGeneral: true, tests: ["testPersistPartition"]),
+            kinds: [.notRecovered], isGeneral: true, tests: ["testPersistPartition", "testSearchStore"]),
         Requirement(
             "3A.22",
             "The checker can decide within five million steps whether the clients' history is linearizable.",

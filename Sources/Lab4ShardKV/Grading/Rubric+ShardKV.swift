@@ -194,7 +194,7 @@ extension Rubric {
                 within 15 s.
                 """,
                 kinds: [.notRecovered], isGeneral: true,
-                tests: ["testSeveralConfigurationsBehind"]),
+                tests: ["testSeveralConfigurationsBehind", "testSearchMigrations"]),
             Requirement(
                 "4B.24",
                 """
@@ -218,5 +218,6 @@ extension Rubric {
             "testSeveralConfigurationsBehind": 2, "testDeletionAfterLostAnswers": 2,
             "testAGroupThatCannotBeReachedHoldsUpNobody": 2, "testManyClientsComeAndGo": 2,
             "testAWaitingClerkAsksSeldom": 2, "testWhoIsBehindIsAskedSeldom": 1,
-        ])
+        ],
+        standardOnly: ["testSearchMigrations"])
 }

@@ -165,7 +165,7 @@ extension ShardCluster {
                 a configuration or received a shard. \(situation) \
                 \(isBehind ? "Group \(group ?? 0) is furthest behind, so the report shows its events." : "")
                 """,
-            question: furthest(in: owner)?.serves.contains(shard) == true
+            question: owner != ShardConfig.nobody && furthest(in: owner)?.serves.contains(shard) == true
                 ? """
                 The group serves the shard. Does it mistake the command for a duplicate? What does it reply, \
                 and which server does the clerk try next?

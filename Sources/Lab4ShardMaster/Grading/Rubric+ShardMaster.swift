@@ -104,10 +104,11 @@ extension Rubric {
                 "4A.12",
                 "When all faults have ended, the shard master answers a query within 10 s.",
                 kinds: [.notRecovered], isGeneral: true,
-                tests: ["testAnythingWhileServersCrash"]),
+                tests: ["testAnythingWhileServersCrash", "testSearchConfigurations"]),
         ],
         mitTests: [
             "testBasic", "testMulti", "testConcurrentJoinAndLeave", "testConcurrentMultiJoinAndLeave",
             "testMinimalTransfers", "testSameConfigurationOnAllServers",
-        ])
+        ],
+        standardOnly: ["testSearchConfigurations"])
 }

@@ -184,10 +184,11 @@ extension Rubric {
                 "5B.27",
                 "When all faults have ended, a write at each replica and reads at all of them end within 10 s.",
                 kinds: [.notRecovered], isGeneral: true,
-                tests: ["testRandomSchedules"]),
+                tests: ["testRandomSchedules", "testSearchOrders"]),
         ],
         standardPoints: [
             "testOneRoundTrip": 3, "testAllWriteAtOnce": 3, "testFourMessages": 2, "testARaceForASlot": 2,
             "testADeadReplica": 2, "testAnAnswerTooLate": 2, "testReadsAmongWrites": 1,
-        ])
+        ],
+        standardOnly: ["testSearchOrders"])
 }

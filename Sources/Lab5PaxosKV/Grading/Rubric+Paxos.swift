@@ -185,7 +185,7 @@ extension Rubric {
                 "5A.25",
                 "When all faults have ended, a new client can write and read within 10 s.",
                 kinds: [.notRecovered], isGeneral: true,
-                tests: ["testPartitions"]),
+                tests: ["testPartitions", "testSearchPaxos"]),
             Requirement(
                 "5A.26",
                 "The checker must be able to decide within its budget whether the clients' history is linearizable.",
@@ -196,5 +196,6 @@ extension Rubric {
             "testOneProposer": 2, "testWritesAreCheap": 2, "testADeadAcceptor": 2, "testCatchingUp": 1,
             "testALateClient": 1, "testADeadServer": 2, "testReadsLeaveNothingBehind": 1, "testAcceptorsInADuel": 2,
             "testOthersValuesAreForgotten": 2, "testAMinority": 2,
-        ])
+        ],
+        standardOnly: ["testSearchPaxos"])
 }

@@ -105,7 +105,7 @@ extension Rubric {
         Requirement(
             "6A.16",
             "The history of all clients' operations is linearizable.",
-            kinds: [.notLinearizable], isGeneral: true, tests: ["testChaos"]),
+            kinds: [.notLinearizable], isGeneral: true, tests: ["testChaos", "testSearchReads"]),
         Requirement(
             "6A.17",
             "The history of all clients' operations is simple enough for the linearizability check to finish.",

@@ -9,5 +9,6 @@ extension Rubric {
         standardPoints: [
             "testManyGetsShareAQuestion": 2, "testGetsAmongWrites": 1, "testALostQuestion": 1,
             "testTwoServersAreDown": 1, "testADeafFollower": 1, "testLeadershipIsHandedOver": 2,
-        ])
+        ],
+        standardOnly: ["testSearchReads", "testSearchLeases"])
 }

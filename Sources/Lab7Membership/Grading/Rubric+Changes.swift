@@ -180,6 +180,6 @@ extension Rubric {
         Requirement(
             "7A.25",
             "When all faults have ended, all members apply a new command within 15 s.",
-            kinds: [.notRecovered], isGeneral: true, tests: ["testChangesInChaos"]),
+            kinds: [.notRecovered], isGeneral: true, tests: ["testChangesInChaos", "testSearchChanges"]),
     ]
 }

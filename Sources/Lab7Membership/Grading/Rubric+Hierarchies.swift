@@ -39,6 +39,6 @@ extension Rubric {
             After changes between hierarchies during crashes and partitions, all members apply a new command within \
             15 s.
             """,
-            kinds: [.notRecovered], tests: ["testHierarchiesInChaos"]),
+            kinds: [.notRecovered], tests: ["testHierarchiesInChaos", "testSearchHierarchies"]),
     ]
 }

@@ -9,5 +9,5 @@ extension Rubric {
             "testNoWayBackYet": 3, "testALostDisk": 3, "testALostSnapshot": 3, "testTheLeaderIsRemoved": 4,
             "testOneServerIsLeft": 3,
         ],
-        standardOnly: ["testTheQuorumShrinksWhileAGetWaits"])
+        standardOnly: ["testSearchChanges", "testSearchHierarchies", "testTheQuorumShrinksWhileAGetWaits"])
 }

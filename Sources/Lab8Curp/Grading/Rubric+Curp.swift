@@ -9,5 +9,6 @@ extension Rubric {
         standardPoints: [
             "testAFollowerIsDownOfThree": 2, "testAGetAfterAWrite": 3, "testNothingIsLeftBehind": 3,
             "testALateRecord": 2, "testAnOrphan": 3, "testASnapshotInsteadOfTheLog": 3,
-        ])
+        ],
+        standardOnly: ["testSearchFastPath", "testSearchRecovery"])
 }

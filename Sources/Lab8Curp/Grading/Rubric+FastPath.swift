@@ -128,7 +128,7 @@ extension Rubric {
         Requirement(
             "8A.20",
             "The history of all clients' operations is linearizable.",
-            kinds: [.notLinearizable], isGeneral: true, tests: ["testManyClients"]),
+            kinds: [.notLinearizable], isGeneral: true, tests: ["testManyClients", "testSearchFastPath"]),
         Requirement(
             "8A.21",
             "The history of all clients' operations is simple enough for the linearizability check to finish.",

@@ -134,6 +134,7 @@ extension Rubric {
         Requirement(
             "8B.20",
             "The history stays linearizable through crashes, partitions, snapshots and changes of members.",
-            kinds: [.notLinearizable], tests: ["testChaos", "testChaosWithSnapshots", "testChaosWithOtherMembers"]),
+            kinds: [.notLinearizable],
+            tests: ["testChaos", "testChaosWithSnapshots", "testChaosWithOtherMembers", "testSearchRecovery"]),
     ]
 }

@@ -64,7 +64,7 @@ extension MemberCluster {
             for: "a quorum of the proposed voters and a quorum of the current voters can be disjoint")
     }
 
-    private func wrongAnswer(
+    func wrongAnswer(
         _ answer: ProposalAnswer, _ expected: String, kind: LabFailure.Kind = .wrongProposalAnswer,
         to membership: Membership, at leader: Int, for reason: String
     ) -> LabFailure {

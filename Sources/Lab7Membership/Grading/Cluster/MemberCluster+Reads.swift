@@ -24,7 +24,7 @@ extension MemberCluster {
                 """)
     }
 
-    private func expect(_ index: Int, toReach last: Int, at leader: Int) throws {
+    func expect(_ index: Int, toReach last: Int, at leader: Int) throws {
         guard index < last else { return }
         throw LabFailure(
             .wrongReadIndex, nodes: [leader], index: index, section: "8",

@@ -1,0 +1,116 @@
+import SimulatedWorld
+
+// The moves that let clients work.
+extension Adversary {
+    /// Heals the network, and waits until a write has succeeded.
+    func settle() async throws {
+        heal()
+        if target.hasLeaders {
+            // A deposed leader steps down when it reaches the others.
+            let isSettled = { [target] in
+                target.leaders.count == 1
+                    && target.voters(for: target.leaders[0]).allSatisfy {
+                        target.term(of: $0) == target.term(of: target.leaders[0])
+                    }
+            }
+            if !isSettled() { try await wait(.milliseconds(1500), until: isSettled) }
+        }
+        try await complete(.write, at: target.leaders.first ?? anyServer())
+    }
+
+    func serve() async throws {
+        try await settle()
+        try await keepWorking()
+    }
+
+    func keepWorking() async throws {
+        for _ in 0..<dice.number(in: 1...dice.pick(2, 6)) {
+            if dice.chance(0.5) {
+                try await complete(.any, at: likelyServer())
+            } else {
+                work(likelyServer())
+                if dice.chance(0.7) { try await waitBriefly() }
+            }
+            guard dice.chance(swarm.administering) else { continue }
+            administer?(likelyServer())
+            try await waitAWhile()
+        }
+    }
+
+    /// Makes a request, and waits a short time for its result.
+    func complete(_ kind: Request, at server: Int) async throws {
+        latestClient = nil
+        work(server, kind)
+        guard let client = latestClient else { return try await waitForRoundTrips(dice.number(in: 1...2)) }
+        let target = target
+        for _ in 0..<target.servers.count + 4 where busyClients.contains(client) { try await waitForRoundTrips(1) }
+    }
+
+    /// Writes at the newest leader, and then asks servers that may not know of the write. Late replies may convince them
+    /// that they are up to date.
+    /// - Parameter suspects: servers to ask besides the deposed leaders.
+    func probe(_ suspects: [Int] = []) async throws {
+        let leader = target.leaders.first ?? anyServer()
+        if dice.chance(0.3) { try await complete(.read, at: leader) }
+        for _ in 0..<dice.pick(1, 1, 2, 4) {
+            try await complete(.write, at: leader)
+            let stale = (target.leaders.dropFirst() + suspects).uniqued()
+            for server in stale where dice.chance(0.8) { work(server, dice.pick(.read, .read, .read, .write)) }
+            guard !stale.isEmpty else { continue }
+            try await waitForRoundTrips(dice.number(in: 1...3))
+            releaseLate(dice.pick(0, 1, 1, 0.5)) { stale.contains($0.message.receiver) && $0.message.isReply }
+            try await waitForRoundTrips(2)
+        }
+    }
+
+    /// A client misses the reply to a write, and retries only when the servers may have forgotten it.
+    func suspendClient() async throws {
+        try await settle()
+        latestClient = nil
+        work(target.leaders.first ?? anyServer(), .write)
+        guard let client = latestClient else { return }
+        messages.detours[client] = MessageFaults.Detour(avoided: [], losesReplies: true, end: world.now + .seconds(1))
+        try await waitForRoundTrips(dice.pick(4, 2))
+        guard busyClients.contains(client) else { return }
+        // Other moves must not wake it.
+        busyClients.removeAll { $0 == client }
+        world.pause(client, for: .seconds(60))
+        switch dice.chance(0.8) ? 0 : dice.pick(1, 2) {
+        case 0: break
+        case 1:
+            for _ in 0..<dice.pick(60, 130) where hasTime {
+                try await complete(.write, at: target.leaders.first ?? anyServer())
+            }
+        default:
+            for _ in 0..<4 where world.now.seconds < 35 {
+                try await wait(.seconds(9))
+                try await complete(.write, at: likelyServer())
+            }
+        }
+        for _ in 0..<dice.number(in: 0...3) where hasTime { try await move(depth: 1) }
+        messages.detours[client] = nil
+        world.resume(client)
+        if attempts[client] != nil { busyClients.append(client) }
+        try await settle()
+    }
+
+    /// Pauses a client that keeps retrying, for longer each time. Its requests would take most of the steps of a run.
+    func throttle(_ sender: Int) {
+        guard let count = attempts[sender] else { return }
+        attempts[sender] = count + 1
+        let (rounds, rest) = (count + 1).quotientAndRemainder(dividingBy: 2 * target.servers.count + 2)
+        if rest == 0 { world.pause(sender, for: .milliseconds(25 << min(2 * rounds - 2, 6))) }
+    }
+
+    func wake(_ client: Int) {
+        attempts[client] = 0
+        setPatient(false, client)
+        world.resume(client)
+    }
+
+    func setPatient(_ isPatient: Bool, _ client: Int) {
+        guard isPatient != patientClients.contains(client) else { return }
+        if isPatient { patientClients.append(client) } else { patientClients.removeAll { $0 == client } }
+        world.setClockRate(isPatient ? 0.1 : 1, of: client)
+    }
+}

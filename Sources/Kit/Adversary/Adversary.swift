@@ -1,0 +1,162 @@
+import LabRPC
+import SimulatedWorld
+import Simulation
+
+/// Attacks a cluster with a random sequence of moves, and then ends all faults.
+///
+/// It knows neither the solution's messages nor its timers. It times its moves by counting arrivals and by watching
+/// what the servers report, so it can interrupt any design between any two messages. It checks nothing itself.
+package final class Adversary: @unchecked Sendable {
+    // @unchecked: used on the run's thread only.
+
+    /// No move starts after this time or this many steps, which leaves enough of both for recovery.
+    private static let limit: (time: Double, steps: Int) = (45, 100_000)
+
+    /// The kind of request that the adversary wants from a client. A read is of what was written last.
+    package enum Request { case any, read, write }
+
+    package let dice: Dice
+    unowned let world: World
+    let targets: [Target]
+    let model: FaultModel
+    let swarm: Swarm
+    let messages: MessageFaults
+    /// The machines of the clients that are waiting for a result.
+    var busyClients: [Int] = []
+    /// The machines of the clients whose clocks are slow, so that they wait long for a reply and retry seldom.
+    var patientClients: [Int] = []
+    /// How many requests each busy client has sent since its operation began or the network healed.
+    var attempts: [Int: Int] = [:]
+    /// The machine of the client that began the latest operation.
+    var latestClient: Int?
+    private var request: (_ server: Int, Request) -> Void = { _, _ in }
+    private(set) var administer: ((_ server: Int) -> Void)?
+    /// The group that the current move attacks.
+    var target: Target
+    /// The servers that earlier moves were about, which later moves return to.
+    var recent: [Int] = []
+    /// The servers whose clocks have nearly stopped.
+    var slowed: [Int] = []
+    var moveNumber: Int = 0
+    /// Whether the faults have ended.
+    package private(set) var isOver: Bool = false
+    private var waiting: (timer: Task<Void, Never>, isOver: () -> Bool)?
+    private var isWaking: Bool = false
+
+    /// - Parameter hasAdministration: whether `run` gets an `administer` function.
+    package init(against targets: [Target], within model: FaultModel, hasAdministration: Bool = false, in world: World)
+    {
+        (self.targets, self.model, self.world, target) = (targets, model, world, targets[0])
+        dice = Dice(world)
+        let possible = Move.allCases.filter { move in
+            switch move {
+            case .serve: false
+            case .work, .release, .delay: true
+            case .suspend: model.subject != .log
+            case .administer: hasAdministration
+            case .crash: model.crashes
+            case .restrict, .partition, .pause: model.separatesServers
+            case .elect, .split, .reelect, .depose: model.separatesServers && targets[0].hasLeaders
+            }
+        }
+        swarm = Swarm(of: possible, within: model, dice)
+        messages = MessageFaults(swarm, in: world)
+        swarm.configure(world, within: model, dice)
+        world.findings.areOnlyOfSafety = true
+    }
+
+    /// Makes its moves, and ends all faults.
+    /// - Parameters:
+    ///   - work: makes a client's request, preferably at the server with this machine number.
+    ///   - administer: makes a request of the lab's own at that server.
+    package func run(work: @escaping (_ server: Int, Request) -> Void, administer: ((_ server: Int) -> Void)? = nil)
+        async throws
+    {
+        (request, self.administer) = (work, administer)
+        messages.interrupts = { [unowned self] in willArrive($0) }
+        world.network.gate = messages
+        // The closures hold the lab's clients, which hold the adversary.
+        defer {
+            (request, self.administer, isOver) = ({ _, _ in }, nil, true)
+            messages.isBlocked = { _, _, _ in false }
+            messages.interrupts = { _ in false }
+            messages.capture = nil
+        }
+        // A run that begins with faults has an election without any leader before it.
+        if !model.separatesServers || dice.chance(0.5) { try await serve() }
+        for _ in 0..<swarm.moveCount where hasTime { try await move() }
+        endFaults()
+    }
+
+    func work(_ server: Int, _ kind: Request = .any) { request(server, kind) }
+
+    var hasTime: Bool { world.now.seconds < Self.limit.time && world.simulator.steps < Self.limit.steps }
+
+    private func endFaults() {
+        say("all faults end")
+        releaseLate(dice.pick(0, 0.5, 1)) { _ in true }
+        messages.end()
+        world.endFaults(among: targets.flatMap(\.servers))
+        for client in busyClients { wake(client) }
+        for target in targets { target.servers.forEach(target.boot) }
+    }
+
+    // MARK: - Waiting
+
+    /// Waits until the time has passed, or until a condition holds just before a message arrives. That message meets
+    /// whatever faults the adversary injects next.
+    func wait(_ duration: Duration, until isOver: @escaping () -> Bool = { false }) async throws {
+        let timer = Task { [world] in _ = try? await world.sleep(for: duration) }
+        waiting = (timer, isOver)
+        await timer.value
+        (waiting, isWaking) = (nil, false)
+        guard world.simulator.ending == nil else { throw CancellationError() }
+        noteState()
+    }
+
+    /// Waits for a few arrivals, which may leave any exchange of messages unfinished.
+    func waitBriefly() async throws {
+        var arrivals = dice.number(in: 0...dice.pick(1, 2, 4) * target.servers.count)
+        try await wait(dice.pick(.milliseconds(25), .milliseconds(25), .milliseconds(120))) {
+            arrivals -= 1
+            return arrivals < 0
+        }
+    }
+
+    /// Waits briefly, or long enough for a commit, or for some heartbeats.
+    func waitAWhile() async throws {
+        switch dice.number(in: 0...5) {
+        case 0...2: try await waitBriefly()
+        case 3, 4: try await wait(dice.milliseconds(in: 5...60))
+        default: try await wait(dice.milliseconds(in: 100...300))
+        }
+    }
+
+    /// Waits until a request can have reached a server and been answered.
+    func waitForRoundTrips(_ count: Int) async throws {
+        let conditions = world.network.conditions
+        try await wait((world.faults.latency.upperBound + conditions.arrivalInterval) * 2 * count)
+    }
+
+    private func willArrive(_ message: Message) -> Bool {
+        // A leader may rely on its clock.
+        if slowed.contains(where: target.leads) { restoreClocks() }
+        if !isWaking, let waiting, waiting.isOver() {
+            isWaking = true
+            waiting.timer.cancel()
+        }
+        if isWaking { return true }
+        if !message.isReply { throttle(message.sender) }
+        if busyClients.count < 2, dice.chance(swarm.load) { world.spawn { self.work(self.likelyServer()) } }
+        return false
+    }
+
+    // MARK: - Reporting
+
+    /// Adds a move to the events that a report shows.
+    func say(_ text: String) { world.simulator.trace.record(.adversary, subject: MachineNames.tester, text: text) }
+
+    func names(_ machines: [Int]) -> String {
+        machines.isEmpty ? "nobody" : machines.sorted().map { world.names[$0] }.joined(separator: ", ")
+    }
+}

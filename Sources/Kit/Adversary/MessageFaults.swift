@@ -1,0 +1,126 @@
+import LabRPC
+import SimulatedWorld
+import Simulation
+
+/// Blocks, loses, delays and repeats messages as they arrive. It knows who sent each one, but not what it says.
+final class MessageFaults: ArrivalGate {
+    typealias Links = (_ sender: Int, _ receiver: Int, _ isReply: Bool) -> Bool
+
+    /// A message that will arrive late, if at all.
+    struct Late {
+        let message: Message
+        /// If not, the original was delivered or lost, and a copy of the request arrives.
+        let isHeld: Bool
+        /// The number of the move that captured it; nil if it was kept at random.
+        let move: Int?
+    }
+
+    /// Keeps a client away from some servers for a while, so that its request goes to the others.
+    struct Detour {
+        let avoided: [Int]
+        let losesReplies: Bool
+        let end: VirtualTime
+    }
+
+    /// How many late messages of servers are kept, and how many of clients. More would mostly be heartbeats.
+    private static let capacity: Int = 24
+
+    /// Whether a message between two servers is blocked.
+    var isBlocked: Links = { _, _, _ in false }
+    /// The messages that a move keeps for later, and its number.
+    var capture: (move: Int, matches: Links)?
+    /// By the client's machine.
+    var detours: [Int: Detour] = [:]
+    /// Called before each arrival. It returns true if the adversary wants to act first.
+    var interrupts: (Message) -> Bool = { _ in false }
+    private(set) var late: [Late] = []
+
+    private unowned let world: World
+    private let swarm: Swarm
+    private var choices: ChoiceStream
+
+    init(_ swarm: Swarm, in world: World) {
+        (self.swarm, self.world) = (swarm, world)
+        choices = world.stream(for: "adversary")
+    }
+
+    func fate(ofArriving message: Message) -> ArrivalFate {
+        if interrupts(message) { return .postponed }
+        if !late.isEmpty, chance(swarm.releasing, "releases", message) { release(at: number(below: late.count)) }
+        let (sender, receiver, isReply) = (message.sender, message.receiver, message.isReply)
+        if let capture, capture.matches(sender, receiver, isReply) { return keep(message, for: capture.move) }
+        let isAmongServers = isAmongServers(message)
+        if isAmongServers, isBlocked(sender, receiver, isReply) {
+            return chance(swarm.keeping, "keeps", message) ? keep(message) : .blocked
+        }
+        if !isAmongServers, let detour = detours[isReply ? receiver : sender], world.now < detour.end {
+            if isReply ? detour.losesReplies : detour.avoided.contains(receiver) { return .lost }
+        }
+        let noise = isAmongServers ? swarm.amongServers : swarm.withClients
+        if chance(noise.loss, "loses", message) { return .lost }
+        if chance(noise.delay, "delays", message) { return keep(message) }
+        if !isReply, chance(noise.repetition, "repeats", message) {
+            add(Late(message: message, isHeld: false, move: nil))
+        }
+        return .delivered
+    }
+
+    /// Delivers the late messages that a condition selects, in the order in which they were kept.
+    /// - Returns: their number.
+    @discardableResult
+    func release(where isDue: (Late) -> Bool) -> Int {
+        var (index, count) = (0, 0)
+        while index < late.count {
+            if isDue(late[index]) {
+                release(at: index)
+                count += 1
+            } else {
+                index += 1
+            }
+        }
+        return count
+    }
+
+    /// Loses the messages that are still late, and lets all others pass.
+    func end() {
+        for entry in late where entry.isHeld { entry.message.lose() }
+        late = []
+        world.network.gate = nil
+    }
+
+    /// The caller of a late request either waits for it or gives up.
+    private func keep(_ message: Message, for move: Int? = nil) -> ArrivalFate {
+        let isHeld = message.isReply || !chance(move == nil ? 0.5 : 0.15, "gives up", message)
+        add(Late(message: message, isHeld: isHeld, move: move))
+        return isHeld ? .held : .blocked
+    }
+
+    private func add(_ entry: Late) {
+        // What a move has captured is dropped last.
+        let isOfServers = isAmongServers(entry.message)
+        let rivals = late.indices.filter { isAmongServers(late[$0].message) == isOfServers }
+        if rivals.count >= Self.capacity {
+            let spare = rivals.filter { late[$0].move == nil }
+            let dropped = late.remove(at: spare.isEmpty ? rivals[0] : spare[number(below: spare.count)])
+            if dropped.isHeld { dropped.message.lose() }
+        }
+        late.append(entry)
+    }
+
+    private func isAmongServers(_ message: Message) -> Bool {
+        world.names.isServer(message.sender) && world.names.isServer(message.receiver)
+    }
+
+    private func release(at index: Int) {
+        let entry = late.remove(at: index)
+        if entry.isHeld { entry.message.release() } else { entry.message.repeatRequest() }
+    }
+
+    private func chance(_ probability: Double, _ word: String, _ message: Message) -> Bool {
+        choices.chance(probability, about: ChoiceTopic(word, message.sender, message.receiver))
+    }
+
+    private func number(below bound: Int) -> Int {
+        Int(choices.next(below: UInt64(bound), about: ChoiceTopic("which")))
+    }
+}

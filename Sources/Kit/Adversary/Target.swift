@@ -1,0 +1,90 @@
+import SimulatedWorld
+
+/// What the adversary may do to a lab's servers, beyond losing, delaying and repeating their clients' messages.
+package struct FaultModel {
+    package enum Clocks {
+        /// The clocks of servers that do not lead may nearly stop. Nothing that a leader relies on expires sooner.
+        case slowFollowers
+        /// Every clock is fast or slow by at most this fraction.
+        case bounded(Double)
+    }
+
+    /// What the lab is about, which decides the moves that the adversary favours.
+    package enum Subject { case log, service, reads }
+
+    let subject: Subject
+    let crashes: Bool
+    /// If not, messages between servers are held only for a moment, so that the first leader stays.
+    let separatesServers: Bool
+    let clocks: Clocks
+    /// Whether a client needs replies from several servers, so that it is seldom led to just one.
+    package var clientsBroadcast: Bool = false
+
+    package init(
+        _ subject: Subject, crashes: Bool = true, separatesServers: Bool = true, clocks: Clocks = .slowFollowers
+    ) {
+        (self.subject, self.crashes, self.separatesServers, self.clocks) = (subject, crashes, separatesServers, clocks)
+    }
+}
+
+/// What a server of a protocol with leaders reports of itself.
+package struct ServerView {
+    package enum Role: Int { case follower, candidate, leader }
+
+    let role: Role
+    let term: Int
+    let hasVoted: Bool
+    let logEnd: (term: Int, index: Int)
+    let commitIndex: Int
+    let snapshotIndex: Int
+
+    package init(
+        role: Role, term: Int, hasVoted: Bool, logEnd: (term: Int, index: Int), commitIndex: Int, snapshotIndex: Int
+    ) {
+        (self.role, self.term, self.hasVoted) = (role, term, hasVoted)
+        (self.logEnd, self.commitIndex, self.snapshotIndex) = (logEnd, commitIndex, snapshotIndex)
+    }
+}
+
+/// A group of servers as the adversary sees it. The adversary knows servers by their machine numbers, and the closures
+/// know them by their index in the group.
+package final class Target {
+    let servers: [Int]
+    private let view: ((_ index: Int) -> ServerView)?
+    private let crash: (_ index: Int) -> Void
+    private let start: (_ index: Int) -> Void
+    private let isRunning: (_ index: Int) -> Bool
+    /// The voters in a server's own configuration, if they can change.
+    package var voters: ((_ index: Int) -> [Int])?
+    /// The rest of a running server's abstract state, as a few small numbers.
+    package var details: ((_ index: Int) -> [Int])?
+
+    /// - Parameter view: nil if the protocol has no leaders.
+    package init<Replica>(_ group: ReplicaGroup<Replica>, view: ((_ index: Int) -> ServerView)? = nil) {
+        (servers, self.view) = (group.numbers, view)
+        (crash, start, isRunning) = (group.crash(_:), group.start, group.isRunning)
+    }
+
+    var hasLeaders: Bool { view != nil }
+
+    /// The running servers that believe they lead, from the newest term to the oldest.
+    var leaders: [Int] { servers.filter(leads).sorted { (term(of: $1), $0) < (term(of: $0), $1) } }
+
+    func index(of server: Int) -> Int { server - servers[0] }
+    func contains(_ machine: Int) -> Bool { servers.indices.contains(index(of: machine)) }
+    func others(than server: Int) -> [Int] { servers.filter { $0 != server } }
+
+    func view(of server: Int) -> ServerView? { view?(index(of: server)) }
+    func term(of server: Int) -> Int { view(of: server)?.term ?? 0 }
+    func leads(_ server: Int) -> Bool { contains(server) && view(of: server)?.role == .leader && runs(server) }
+    func voters(for server: Int) -> [Int] { voters?(index(of: server)).map { $0 + servers[0] } ?? servers }
+
+    func runs(_ server: Int) -> Bool { isRunning(index(of: server)) }
+    func stop(_ server: Int) { crash(index(of: server)) }
+    func boot(_ server: Int) { start(index(of: server)) }
+
+    func restart(_ server: Int) {
+        stop(server)
+        boot(server)
+    }
+}

@@ -1,0 +1,71 @@
+import Adversary
+import Harness
+import LabKit
+
+extension LabTestCase {
+    /// Lets an adversary search for a schedule in which Raft is unsafe, or does not recover when the faults end.
+    /// - Parameters:
+    ///   - type: the Raft implementation under test.
+    ///   - stage: the adversary submits commands from `replication` on, and crashes servers from `persistence` on.
+    ///   - steps: the budget for each seed.
+    ///   - points: the points that the test earns if all its seeds pass.
+    public func searchRaft<Raft: RaftPeer>(
+        _ type: Raft.Type, stage: Stage, steps: Int, points: Int, file: StaticString = #filePath, line: UInt = #line
+    ) {
+        search([RaftCluster<Raft>.searchTarget(stage: stage)], steps: steps, points: points, file: file, line: line)
+    }
+}
+
+extension RaftCluster {
+    package static func searchTarget(stage: Stage, hasSnapshots: Bool = false) -> SearchTarget {
+        SearchTarget(RaftCluster.self) { random in
+            let isTiny = stage > .election && random.chance(0.06)
+            return Setup(servers: isTiny ? random.pick(1, 2) : random.pick(3, 3, 3, 4, 5, 5, 5, 5, 7), stage: stage)
+        } attack: { cluster in
+            let model = FaultModel(.log, crashes: stage == .persistence)
+            let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
+            if hasSnapshots { cluster.snapshotInterval = adversary.dice.pick(1, 2, 3, 5, 10) }
+            let submit = cluster.randomCommands(adversary.dice)
+            try await adversary.run { server, _ in if stage > .election { submit(server) } }
+        }
+    }
+
+    /// The servers, as the adversary sees them.
+    package var target: Target { Target(group, watchedBy: rules) }
+
+    /// Returns a function that submits commands to a server. Most runs keep their logs short, so that indexes collide.
+    package func randomCommands(_ dice: Dice) -> (_ server: Int) -> Void {
+        let hasSlowServices = dice.chance(0.4)
+        var oddLengths = dice.chance(0.12) ? dice.sample(4, of: [0, 0, 0, 20_000, 40_000, 70_000]) : []
+        var flood = dice.chance(0.04) ? dice.pick(80, 150, 1200) : 0
+        var number = 0
+        return { [unowned self] server in
+            if hasSlowServices, dice.chance(0.3) {
+                setServicePause(dice.chance(0.6) ? dice.milliseconds(in: 1...400) : nil, of: random(below: size))
+            }
+            var count = dice.chance(0.2) ? dice.number(in: 2...5) : 1
+            if flood > 0, !hasSlowServices || flood < 100, status(of: server)?.isLeader == true, dice.chance(0.2) {
+                (count, flood) = (flood, 0)
+            }
+            for _ in 0..<count {
+                number += 1
+                let length = dice.chance(oddLengths.isEmpty ? 0 : 0.3) ? oddLengths.popLast() : nil
+                _ = submit(length.map { String(repeating: "x", count: $0) } ?? "command \(number)", to: server)
+            }
+        }
+    }
+}
+
+extension Target {
+    /// A group of Raft servers. The adversary sees what the invariants have seen, which costs no further inspection.
+    package convenience init<Replica>(_ group: ReplicaGroup<Replica>, watchedBy rules: RaftRules) {
+        rules.expectAdversary()
+        self.init(group) { server in
+            let state = rules.lastSeen(server)
+            return ServerView(
+                role: state.role == .leader ? .leader : state.role == .candidate ? .candidate : .follower,
+                term: state.term, hasVoted: state.votedFor != nil, logEnd: (state.lastTerm, state.lastIndex),
+                commitIndex: state.commitIndex, snapshotIndex: state.snapshotIndex)
+        }
+    }
+}

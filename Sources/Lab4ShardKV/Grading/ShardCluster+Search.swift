@@ -1,0 +1,82 @@
+import Adversary
+import Harness
+import KeyValueClients
+import Lab2RaftGrading
+import Lab3KVRaftGrading
+import Lab4ShardMasterGrading
+import LabKit
+
+extension LabTestCase {
+    /// Lets an adversary search for a schedule in which the sharded store is unsafe, or does not recover when the faults
+    /// end.
+    /// - Parameters:
+    ///   - solution: the types under test.
+    ///   - steps: the budget for each seed.
+    ///   - points: the points that the test earns if all its seeds pass.
+    public func searchShardKV<Solution: ShardedSolution>(
+        _ solution: Solution.Type, steps: Int, points: Int, file: StaticString = #filePath, line: UInt = #line
+    ) {
+        let target = SearchTarget(ShardCluster<Solution>.self) { random in
+            // Groups of one server make migrations cheap.
+            .init(
+                groups: random.pick(2, 2, 3), servers: random.pick(1, 3, 3),
+                maxRaftState: random.pick(nil, 200, 1000), isTimed: true)
+        } attack: {
+            try await $0.attack()
+        }
+        search([target], steps: steps, points: points, file: file, line: line)
+    }
+}
+
+extension ShardCluster {
+    fileprivate func attack() async throws {
+        let targets = groupNumbers.compactMap(target)
+        // The shard master is attacked too, but less often than a group.
+        let adversary = Adversary(
+            against: targets + targets + [master.target], within: FaultModel(.service), hasAdministration: true,
+            in: world)
+        let keys = ["0", "5", "9"]
+        let workload = StoreWorkload(for: adversary, keys: keys, make: makeClient, restart: restart)
+        let administrators = ClientPool(of: 1, for: adversary, make: { self.administrator }, machine: \.machineNumber)
+        let (dice, mayBeEmpty) = (adversary.dice, adversary.dice.chance(0.3))
+        administrators.start(at: nil) { [first = names(of: [groupNumbers[0]])] in try await $0.join(first) }
+        try await adversary.run(work: workload.work) { _ in
+            administrators.start(at: nil) { [self] in try await reconfigure(by: $0, dice, mayBeEmpty: mayBeEmpty, keys)
+            }
+        }
+        try await administrators.finish()
+        // A client waits for as long as its shard has no owner.
+        if master.configurations.log.latest.groups.isEmpty { try await join(groupNumbers[0]) }
+        try await workload.finish()
+    }
+
+    private func target(_ group: Int) -> Target? {
+        guard let rules = raftRules[group] else { return nil }
+        let target = Target(self[group], watchedBy: rules)
+        target.details = { [unowned self] server in
+            guard let state = self[group].look(at: server, { $0.inspect() }) else { return [] }
+            let owned = state.configuration.shards.count { $0 == group }
+            return [min(master.latestNumber - state.configuration.number, 2), (owned - state.serves.count).signum()]
+        }
+        return target
+    }
+
+    /// Makes one to three changes that move the shards of some keys.
+    private func reconfigure(
+        by administrator: Administrator<MasterClerk>, _ dice: Dice, mayBeEmpty: Bool, _ keys: [String]
+    ) async throws {
+        for _ in 0..<dice.pick(1, 1, 2, 3) {
+            let latest = master.configurations.log.latest
+            let group = dice.pick(from: groupNumbers) ?? Self.firstGroup
+            if latest.groups[group] == nil {
+                try await administrator.join(names(of: [group]))
+            } else if mayBeEmpty, dice.chance(0.4) {
+                try await administrator.leave(latest.groups.keys.sorted())
+            } else if latest.groups.count > 1, dice.chance(0.5) {
+                try await administrator.leave([group])
+            } else if let key = dice.pick(from: keys) {
+                try await administrator.move(shard: latest.shard(of: key), to: group)
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+import Adversary
+import Harness
+import LabKit
+
+extension LabTestCase {
+    /// Lets an adversary search for a schedule in which the replicas are unsafe, or do not recover when the faults end.
+    /// - Parameters:
+    ///   - master: the replica under test.
+    ///   - steps: the budget for each seed.
+    ///   - points: the points that the test earns if all its seeds pass.
+    public func searchMasters<Master: MasterPeer>(
+        _ master: Master.Type, steps: Int, points: Int, file: StaticString = #filePath, line: UInt = #line
+    ) {
+        let target = SearchTarget(MultiMasterCluster<Master>.self) { _ in
+            .init()
+        } attack: {
+            try await $0.attack()
+        }
+        search([target], steps: steps, points: points, file: file, line: line)
+    }
+}
+
+extension MultiMasterCluster {
+    fileprivate func attack() async throws {
+        let target = Target(replicas)
+        let adversary = Adversary(against: [target], within: FaultModel(.service, clocks: .bounded(0.01)), in: world)
+        let dice = adversary.dice
+        let (reads, retries, repeatsValues) = (dice.pick(0.1, 0.4), dice.pick(0, 0.2, 0.5), dice.chance(0.2))
+        var writes: [ClientCall] = []
+        target.details = { [unowned self] replica in
+            writes.suffix(3).flatMap(slots).map { slot in
+                inspect(replica, slot).map { $0.isCommitted ? 3 : $0.voted > .zero ? 2 : $0.value == nil ? 0 : 1 } ?? 0
+            }
+        }
+        var calls: [(call: ClientCall, machine: Machine?)] = []
+        try await adversary.run { [unowned self] replica, kind in
+            // A long backlog would only make recovery slow.
+            calls.removeAll { $0.call.isOver || $0.machine?.isRunning != true }
+            guard calls.count < 8 else { return }
+            let machine = replicas.running[replica]?.platform.machine
+            if kind == .any ? dice.chance(reads) : kind == .read {
+                calls.append((read(by: replica), machine))
+            } else if dice.chance(retries), let call = dice.pick(from: writes.suffix(4).filter { !$0.isOver }) {
+                calls.append((ask(again: call, by: replica), machine))
+            } else {
+                let call = append(repeatsValues ? "." : "\(writes.count) ", by: replica)
+                writes.append(call)
+                calls.append((call, machine))
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+import Adversary
+import Harness
+import KeyValueClients
+import LabKit
+
+extension LabTestCase {
+    /// Lets an adversary search for a schedule in which Paxos or the store is unsafe, or does not recover when the
+    /// faults end.
+    /// - Parameters:
+    ///   - server: the server under test.
+    ///   - clerk: the clerk under test.
+    ///   - steps: the budget for each seed.
+    ///   - points: the points that the test earns if all its seeds pass.
+    public func searchPaxos<Server: PaxosPeer, Clerk: PaxosClerk>(
+        _ server: Server.Type, _ clerk: Clerk.Type, steps: Int, points: Int, file: StaticString = #filePath,
+        line: UInt = #line
+    ) {
+        let target = SearchTarget(PaxosCluster<Server, Clerk>.self) { random in
+            .init(servers: random.pick(3, 3, 3, 4, 5))
+        } attack: {
+            try await $0.attack()
+        }
+        search([target], steps: steps, points: points, file: file, line: line)
+    }
+}
+
+extension PaxosClient: SearchClient {}
+
+extension PaxosCluster {
+    /// A run has either clients, or proposals and reads that compete for one instance after another.
+    fileprivate func attack() async throws {
+        let target = Target(servers)
+        let adversary = Adversary(against: [target], within: FaultModel(.service, clocks: .bounded(0.01)), in: world)
+        let dice = adversary.dice
+        var instance = Instance(key: "x", version: 1)
+        target.details = { [unowned self] server in
+            while rules.chosen.value(at: Instance(key: "x", version: instance.version + 1)) != nil {
+                instance.version += 1
+            }
+            return details(of: server, at: instance)
+        }
+        guard dice.chance(0.5) else {
+            let workload = StoreWorkload(for: adversary, make: makeClient, restart: restart)
+            workload.other = { [unowned self] client, key in
+                let version = dice.number(in: 1...6)
+                guard let chosen = rules.chosen.value(at: Instance(key: key, version: version)) else { return }
+                try await client.expect(chosen.content, at: key, version: version)
+            }
+            try await adversary.run(work: workload.work)
+            return try await workload.finish()
+        }
+        var (number, contested) = (0, Instance(key: "x", version: 1))
+        var calls: [(proposal: Proposal, machine: Machine?)] = []
+        try await adversary.run { [unowned self] server, kind in
+            // Dozens of proposers would only preempt each other.
+            calls.removeAll { $0.proposal.isOver || $0.machine?.isRunning != true }
+            guard calls.count < 4 else { return }
+            if rules.chosen.value(at: contested) != nil, dice.chance(0.4) { contested.version += 1 }
+            number += 1
+            let isRead = kind == .any ? dice.chance(0.35) : kind == .read
+            let call = isRead ? read(contested, by: server) : propose("\(number)", at: contested, by: server)
+            calls.append((call, servers.running[server]?.platform.machine))
+        }
+    }
+
+    /// How an acceptor relates to the others, in the newest chosen instance and the next one.
+    private func details(of server: Int, at chosen: Instance) -> [Int] {
+        [chosen, Instance(key: chosen.key, version: chosen.version + 1)].flatMap { instance -> [Int] in
+            let states = (0..<size).compactMap { inspect($0, instance) }
+            guard let own = inspect(server, instance) else { return [] }
+            let newest = states.compactMap(\.vote).max { $0.ballot < $1.ballot }
+            return [
+                states.contains { $0.promised > own.promised } ? 1 : 0,
+                own.vote.map { $0.ballot == own.promised ? 1 : 2 } ?? 0,
+                own.vote == newest ? 0 : own.vote?.value == newest?.value ? 1 : 2,
+            ]
+        }
+    }
+}

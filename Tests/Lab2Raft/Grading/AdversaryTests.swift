@@ -1,0 +1,44 @@
+import Experiments
+import Lab2Raft
+import XCTest
+
+@testable import Harness
+@testable import Lab2RaftGrading
+
+final class AdversaryTests: XCTestCase {
+    private func run<Peer: RaftPeer>(_ type: Peer.Type, _ experiment: Experiment, stage: Stage = .persistence)
+        -> Experiments.Outcome
+    {
+        let target = RaftCluster<Peer>.searchTarget(stage: stage)
+        return SearchTarget.scenario(among: [target], seed: experiment.seed, judge: .strict).run(experiment)
+    }
+
+    private func events(stage: Stage) -> String {
+        (UInt64(1)...30).flatMap { seed in
+            var experiment = Experiment(seed: seed)
+            experiment.events = 1024
+            return run(Raft.self, experiment, stage: stage).events
+        }.joined(separator: "\n")
+    }
+
+    /// A solution to 2A or 2B saves nothing, and one to 2A has no log.
+    func testEachStageGetsOnlyItsOwnFaults() {
+        let (first, second, third) = (
+            events(stage: .election), events(stage: .replication), events(stage: .persistence)
+        )
+        XCTAssertEqual([first, second, third].map { $0.contains("applies") }, [false, true, true])
+        XCTAssertEqual([first, second, third].map { $0.contains("crashes") }, [false, false, true])
+    }
+
+    func testRecordedChoicesRepeatARun() {
+        for seed: UInt64 in 1...5 {
+            var experiment = Experiment(seed: seed)
+            let plain = run(Raft.self, experiment)
+            (experiment.wantsScript, experiment.wantsStates) = (true, true)
+            let script = run(Raft.self, experiment).script
+            XCTAssertNil(plain.failure)
+            XCTAssertEqual(
+                run(Raft.self, Experiment(seed: seed, plan: ChoicePlan(script: script))).digest, plain.digest)
+        }
+    }
+}

@@ -1,0 +1,10 @@
+import Lab4ShardMasterGrading
+import Lab4ShardMasterSolution
+
+/// Lab 4A: a search for unsafe schedules. `labs explore` runs the same adversary for longer.
+final class SearchTests: LabTestCase {
+    /// An adversary attacks the shard master during random requests. Each must take effect exactly once.
+    func testSearchConfigurations() {
+        searchShardMaster(ShardMaster.self, Clerk.self, steps: 80_000, points: 5)
+    }
+}

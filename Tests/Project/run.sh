@@ -15,13 +15,13 @@ export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none QUORUM_TOOLS=$products/labs
 make=(make --no-print-directory)
 
 # Steps always run in this order. The last three replace the project's build with another.
-order=(lint build quick tests requirements variables course zoo reports poor toy calibration steps swiftbuild package installed
-    serve hidden compatibility docs bench reference isolated)
+order=(lint build quick tests requirements variables course zoo search marks reports poor toy calibration steps swiftbuild
+    package installed serve hidden compatibility docs bench reference isolated)
 declare -A suites=(
     [check]="build quick"
     [test]="lint build tests requirements variables course hidden compatibility"
-    [test-builds]="build zoo reports poor toy calibration steps swiftbuild package installed serve docs bench reference
-        isolated"
+    [test-builds]="build zoo search marks reports poor toy calibration steps swiftbuild package installed serve docs
+        bench reference isolated"
 )
 
 # --- Steps. Each runs in a subshell that stops at the first error. Those without a function are scripts in this folder.
@@ -62,8 +62,9 @@ xctest() {
     holds "every test process ends with status 0" test "$status" -eq 0
     holds "over 600 tests have passed" test "$(cat "$work"/*.log | grep -c "^Test Case '.*' passed")" -gt 600
     holds "the reference gets no warning" test -z "$(grep '^Warnings, ' "$work"/graders-*.log)"
+    holds "it reaches every mark" test -z "$(grep 'no run reached' "$work"/graders-*.log)"
 }
-step_quick() { xctest 1 '^CommandLineTests\..*ProcessTests$'; }
+step_quick() { xctest 1 '^CommandLineTests\..*ProcessTests$|\.(Oracle|UniqueToken)Tests$'; }
 step_tests() { xctest 2 '^$'; }
 
 # The step `tests` records the bounds that the graders enforce.

@@ -1,6 +1,6 @@
 extension Command {
     static let forMaintainers: [Command] = [
-        zoo, mutants, cheats, requirements, determinism, instructions, bench, benchLive,
+        zoo, mutants, cheats, requirements, determinism, instructions, bench, benchExplore, benchLive,
     ]
 
     private static let zoo: Command = Command(
@@ -114,6 +114,24 @@ extension Command {
             Option("--html FILE", "Write a page with plots."),
             .json,
             Option("--graders BUNDLE", "Also time these built graders."),
+        ])
+
+    private static let benchExplore: Command = Command(
+        name: "bench-explore", tool: .maintainer, summary: "Measure how soon a search finds bugs",
+        forms: ["FOLDER..."],
+        details: """
+            Searches each variant in the folders with each method, and reports the share that fails and the median \
+            processor time. It skips a bug unless the test that the bug names finds a violation of safety. A correct \
+            alternative that fails is a false alarm.
+            """,
+        options: [
+            Option("--seconds N", "The processor time for each variant and method (default 30)."),
+            Option("--sample N", "Take this many variants of each lab, drawn with a fixed seed."),
+            Option("--all-of LAB", "Take every variant of this lab, whatever the sample."),
+            Option("--resume", "Keep the results in the JSON file, and continue with the other variants."),
+            Option("--methods M,...", "Use only these: random (the lab's chaos and churn tests), unguided, guided."),
+            Option("--svg FILE", "Plot the share found against time."),
+            .json,
         ])
 
     private static let benchLive: Command = Command(

@@ -1,5 +1,5 @@
 extension Command {
-    static let forStudents: [Command] = [replay, why, shrink, soak, compare, watch, pack, check, serve]
+    static let forStudents: [Command] = [replay, why, shrink, soak, explore, compare, watch, pack, check, serve]
 
     private static let replay: Command = Command(
         name: "replay", tool: .student, summary: "Show one run of a test, as text or as a timeline",
@@ -74,6 +74,18 @@ extension Command {
         statuses: """
             0 nothing failed, 1 a run failed or memory grew with the seeds, 2 wrong usage, 3 the code does not build.
             """)
+
+    private static let explore: Command = Command(
+        name: "explore", tool: .student, summary: "Search for schedules in which your code is unsafe",
+        forms: ["LAB"],
+        details: """
+            Runs the adversary of a lab or a part on all cores. It injects partitions, crashes, pauses and late \
+            messages, and checks safety, linearizability and recovery. Ctrl-C ends the search early.
+            For each kind of violation, it prints the report and saves a shrunk run in .labs/explore. The next call \
+            tries those runs first, and continues from the corpus of states in the same folder.
+            """,
+        options: [Option("--minutes N", "Search for this long (default 2)."), .graders],
+        statuses: "0 nothing was found, 1 a violation was found, 2 wrong usage, 3 the code does not build.")
 
     private static let compare: Command = Command(
         name: "compare", tool: .student, summary: "Compare your solution with another one",

@@ -21,6 +21,13 @@ package enum Interruption {
     /// Whether there was such a request.
     package static var isAsked: Bool { isRequested.load(ordering: .sequentiallyConsistent) }
 
+    /// Stops watching, so that the next request ends the process.
+    /// - Returns: whether there was a request.
+    package static func takeRequest() -> Bool {
+        for number in [SIGINT, SIGTERM] { signal(number, SIG_DFL) }
+        return isRequested.exchange(false, ordering: .sequentiallyConsistent)
+    }
+
     /// - Throws: `Notice` if there was such a request.
     package static func check() throws {
         if isAsked { throw Notice() }

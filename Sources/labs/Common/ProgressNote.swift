@@ -31,7 +31,7 @@ package final class ProgressNote: @unchecked Sendable {
         }
     }
 
-    /// Shows how far a build is. Builds take minutes, so a log gets a line now and then too.
+    /// Shows how far a build is.
     /// - Parameters:
     ///   - subject: what is being built.
     ///   - output: what `swift build` has printed so far, or the end of that.
@@ -39,7 +39,11 @@ package final class ProgressNote: @unchecked Sendable {
         // A step looks like `[12/40] Compiling Wire Kept.swift`. The total grows during the build, so it is left out.
         let steps = output.split(separator: "\n").filter { $0.hasPrefix("[") && $0.contains("] ") }
         let step = steps.last.map { $0.split(separator: " ").dropFirst().prefix(4).filter { !$0.contains(".swift") } }
-        let text = "building \(subject)" + (step.map { ": \($0.joined(separator: " "))" } ?? "")
+        sayAndLog("building \(subject)" + (step.map { ": \($0.joined(separator: " "))" } ?? ""))
+    }
+
+    /// Like `say`, but a log gets a line now and then too.
+    package func sayAndLog(_ text: String) {
         say(text)
         lock.withLock {
             guard !Self.isOnTerminal, -lastLogged.timeIntervalSinceNow >= Self.logInterval else { return }

@@ -5,6 +5,7 @@ package struct CourseLab {
     private struct File: Decodable {
         let uses: [String]
         let mutantsAreHuntedBy: [String]?
+        let randomTests: [String]?
         let contracts: [String]?
         let isWarmUp: Bool?
         let addsTo: [String: [String]]?
@@ -24,6 +25,8 @@ package struct CourseLab {
     /// For each earlier lab that it extends, the words that mark a mutant there as this lab's. They are looked for in
     /// the mutant's file name, function name and line.
     package let additions: [String: [String]]
+    /// The methods of its chaos and churn tests, with which `labs bench-explore` compares the adversary.
+    package let randomTests: [String]
     /// The name prefixes of the tests for mutants of its reference, if these are not all its tests.
     private let hunters: [String]?
 
@@ -55,7 +58,7 @@ package struct CourseLab {
             return CourseLab(
                 name: name, uses: file.uses, contracts: file.contracts ?? [], isWarmUp: file.isWarmUp ?? false,
                 replacements: file.referenceUses ?? [:],
-                additions: file.addsTo ?? [:],
+                additions: file.addsTo ?? [:], randomTests: file.randomTests ?? [],
                 hunters: file.mutantsAreHuntedBy)
         }
         guard !labs.isEmpty else {

@@ -37,6 +37,33 @@ final class StudentProcessTests: ProcessTestCase {
             ])
     }
 
+    func testExplore() throws {
+        let short = ["Lab2A", "--minutes", "0.01", "--graders", graders]
+        try expect(
+            labs: "explore",
+            [
+                (short, 0, "distinct states, no violation"),
+                (short, 0, "Continuing from"),
+                (["Lab1", "--graders", graders], 2, "Lab1 has no adversary"),
+                (["Lab99", "--graders", graders], 2, "Lab99"),
+                (["--graders", graders], 2, "name one lab"),
+                (["Lab2", "--minutes", "nan"], 2, "--minutes nan is not a duration"),
+            ])
+        try write("{", to: ".labs/explore/corpus/testSearchElections.json")
+        try expect(labs: "explore", [(short, 2, "delete it to start a new search")])
+    }
+
+    func testExploreSavesItsCorpusAtCtrlC() throws {
+        let process = try start([tools, "explore", "Lab2A", "--minutes", "60", "--graders", graders])
+        // It makes the folder after it has begun to watch for Ctrl-C.
+        while process.isRunning, !exists(".labs/explore/corpus") { usleep(10_000) }
+        process.interrupt()
+        process.waitUntilExit()
+        XCTAssertEqual(process.terminationStatus, 0)
+        try expect(file: "output", contains: "Stopped early")
+        XCTAssert(exists(".labs/explore/corpus/testSearchElections.json"))
+    }
+
     func testCompare() throws {
         let same = ["--graders", graders, "--with", graders]
         try expect(

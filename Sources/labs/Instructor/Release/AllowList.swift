@@ -77,7 +77,8 @@ struct AllowList {
         return ["Sources", "Tests"].contains(names.first)
             && names.dropFirst(2).first.map { folder in
                 folder.hasPrefix("Reference")
-                    || ["Alternatives", "Bugs", "BugZoo", "RightSolutions", "Steps"].contains(folder)
+                    || ["Alternatives", "Bugs", "BugsInOtherDesigns", "BugZoo", "RightSolutions", "Steps"].contains(
+                        folder)
             } == true
     }
 

@@ -36,6 +36,9 @@ struct HuntResult: Codable {
     /// What `labs shrink` made of the first killer's run; nil if it wasn't asked.
     var shrunk: ShrunkRun?
 
+    /// The marks that no seed reached, each with its test.
+    let unreached: [String]?
+
     var isRight: Bool { expectedTest == nil }
     var isKilled: Bool { problem == nil && !killers.isEmpty }
     /// Whether it kept its promise.
@@ -67,6 +70,10 @@ struct HuntResult: Codable {
             )
         }
         deaths = outcome.deaths
+        unreached = runs.sorted { $0.key < $1.key }.flatMap { test, runs in
+            let marks = runs.reduce(into: [String: Bool]()) { $0.merge($1.marks ?? [:]) { $0 || $1 } }
+            return marks.filter { !$0.value }.keys.sorted().map { "\(TestName(test).method): \($0)" }
+        }
         // What the tests that didn't run would have found is not known. A bug that others have killed is killed.
         self.problem = problem ?? (found.isEmpty ? outcome.deaths.first : nil)
     }

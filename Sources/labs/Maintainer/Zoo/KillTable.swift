@@ -7,8 +7,9 @@ enum KillTable {
         if let problem = hunted.problem { return "\(name) NOT RUN: \(problem)" }
         let verdict = hunted.isRight ? rightVerdict(hunted) : verdict(hunted)
         let deaths = hunted.deaths.isEmpty ? "" : "; besides, " + hunted.deaths.joined(separator: ", and ")
+        let unreached = (hunted.isRight ? hunted.unreached ?? [] : []).map { "\n    never reached in \($0)" }.joined()
         let shrunk = hunted.shrunk.map { "; \($0.words)" } ?? ""
-        return "\(name) \(verdict), " + String(format: "%.1f s", hunted.seconds) + deaths + shrunk
+        return "\(name) \(verdict), " + String(format: "%.1f s", hunted.seconds) + deaths + shrunk + unreached
     }
 
     /// What became of a bug: who found it first, and what the expected test did.

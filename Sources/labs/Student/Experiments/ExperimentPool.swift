@@ -10,11 +10,13 @@ final class ExperimentPool: Sendable {
     /// - Parameters:
     ///   - bundle: the built graders.
     ///   - test: `Target.Class/method`.
-    init(bundle: String, test: String) {
+    init(
+        bundle: String, test: String, processes: Int = ProcessInfo.processInfo.activeProcessorCount,
+        environment: [String: String] = [:]
+    ) {
         // Writing to a process that has just died must return an error instead of ending this process.
         signal(SIGPIPE, SIG_IGN)
-        let cores = ProcessInfo.processInfo.activeProcessorCount
-        workers = (0..<max(1, cores)).map { _ in Worker(bundle: bundle, test: test) }
+        workers = (0..<max(1, processes)).map { _ in Worker(bundle: bundle, test: test, environment: environment) }
     }
 
     /// The highest peak memory of the running processes in bytes, or nil if the operating system does not report it.
@@ -79,12 +81,15 @@ private final class Worker: @unchecked Sendable {
 
     private let bundle: String
     private let test: String
+    private let environment: [String: String]
     private var running: Running?
     private var unread = Data()
     /// How much of that is known to hold no end of a line.
     private var searched = 0
 
-    init(bundle: String, test: String) { (self.bundle, self.test) = (bundle, test) }
+    init(bundle: String, test: String, environment: [String: String]) {
+        (self.bundle, self.test, self.environment) = (bundle, test, environment)
+    }
 
     deinit { running.map(end) }
 
@@ -112,6 +117,7 @@ private final class Worker: @unchecked Sendable {
         .merging(["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]) {
             $1
         }
+        .merging(environment) { $1 }
         process.standardInput = orders
         process.standardOutput = FileHandle.nullDevice
         process.standardError = outcomes

@@ -40,13 +40,16 @@ package final class FailedRun {
     ///   - bundle: the built graders.
     /// - Returns: nil, after printing a note, if the run passes.
     /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
-    package init?(of test: String, seed: UInt64, in bundle: String, _ note: ProgressNote) throws {
-        (self.test, self.seed, self.bundle, self.note) = (test, seed, bundle, note)
+    package init?(
+        of test: String, seed: UInt64, plan: ChoicePlan = ChoicePlan(), in bundle: String, _ note: ProgressNote
+    ) throws {
+        (self.test, self.bundle, self.note) = (test, bundle, note)
         note.say("running \(test)")
         pool = ExperimentPool(bundle: bundle, test: test)
         var first = Experiment(seed: seed)
-        first.wantsScript = true
+        (first.plan, first.wantsScript, first.isSeries) = (plan, true, plan == ChoicePlan())
         original = try pool.run([first])[0]
+        self.seed = original.seed ?? seed
         guard let failure = original.failure else {
             print("\(test) passes with seed 0x\(String(seed, radix: 16)): there is no failure to analyze.")
             return nil

@@ -1,0 +1,54 @@
+import Experiments
+import Foundation
+import GradePolicy
+
+/// `labs explore`: lets a lab's adversary search for schedules in which the solution is unsafe.
+func explore(_ arguments: inout Arguments) throws -> Int32 {
+    let text = try arguments.option("--minutes") ?? "2"
+    guard let minutes = Double(text), (0.01...1440).contains(minutes) else {
+        throw CommandError("--minutes \(text) is not a duration: write a number from 0.01 to 1440.", status: 2)
+    }
+    let graders = try arguments.option("--graders")
+    let words = try arguments.rest()
+    guard words.count == 1, let lab = words.first, lab.wholeMatch(of: /Lab[0-9]+[A-Z]?/) != nil else {
+        throw CommandError("name one lab or part, such as Lab2 or Lab2B.", status: 2)
+    }
+    let note = ProgressNote()
+    defer { note.end() }
+    let bundle = try graders ?? TestBundle.build(for: lab, note)
+    let tests = try Grader(bundle: bundle, lab: lab).searchTests()
+    guard !tests.isEmpty else {
+        throw CommandError("\(lab) has no adversary. To run many seeds of its tests, use labs soak.", status: 2)
+    }
+    Interruption.watch()
+    let store = try ExploreFolder(".labs/explore")
+    let corpora = Dictionary(uniqueKeysWithValues: try tests.map { ($0, try store.corpus(of: $0)) })
+    let known = corpora.values.reduce(0) { $0 + $1.stateCount }
+    if known > 0 { print("Continuing from \(counted(known, "state")) in \(store.path).") }
+    let earlier = try store.failingRuns(of: tests, in: bundle)
+    if !earlier.isEmpty {
+        print("These saved runs still fail: \(earlier.map(\.failure.rule).joined(separator: ", ")).")
+    }
+    let end = ContinuousClock.now + .seconds(minutes * 60)
+    let progress = try Explorer(tests: tests, in: bundle, isGuided: true, corpora: corpora).search { progress in
+        let left = max(0, Int((end - .now) / .seconds(1)))
+        let summary = progress.summary(kinds: Set((earlier + progress.violations).map(\.failure.rule)).count)
+        note.sayAndLog("\(summary), \(left / 60):\(String(format: "%02d", left % 60)) left")
+        return .now >= end
+    }
+    note.end()
+    for (test, corpus) in progress.corpora { try store.save(corpus, of: test) }
+    let wasInterrupted = Interruption.takeRequest()
+    let new = progress.violations.filter { new in !earlier.contains { $0.failure.rule == new.failure.rule } }
+    let report = ViolationReport(bundle: bundle, isChosen: graders != nil, store: store, note: note)
+    for violation in earlier + new { try report.print(violation) }
+    print((wasInterrupted ? "Stopped early: " : "") + progress.summary(kinds: earlier.count + new.count))
+    return earlier.isEmpty && new.isEmpty ? 0 : 1
+}
+
+extension Explorer.Progress {
+    fileprivate func summary(kinds: Int) -> String {
+        let found = kinds == 0 ? "no violation" : "\(counted(kinds, "kind")) of violation"
+        return "\(counted(runs, "run")), \(counted(states, "distinct state")), \(found)"
+    }
+}

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# The search finds bugs that no script was written for, and labs explore reports one. Needs the project's build.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+work=$PWD/.build/search-check
+labs=$PWD/.build/reference/debug/labs
+cases=$PWD/../shared/cases/bugs
+rm -rf "$work"
+mkdir -p "$work/cases"
+
+expect 0 "1 of 1 bug killed" "$labs" zoo Tests/Lab2Raft/BugsInOtherDesigns --only timers-longer-log-wins --quick --afresh
+graders=$PWD/.build/zoo/build/debug/QuorumPackageTests.xctest
+(
+    cd "$work"
+    run=.labs/explore/testSearchReplication-votedForOutdated.json
+    expect 1 "labs replay $run" "$labs" explore Lab2B --minutes 0.05 --graders "$graders"
+    holds "it prints the report" grep -q '^  Requirement: 2B' "$work/output"
+    holds "the run is shrunk" grep -q 'shrunk from' "$work/output"
+    expect 1 "timeline.html" "$labs" replay "$run" --graders "$graders" --html timeline.html
+    expect 1 "still fail: votedForOutdated" "$labs" explore Lab2B --minutes 0.01 --graders "$graders"
+    expect 0 "no violation" "$labs" explore Lab2B --minutes 0.01 --graders "$(dirname "$labs")/QuorumPackageTests.xctest"
+)
+
+# plant NAME TEST: a bug from a public report, with the graded search that must catch it.
+plant() { sed "1a Expect: $2" "$cases/$1.patch" >"$work/cases/$1.patch"; }
+if [ -d "$cases" ]; then
+    plant refusal-tells-last-terms-vote Lab2CTests.SearchTests/testSearchPersistence
+    plant lease-returns-when-a-transfer-is-given-up Lab6BTests.SearchTests/testSearchLeases
+    expect 0 "2 of 2 bugs killed" "$labs" zoo "$work/cases" --quick
+else
+    echo "skipped: the bugs from public reports, because ../shared is missing"
+fi

@@ -23,8 +23,8 @@ extension Adversary {
             }
             digest.mix(isWaiting ? 1 : 0)
         }
-        let state = digest.value >> 16
-        if world.states?[state] == nil { world.states?[state] = world.simulator.steps }
+        // Other tools read JSON numbers as doubles.
+        world.states?.insert(digest.value >> 16)
     }
 
     private static func digest(of numbers: [Int]) -> UInt64 {

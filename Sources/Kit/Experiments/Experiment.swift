@@ -77,8 +77,8 @@ public struct Outcome: Codable, Sendable {
     public var spare: [String: Spare]
     /// The measurements, if they were requested.
     public var measured: Measured?
-    /// The abstract states that the run reached, if they were requested, in the order in which it reached them.
-    public var visits: [Corpus.Visit]?
+    /// Hashes of the abstract states that the run reached, if they were requested.
+    public var states: Set<UInt64>?
     /// The seed of the run, if it was a later one of a series.
     public var seed: UInt64?
     /// The processor time that the experiment took, in seconds. It decides nothing in a run.

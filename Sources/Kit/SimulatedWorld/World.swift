@@ -29,8 +29,8 @@ public final class World: @unchecked Sendable {
     /// Whether each declared `Mark` has been reached.
     package internal(set) var marks: [String: Bool] = [:]
 
-    /// The abstract states of the cluster with the step at which each was first seen, if a search asks for them.
-    package var states: [UInt64: Int]?
+    /// Hashes of the abstract states that the cluster has been in, if a search asks for them.
+    package var states: Set<UInt64>?
 
     /// How many servers fewer there are than the test says, in a run that was made smaller.
     package var serversLeftOut = 0

@@ -129,7 +129,7 @@ extension Command {
             Option("--sample N", "Take this many variants of each lab, drawn with a fixed seed."),
             Option("--all-of LAB", "Take every variant of this lab, whatever the sample."),
             Option("--resume", "Keep the results in the JSON file, and continue with the other variants."),
-            Option("--methods M,...", "Use only these: random (the lab's chaos and churn tests), unguided, guided."),
+            Option("--methods M,...", "Use only these: random (the lab's chaos and churn tests), adversary."),
             Option("--svg FILE", "Plot the share found against time."),
             .json,
         ])

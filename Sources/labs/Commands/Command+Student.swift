@@ -82,7 +82,7 @@ extension Command {
             Runs the adversary of a lab or a part on all cores. It injects partitions, crashes, pauses and late \
             messages, and checks safety, linearizability and recovery. Ctrl-C ends the search early.
             For each kind of violation, it prints the report and saves a shrunk run in .labs/explore. The next call \
-            tries those runs first, and continues from the corpus of states in the same folder.
+            tries those runs first, and continues with new seeds from the corpus in the same folder.
             """,
         options: [Option("--minutes N", "Search for this long (default 2)."), .graders],
         statuses: "0 nothing was found, 1 a violation was found, 2 wrong usage, 3 the code does not build.")

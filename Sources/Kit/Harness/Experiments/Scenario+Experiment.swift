@@ -11,7 +11,7 @@ extension Scenario {
             isOrdinary
             ? nil : ChoiceBook(seed: experiment.seed, plan: experiment.plan, isKept: experiment.wantsScript)
         let world = world(seed: experiment.seed, steps: experiment.steps, choices: book)
-        if experiment.wantsStates { world.states = [:] }
+        if experiment.wantsStates { world.states = [] }
         if let end = experiment.end {
             world.simulator.schedule(End(of: world.simulator), at: VirtualTime(nanoseconds: end))
         }
@@ -36,7 +36,7 @@ extension Scenario {
             events: TraceReport.plainEvents(experiment.events, in: simulator.trace, names: world.names),
             lastChoices: (book?.names(ofStep: steps - 1) ?? []).map { $0.words(world.names) }.uniqued(),
             script: experiment.wantsScript ? book?.script : nil, spare: book?.spare ?? [:])
-        outcome.visits = world.states?.map(Corpus.Visit.init).sorted { ($0.step, $0.state) < ($1.step, $1.state) }
+        outcome.states = world.states
         return outcome
     }
 

@@ -44,8 +44,6 @@ public final class ChoiceBook: @unchecked Sendable {
     private let seed: UInt64
     private let plan: ChoicePlan
     private let isKept: Bool
-    /// Whether choices are looked up by name. A run that only redraws some of them is faster without that.
-    private let hasLists: Bool
     private var lists: [Name: List] = [:]
     /// What was chosen in the latest steps in which something was, the last of them last.
     private var latest: [(step: Int, name: Name)] = []
@@ -66,7 +64,6 @@ public final class ChoiceBook: @unchecked Sendable {
     ///   - isKept: whether to record the choices for `script`.
     public init(seed: UInt64, plan: ChoicePlan, isKept: Bool) {
         (self.seed, self.plan, self.isKept) = (seed, plan, isKept)
-        hasLists = isKept || plan.script != nil || plan.turn == nil
         losses = SeededGenerator(seed: plan.turn?.seed ?? 0, purpose: "losses")
     }
 
@@ -84,9 +81,8 @@ public final class ChoiceBook: @unchecked Sendable {
 
     /// What choices are drawn from now, if that isn't the run's seed any more.
     var seedOfRest: UInt64? {
-        guard let turn = plan.turn else { return nil }
-        let step = simulator?.steps ?? 0
-        return step >= turn.step ? turn.seed : plan.earlierTurns.last { step >= $0.step }?.seed
+        guard let turn = plan.turn, simulator?.steps ?? 0 >= turn.step else { return nil }
+        return turn.seed
     }
 
     /// How late timers are, when the run goes another way; nil at all other times.
@@ -130,7 +126,6 @@ public final class ChoiceBook: @unchecked Sendable {
     /// - Parameter drawn: what the seed says.
     func decide(_ drawn: UInt64, below bound: UInt64, for purpose: String, about topic: ChoiceTopic) -> UInt64 {
         guard bound > 1, lastStep == nil else { return 0 }
-        guard hasLists else { return drawn }
         let list = takeList(Name(purpose: purpose, topic: topic, bound: topic == .unnamed ? bound : 0))
         let choice = given(list).map { min($0, bound - 1) } ?? drawn
         if isKept { list.taken.append(choice) }
@@ -139,7 +134,7 @@ public final class ChoiceBook: @unchecked Sendable {
 
     /// - Parameter drawn: what the seed says.
     func anyNumber(for purpose: String, drawn: UInt64) -> UInt64 {
-        guard lastStep == nil, hasLists else { return drawn }
+        guard lastStep == nil else { return drawn }
         let list = takeList(Name(purpose: purpose, topic: .unnamed, bound: 0))
         let usual = list.usual.next()
         let choice = given(list).map { usual &+ $0 } ?? drawn

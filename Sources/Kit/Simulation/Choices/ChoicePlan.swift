@@ -27,8 +27,6 @@ public struct ChoicePlan: Codable, Hashable, Sendable {
     public var script: ChoiceScript?
     /// The point from which choices are redrawn, if any.
     public var turn: Turn?
-    /// Earlier points from which choices are redrawn, in the order of their steps. Only their seeds are used.
-    public var earlierTurns: [Turn] = []
 
     /// - Parameters:
     ///   - script: fixed choices, or nil if the seed makes them.

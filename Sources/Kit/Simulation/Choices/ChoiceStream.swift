@@ -11,8 +11,8 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
     @usableFromInline var generator: SeededGenerator
     @usableFromInline let book: ChoiceBook?
     private let purpose: String
-    /// The seed of the generator, once the run has taken a turn.
-    private var seedOfTurn: UInt64?
+    /// Whether the generator is that of the run's second part.
+    private var isAnew = false
 
     /// - Parameters:
     ///   - seed: the run's seed.
@@ -77,8 +77,8 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
     /// What the seed says, or that of the run's second part.
     @usableFromInline
     mutating func draw<Value>(for book: ChoiceBook, _ body: (inout SeededGenerator) -> Value) -> Value {
-        if let seed = book.seedOfRest, seed != seedOfTurn {
-            seedOfTurn = seed
+        if !isAnew, let seed = book.seedOfRest {
+            isAnew = true
             generator = SeededGenerator(seed: seed, purpose: purpose)
         }
         return body(&generator)

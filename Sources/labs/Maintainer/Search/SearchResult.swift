@@ -4,16 +4,15 @@ import StudentCommands
 enum SearchMethod: String, CaseIterable {
     /// Seed after seed of the tests that a lab's `randomTests` names.
     case random
-    case unguided
-    case guided
+    case adversary
 
-    var title: String { self == .random ? "chaos and churn tests" : "\(rawValue) adversary" }
+    var title: String { self == .random ? "chaos and churn tests" : rawValue }
 
     /// - Parameter list: names with commas between them; nil for all.
     static func all(named list: String?) throws -> [SearchMethod] {
         try list?.split(separator: ",").map { name in
             guard let method = SearchMethod(rawValue: String(name)) else {
-                throw CommandError("\(name) is not a method: write random, unguided or guided.", status: 2)
+                throw CommandError("\(name) is not a method: write random or adversary.", status: 2)
             }
             return method
         } ?? allCases
@@ -45,7 +44,7 @@ struct SearchResult: Codable {
             ? grader.listedTests().filter { test in names.contains { test.hasSuffix("/\($0)") } } : grader.searchTests()
         guard !tests.isEmpty else { throw CommandError("\(lab) has no tests for the method \(method).", status: 2) }
         let explorer = Explorer(
-            tests: tests, in: grader.bundle, environment: planted.environment, isGuided: method == .guided)
+            tests: tests, in: grader.bundle, environment: planted.environment)
         let progress = try explorer.search { [budget] in !$0.violations.isEmpty || $0.processorTime >= Double(budget) }
         guard progress.processorTime <= Double(budget) else { return }
         finds[method.rawValue] = progress.violations.first.map {

@@ -2,7 +2,7 @@ import Foundation
 
 /// The share of bugs that each method finds and its median time, as a table and as a plot.
 struct SearchTable {
-    private static let colours: [String] = ["#777777", "#0072b2", "#d55e00"]
+    private static let colours: [String] = ["#777777", "#0072b2"]
 
     private let results: [SearchResult]
     private let methods: [SearchMethod]

@@ -23,14 +23,14 @@ func explore(_ arguments: inout Arguments) throws -> Int32 {
     Interruption.watch()
     let store = try ExploreFolder(".labs/explore")
     let corpora = Dictionary(uniqueKeysWithValues: try tests.map { ($0, try store.corpus(of: $0)) })
-    let known = corpora.values.reduce(0) { $0 + $1.stateCount }
+    let known = corpora.values.reduce(0) { $0 + $1.states.count }
     if known > 0 { print("Continuing from \(counted(known, "state")) in \(store.path).") }
     let earlier = try store.failingRuns(of: tests, in: bundle)
     if !earlier.isEmpty {
         print("These saved runs still fail: \(earlier.map(\.failure.rule).joined(separator: ", ")).")
     }
     let end = ContinuousClock.now + .seconds(minutes * 60)
-    let progress = try Explorer(tests: tests, in: bundle, isGuided: true, corpora: corpora).search { progress in
+    let progress = try Explorer(tests: tests, in: bundle, corpora: corpora).search { progress in
         let left = max(0, Int((end - .now) / .seconds(1)))
         let summary = progress.summary(kinds: Set((earlier + progress.violations).map(\.failure.rule)).count)
         note.sayAndLog("\(summary), \(left / 60):\(String(format: "%02d", left % 60)) left")

@@ -21,23 +21,22 @@ package final class Explorer: Sendable {
         fileprivate var isOver: Bool = false
         fileprivate var problem: (any Error)?
 
-        package var states: Int { corpora.values.reduce(0) { $0 + $1.stateCount } }
-        /// The processor time of all runs and of choosing them, in seconds.
+        package var states: Int { corpora.values.reduce(0) { $0 + $1.states.count } }
+        /// The processor time of all runs, in seconds.
         package var processorTime: Double { times.values.reduce(0, +) }
     }
 
     private let bundle: String
     private let tests: [String]
     private let environment: [String: String]
-    private let isGuided: Bool
     private let progress: Mutex<Progress>
 
     /// - Parameter corpora: those of an earlier search, by test.
     package init(
-        tests: [String], in bundle: String, environment: [String: String] = [:], isGuided: Bool,
+        tests: [String], in bundle: String, environment: [String: String] = [:],
         corpora: [String: Corpus] = [:]
     ) {
-        (self.tests, self.bundle, self.environment, self.isGuided) = (tests, bundle, environment, isGuided)
+        (self.tests, self.bundle, self.environment) = (tests, bundle, environment)
         progress = Mutex(Progress(corpora: corpora))
     }
 
@@ -59,11 +58,11 @@ package final class Explorer: Sendable {
 
     /// - Returns: whether to continue.
     private func makeRun(in pools: [ExperimentPool], until isEnough: @Sendable (Progress) -> Bool) throws -> Bool {
-        let (start, spent) = (ContinuousClock.now, Self.threadTime)
+        let start = ContinuousClock.now
         let (index, experiment) = progress.withLock { progress in
             let index =
                 tests.indices.min { progress.times[tests[$0], default: 0] < progress.times[tests[$1], default: 0] } ?? 0
-            return (index, progress.corpora[tests[index], default: Corpus()].next(isGuided: isGuided))
+            return (index, progress.corpora[tests[index], default: Corpus()].next())
         }
         let (test, outcome) = (tests[index], try pools[index].run([experiment])[0])
         return progress.withLock { progress in
@@ -71,21 +70,14 @@ package final class Explorer: Sendable {
             progress.runs += 1
             if let failure = outcome.failure, failure.isSlip != true {
                 progress.add(Violation(test: test, experiment: experiment, failure: failure, steps: outcome.steps))
-            } else {
-                progress.corpora[test]?.add(experiment, outcome)
             }
+            progress.corpora[test]?.states.formUnion(outcome.states ?? [])
             // A process that died reports no time.
             let time = outcome.processorTime ?? (.now - start) / .seconds(1)
-            progress.times[test, default: 0] += time + Self.threadTime - spent
+            progress.times[test, default: 0] += time
             progress.isOver = Interruption.isAsked || isEnough(progress)
             return !progress.isOver
         }
-    }
-
-    private static var threadTime: Double {
-        var time = timespec()
-        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
-        return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
     }
 }
 

@@ -46,8 +46,8 @@ extension Adversary {
         for _ in 0..<target.servers.count + 4 where busyClients.contains(client) { try await waitForRoundTrips(1) }
     }
 
-    /// Writes at the newest leader, and then asks servers that may not know of the write. Late replies may convince them
-    /// that they are up to date.
+    /// Writes at the newest leader, and then asks servers that may not know of the write. Late replies may convince
+    /// them that they are up to date.
     /// - Parameter suspects: servers to ask besides the deposed leaders.
     func probe(_ suspects: [Int] = []) async throws {
         let leader = target.leaders.first ?? anyServer()

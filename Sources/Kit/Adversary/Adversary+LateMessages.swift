@@ -19,9 +19,8 @@ extension Adversary {
     /// Keeps the messages that a server sends or receives until `messages.capture` is cleared.
     /// - Parameter spared: machines whose messages pass.
     func capture(at server: Int, isOutgoing: Bool, sparing spared: [Int] = [], onlyReplies: Bool = false) {
-        say(
-            "\(onlyReplies ? "replies" : "messages") \(isOutgoing ? "from" : "to") \(world.names[server]) are held for a moment"
-        )
+        let subject = "\(onlyReplies ? "replies" : "messages") \(isOutgoing ? "from" : "to") \(world.names[server])"
+        say("\(subject) are held for a moment")
         let matches: MessageFaults.Links = { sender, receiver, isReply in
             let (near, far) = isOutgoing ? (sender, receiver) : (receiver, sender)
             return near == server && !spared.contains(far) && (isReply || !onlyReplies)

@@ -78,7 +78,7 @@ package final class ClientPool<Client: Sendable>: @unchecked Sendable {
 }
 
 extension Adversary {
-    /// A server that may not know of the latest write: a deposed leader if there is one. Nil once the faults have ended.
+    /// A server that may not know of the latest write: a deposed leader if there is one. Nil after the faults.
     package func staleServer() -> Int? {
         isOver ? nil : dice.pick(from: Array(target.leaders.dropFirst())) ?? anyServer()
     }

@@ -7,8 +7,8 @@ import Lab4ShardMasterGrading
 import LabKit
 
 extension LabTestCase {
-    /// Lets an adversary search for a schedule in which the sharded store is unsafe, or does not recover when the faults
-    /// end.
+    /// Lets an adversary search for a schedule in which the sharded store is unsafe, or does not recover when the
+    /// faults end.
     /// - Parameters:
     ///   - solution: the types under test.
     ///   - steps: the budget for each seed.

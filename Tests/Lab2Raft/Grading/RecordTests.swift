@@ -114,7 +114,9 @@ final class RecordTests: XCTestCase {
     /// Nobody can run it again in the same process, so it is written down when it ends, as far as it came.
     func testWhatEndsTheProcessIsRecorded() throws {
         for (method, kind) in [("testTraps", "crashed"), ("testBlocks", "blocked")] {
-            let child = try Child(method, ["LAB_SEED": "1", "LAB_WATCHDOG": "2", "LAB_TRACE": folder])
+            // Printing a backtrace can take longer than a short limit allows.
+            let patience = kind == "blocked" ? "2" : "60"
+            let child = try Child(method, ["LAB_SEED": "1", "LAB_WATCHDOG": patience, "LAB_TRACE": folder])
             let file = "\(folder)/GradingRaftTests.ChildFixtures.\(method)-0x1.jsonl"
             let record = try RecordedRun(reading: Array(try Data(contentsOf: URL(fileURLWithPath: file))))
             XCTAssertEqual(record.failure?["kind"], .text(kind), child.output)

@@ -55,7 +55,8 @@ struct SearchTable {
             parts.append(label(method.title, 440, 235 + 20 * row, "start"))
         }
         return """
-            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 345" width="640" font-family="sans-serif" font-size="14">
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 345" width="640" \
+            font-family="sans-serif" font-size="14">
             <rect width="640" height="345" fill="white"/>
             \(parts.joined(separator: "\n"))
             </svg>

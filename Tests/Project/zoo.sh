@@ -34,7 +34,7 @@ row "an interrupted run says what is left" '.*3 of 4 were not'
 
 expect 0 "3 of 3 bugs killed" "${zoo[@]}" Tests/Project/Zoo --json "$work/zoo.json"
 row "it resumes where it stopped" '3 of 3 bugs killed; .*; 1 of 1 .* passed; 1 '
-row "a crash of the solution is a kill" 'crashes +killed at seed 1 by testManyElections \(crashed\), alone'
+row "a crash of the solution is a kill" 'crashes +killed at seed 1 by testManyElections \(crashed\), and 3 more'
 row "it shows the earliest seed, and that of the expected test" \
     'everyone-votes.* +killed at seed 1 by test.* \(votedTwice\), at seed [2-9] by testManyElections as expected, and'
 row "a bug is killed although a grader died" 'votes-and-kills-its-process +killed at seed 1 by .*died of signal 9'

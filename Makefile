@@ -55,7 +55,7 @@ format:
 install:
 	@Sources/Scripts/install.sh '$(DESTDIR)$(PREFIX)'
 
-VERSION = $(shell sed -n 's/^let version.*"\(.*\)"/\1/p' Sources/labs/Launcher/Version.swift)
+VERSION = $(shell sed -n 's/.* let number.*"\(.*\)"/\1/p' Sources/Kit/GradePolicy/KitVersion.swift)
 DIST = quorum-$(VERSION)-linux-$(shell uname -m)
 
 .PHONY: dist

@@ -293,7 +293,7 @@ let kitTargets: [Target] = [
     cTarget("CSpawn"),
     cTarget("CStaticVariables", [.unsafeFlags(["-O2"])]),
     kitTarget("Simulation", imports: ["CDeterministicHashing", "CStaticVariables"]),
-    kitTarget("Experiments", imports: ["Simulation"]),
+    kitTarget("Experiments", imports: ["GradePolicy", "Simulation"]),
     kitTarget("BuildLayout"),
     kitTarget("GradePolicy"),
     kitTarget("Wire"),

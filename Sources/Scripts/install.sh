@@ -32,6 +32,7 @@ tar --create --anchored --no-wildcards-match-slash "${left_out[@]}" \
     Package.swift Labs Sources Tests HANDOUT.md README.md LICENSE | tar --extract --no-same-owner --directory "$kit"
 cp Tests/Hidden/NewFolders.swift "$kit/Tests/Hidden/"
 if [ -f course.ini ]; then cp course.ini "$kit"; fi
+if [ -f .commit ]; then cp .commit "$kit"; else git rev-parse --verify HEAD >"$kit/.commit" 2>/dev/null || true; fi
 # It names each user's writable copy of this version.
 checksum=$(cd "$kit" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
 echo "${checksum%% *}" >"$kit/.checksum"

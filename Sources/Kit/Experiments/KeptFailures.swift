@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 
 /// A folder that stores the shortest failing run for each combination of test and failure kind.
 ///
@@ -34,6 +35,8 @@ public struct KeptFailures: Sendable {
     }
 
     private let folder: String
+    /// What new runs are made with.
+    package var origin: (profile: Profile, kit: KitVersion?) = (.standard, nil)
     /// The failures that occur with the current solution.
     public private(set) var known: [Name: Known] = [:]
 
@@ -62,7 +65,8 @@ public struct KeptFailures: Sendable {
         guard steps < known[name]?.steps ?? .max else { return }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let path = "\(folder)/\(name.file)"
-        try RunFile(test: test, rule: failure.rule, seed: seed, choices: nil).write(to: path)
+        try RunFile(test: test, rule: failure.rule, seed: seed, choices: nil, profile: origin.profile, kit: origin.kit)
+            .write(to: path)
         known[name] = Known(path: path, steps: steps, seed: seed, message: failure.message)
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 import Simulation
 
 /// A run that is stored as its choices. `LAB_REPLAY=FILE swift test` replays it.
@@ -6,14 +7,16 @@ import Simulation
 /// ```json
 /// {
 ///   "choices" : { "network loses request 0 1" : "3:1" },
+///   "kit" : { "commit" : "3f2a…", "version" : "1.1.0" },
+///   "profile" : "standard 2",
 ///   "rule" : "twoLeaders",
 ///   "seed" : "0x2a",
 ///   "test" : "Lab2ATests.ElectionTests/testReElection",
-///   "version" : 1
+///   "version" : 2
 /// }
 /// ```
 /// `choices` is a `ChoiceScript`, and any choice that it omits takes its default. If `choices` is absent, the seed
-/// makes all choices.
+/// makes all choices. Version 1 has no `kit` and no `profile`, and its runs are those of the profiles' first version.
 public struct RunFile: Codable, Sendable {
     /// An error in reading a run file.
     public struct Problem: Error, CustomStringConvertible {
@@ -21,9 +24,9 @@ public struct RunFile: Codable, Sendable {
         public let description: String
     }
 
-    private static let knownVersion = 1
-
     private let version: Int
+    private var profile: String?
+    private var kit: KitVersion?
     /// `Target.Class/method`.
     public let test: String
     /// The kind of failure that the run had when the file was written.
@@ -41,9 +44,20 @@ public struct RunFile: Codable, Sendable {
     ///   - seed: the run's seed.
     ///   - choices: the run's choices, or nil if the seed makes all of them.
     public init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?) {
-        version = Self.knownVersion
+        self.init(test: test, rule: rule, seed: seed, choices: choices, profile: .standard, kit: nil)
+    }
+
+    /// - Parameter profile: the one with which the run was made.
+    package init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?, profile: Profile, kit: KitVersion?) {
+        (version, self.profile, self.kit) = (2, profile.label, kit)
         (self.test, self.rule, self.choices) = (test, rule, choices)
         self.seed = "0x" + String(seed, radix: 16)
+    }
+
+    /// The profile that reproduces the run. The same choices make another run under another version.
+    /// - Parameter chosen: the profile that would apply otherwise.
+    package func profile(insteadOf chosen: Profile) -> Profile {
+        profile.flatMap { Profile($0) } ?? Profile(chosen.name, at: .first)
     }
 
     /// Reads a file.
@@ -61,7 +75,8 @@ public struct RunFile: Codable, Sendable {
         } catch {
             throw Problem(description: "\(path) is not a run file: create one with 'labs shrink' or 'labs soak'.")
         }
-        guard version == Self.knownVersion, seed.hasPrefix("0x"), UInt64(seed.dropFirst(2), radix: 16) != nil else {
+        let isKnown = version == 1 && profile == nil || version == 2 && Profile.all.contains { $0.label == profile }
+        guard isKnown, seed.hasPrefix("0x"), UInt64(seed.dropFirst(2), radix: 16) != nil else {
             throw Problem(description: "\(path) was written by another version of the kit: create it again.")
         }
     }

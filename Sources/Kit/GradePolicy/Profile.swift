@@ -1,23 +1,71 @@
-/// Which tests count, what they are worth, and which findings fail them.
-package enum Profile: String, CaseIterable, Codable, Sendable {
-    /// MIT's tests, which fail for what MIT's tester would fail or for a safety violation.
-    case mit
-    /// All tests. A slip costs points once, and a safety violation caps the lab's total.
-    case standard
-    /// Every finding ends the run and fails the test.
-    case strict
-
-    /// The profile that `LAB_PROFILE` names, or the default if it is empty. Nil if there is no such profile.
-    package init?(variable: String?, default usual: Profile? = nil) {
-        self.init(rawValue: variable.flatMap { $0.isEmpty ? nil : $0 } ?? (usual ?? .standard).rawValue)
+/// Which tests count, what they are worth, which findings fail them, and which run each seed makes.
+package struct Profile: Hashable, Sendable {
+    package enum Name: String, CaseIterable, Sendable {
+        /// MIT's tests, which fail for what MIT's tester would fail or for a safety violation.
+        case mit
+        /// All tests. A slip costs points once, and a safety violation caps the lab's total.
+        case standard
+        /// Every finding ends the run and fails the test.
+        case strict
     }
 
-    /// The tests and points of a published version never change. Tests/Project/Profiles lists them.
-    package var version: Int { 1 }
+    package let name: Name
+    package let version: Int
+    package let revision: Revision
+
+    /// Every version of every profile, the oldest first. Tests/Project/Profiles records the published ones.
+    package static let all: [Profile] = [
+        Profile(name: .mit, version: 1, revision: .first),
+        Profile(name: .standard, version: 1, revision: .first),
+        Profile(name: .strict, version: 1, revision: .first),
+        Profile(name: .mit, version: 2, revision: .second),
+        Profile(name: .standard, version: 2, revision: .second),
+        Profile(name: .strict, version: 2, revision: .second),
+    ]
+
+    /// The newest version of each profile.
+    package static let mit: Profile = Profile(.mit), standard: Profile = Profile(.standard)
+    package static let strict: Profile = Profile(.strict)
 
     /// The name and version, as every score shows them.
-    package var label: String { "\(rawValue) \(version)" }
+    package var label: String { "\(name.rawValue) \(version)" }
+
+    /// Whether a later kit can still change this version's tests and runs.
+    package var isOpen: Bool { revision == Revision.open }
 
     /// The percentage of a lab's points that an unsafe solution can get in the standard profile, unless one is chosen.
     package static let defaultSafetyCap: Int = 75
+
+    /// What to write instead of a name that is not a profile.
+    package static var advice: String {
+        let versions = Set(all.map(\.version)).sorted().map(String.init).joined(separator: " or ")
+        return "write mit, standard or strict, alone or with the version \(versions), such as 'standard 1'."
+    }
+}
+
+extension Profile {
+    /// The version that a profile had at a revision of the graders.
+    package init(_ name: Name, at revision: Revision = .newest) {
+        let versions = Self.all.filter { $0.name == name }
+        self = versions.last { $0.revision <= revision } ?? versions[0]
+    }
+
+    /// Reads `standard 1`, `standard-1` or `standard`. Nil if there is no such profile or version.
+    /// - Parameter revision: decides the version if the text names none.
+    package init?(_ text: String, at revision: Revision = .newest) {
+        let words = text.split { $0.isWhitespace || $0 == "-" }
+        if words.count == 1, let name = Name(rawValue: String(words[0])) {
+            self.init(name, at: revision)
+        } else if let profile = Self.all.first(where: { $0.label == words.joined(separator: " ") }) {
+            self = profile
+        } else {
+            return nil
+        }
+    }
+
+    /// The profile that `LAB_PROFILE` names. Nil if there is no such profile.
+    /// - Parameter usual: applies if the variable is empty, and decides the version if the variable names none.
+    package init?(variable: String?, default usual: Profile = .standard) {
+        self.init(variable.flatMap { $0.isEmpty ? nil : $0 } ?? usual.label, at: usual.revision)
+    }
 }

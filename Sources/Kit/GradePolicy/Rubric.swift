@@ -38,7 +38,7 @@ package struct Rubric: Codable, Sendable {
     /// - Returns: nil if the profile does not have the test.
     package func points(of test: TestName, declared: Int, in profile: Profile) -> Int? {
         guard position(of: test) != nil else { return declared }
-        return switch profile {
+        return switch profile.name {
         case .mit: isMITs(test) ? declared : nil
         case .standard: standardPoints.first { test.matches($0.key) }?.value ?? declared
         case .strict: standardOnly.contains(where: test.matches) ? nil : declared
@@ -60,6 +60,7 @@ package struct Rubric: Codable, Sendable {
         guard position(of: test) != nil, let requirement = requirements.first(where: { $0.number == number }) else {
             return false
         }
-        return requirement.tests.contains(where: test.matches) || profile == .mit && requirement.isMITs && isMITs(test)
+        return requirement.tests.contains(where: test.matches)
+            || profile.name == .mit && requirement.isMITs && isMITs(test)
     }
 }

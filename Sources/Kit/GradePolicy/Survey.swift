@@ -5,7 +5,7 @@ package struct SurveyLine: Codable, Sendable {
 
     /// `Target.Class/method`.
     package let test: String
-    /// What it is worth, by the name of each profile that has it.
+    /// What it is worth, by the label of each profile that has it. A name alone stands for the newest version.
     package let points: [String: Int]
     package let isMITs: Bool
     /// The requirements that it is held to. Only the first test of a lab has them.
@@ -19,7 +19,7 @@ package struct SurveyLine: Codable, Sendable {
 
     /// What it is worth in a course; nil if the course or the profile does not have it.
     package func points(in course: Course, profile: Profile) -> Int? {
-        course.points(of: TestName(test), usually: points[profile.rawValue])
+        course.points(of: TestName(test), usually: points[profile.label])
     }
 }
 

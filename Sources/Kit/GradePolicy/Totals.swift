@@ -55,9 +55,9 @@ package struct Totals: Sendable {
         let graded = Set(items.filter { $0.worth > 0 }.map(\.part))
         total = Sum("all", items.filter { graded.isEmpty || graded.contains($0.part) })
         let mits = items.filter(\.isMITs)
-        mit = profile == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
+        mit = profile.name == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
         for index in parts.indices { if let worth = scales[parts[index].name] { scale(index, to: worth) } }
-        guard profile == .standard else { return }
+        guard profile.name == .standard else { return }
         for lab in Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) }).sorted() { cap(lab, at: safetyCap) }
     }
 

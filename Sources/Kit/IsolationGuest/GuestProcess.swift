@@ -152,6 +152,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
         for _ in 0..<(try values.integer()) { addresses.append((try values.integer(), try values.text())) }
         let storage = Storage(
             raftState: Block(bytes: try values.block()), snapshot: Block(bytes: try values.block()))
+        simulator.suspendsWithinActor = try values.flag()
         let machine = simulator.boot(number: number, name: name)
         let platform = GuestPlatform(machine: machine, guest: self, storage: storage)
         self.platform = platform

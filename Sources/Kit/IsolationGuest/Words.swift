@@ -3,7 +3,7 @@
 /// What a host tells a guest. The guest does it, reports what comes of it, and ends with `done`.
 package enum HostWord: UInt8 {
     /// Create the server: time, the machine's number and name, the server's place, number and name of each peer, Raft's
-    /// state and the snapshot on the disk.
+    /// state and the snapshot on the disk, and the simulator's `suspendsWithinActor`.
     case boot
     /// Run a job until it suspends: time, job.
     case run

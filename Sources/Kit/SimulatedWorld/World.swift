@@ -8,6 +8,8 @@ public final class World: @unchecked Sendable {
 
     /// The seed that determines every random choice in the run.
     public let seed: UInt64
+    /// Which changes to the graders apply. The profile's version decides that.
+    package let revision: Revision
     /// What the seed chose for this run.
     package internal(set) var faults: Faults
     package let simulator: Simulator
@@ -65,13 +67,14 @@ public final class World: @unchecked Sendable {
     ///   - hasOwnService: whether the service that takes entries is the solution's, and not the harness's.
     ///   - traceEnd: the time after which no events are kept; nil to keep the latest of the run.
     ///   - isRecorded: whether all of it is written down.
-    ///   - choices: who knows better than the seed what to choose; nil in an ordinary run.
+    ///   - choices: overrides the seed's choices; nil in an ordinary run.
+    ///   - revision: which changes to the graders apply.
     package init(
         seed: UInt64, timeLimit: Duration, stepLimit: Int = 1_000_000, isUnreliable: Bool = false,
         hasOwnService: Bool = false, traceEnd: VirtualTime? = nil, isRecorded: Bool = false,
-        choices: ChoiceBook? = nil
+        choices: ChoiceBook? = nil, revision: Revision = .newest
     ) {
-        self.seed = seed
+        (self.seed, self.revision) = (seed, revision)
         var faults = Faults(seed: seed, choices: choices)
         faults.isUnreliable = isUnreliable
         if hasOwnService { faults.applyPause = nil }
@@ -80,6 +83,7 @@ public final class World: @unchecked Sendable {
         limits.time = .zero + timeLimit
         limits.steps = stepLimit
         simulator = Simulator(seed: seed, limits: limits, choices: choices)
+        simulator.suspendsWithinActor = revision == .first
         simulator.trace.end = traceEnd
         recorder = isRecorded ? Recorder(of: simulator) : nil
         network = Network(simulator: simulator, conditions: faults.reliable)

@@ -53,6 +53,11 @@ public final class Simulator: @unchecked Sendable {
     private var isLookAsked = false
     /// Whether jobs that are made ready now are about to hop to their machine's actor executor.
     private var startsOnActor = false
+    /// Whether other jobs can run when a task hops to the executor that it is already on. Swift does not allow that,
+    /// but the first version of the profiles does, and its runs must not change.
+    package var suspendsWithinActor: Bool = false
+    /// The address of the isolated job that is running, and whether it has asked to continue on the same executor.
+    private var runningJob: (address: UInt, machine: ObjectIdentifier, continues: Bool)?
     /// Who decides in its place what runs when; nil for nobody.
     var conductor: (any Conductor)?
     /// The static variables of lab code; nil if it has none that can change.
@@ -218,6 +223,19 @@ public final class Simulator: @unchecked Sendable {
         append(.here(job), of: machine, isIsolated: isIsolated)
     }
 
+    /// Notes a job that was enqueued on a machine's actor executor, if it is the one that is running there.
+    ///
+    /// A job is run without its task's executor preference, which is not known here. Swift takes that for a change of
+    /// executor, and enqueues the task at each hop, even to the actor that it is on. A task that really waits, or
+    /// yields, is enqueued only by some other job.
+    /// - Returns: whether the job continues in the current step.
+    func continues(_ job: UnownedJob, on machine: Machine) -> Bool {
+        guard let running = runningJob, running.address == job.address, running.machine == ObjectIdentifier(machine)
+        else { return false }
+        runningJob?.continues = true
+        return true
+    }
+
     func append(_ work: Work, of machine: Machine, isIsolated: Bool) {
         ready.append(work, of: machine, isIsolated: isIsolated)
     }
@@ -289,11 +307,21 @@ public final class Simulator: @unchecked Sendable {
         case .elsewhere(let number):
             machine.process?.run(job: number)
         case .here(let job) where isIsolated:
-            // Without naming a task executor: Swift compares it at every hop, and most tasks prefer none.
-            job.runSynchronously(on: machine.unownedExecutor)
+            runIsolated(job, on: machine)
         case .here(let job):
             job.runSynchronously(on: machine.taskExecutor.asUnownedTaskExecutor())
         }
+    }
+
+    /// Runs a job on a machine's actors until its task waits, ends or leaves them.
+    private func runIsolated(_ job: UnownedJob, on machine: Machine) {
+        if suspendsWithinActor { return job.runSynchronously(on: machine.unownedExecutor) }
+        let outer = runningJob
+        defer { runningJob = outer }
+        repeat {
+            runningJob = (job.address, ObjectIdentifier(machine), false)
+            job.runSynchronously(on: machine.unownedExecutor)
+        } while runningJob?.continues == true
     }
 
     /// Requests a call to `didStep` after the current step, even if the step is not isolated to an actor. Call it when
@@ -343,4 +371,9 @@ public final class Simulator: @unchecked Sendable {
         didStep = nil
         didRunOut = nil
     }
+}
+
+extension UnownedJob {
+    /// A task is the same job each time that it is enqueued.
+    fileprivate var address: UInt { unsafeBitCast(self, to: UInt.self) }
 }

@@ -72,7 +72,7 @@ extension Command {
             .graders,
             Option("--write", "Bring the pages' tables up to date. They follow the course file."),
             Option("--audit FILE", "Take the bounds from a run with LAB_AUDIT=FILE, instead of running the tests."),
-            Option("--publish PROFILE", "Record the tests and points of a profile's new version."),
+            Option("--publish PROFILE", "Record the tests and points of a version that is still open."),
         ])
 
     private static let determinism: Command = Command(

@@ -20,7 +20,10 @@ struct Variable {
             """),
         Variable(
             "LAB_PROFILE=mit",
-            "Scores by this profile: mit, standard or strict. The default is standard, or the course's profile."),
+            """
+            Scores by this profile: mit, standard or strict, alone or with a version, such as 'standard 1'. The \
+            default is the course's profile, or else the newest standard.
+            """),
         Variable(
             "LAB_SAFETY_CAP=60",
             """

@@ -1,3 +1,5 @@
+import GradePolicy
+
 /// The words after the command's name.
 package struct Arguments {
     /// The words that have not been taken yet.
@@ -31,6 +33,20 @@ package struct Arguments {
         if let choice = Choice(rawValue: text) { return choice }
         let choices = Choice.allCases.map(\.rawValue).joined(separator: " or ")
         throw CommandError("\(name) \(text) is not known; write \(choices).", status: 2)
+    }
+
+    /// Takes `--name PROFILE`. The version can be a word of its own, so that it needs no quotes.
+    /// - Returns: the profile as it was written, because a name without a version depends on the course.
+    package mutating func profile(_ name: String) throws -> String? {
+        if let index = words.firstIndex(of: name), index + 2 < words.count, Int(words[index + 2]) != nil {
+            let version = words.remove(at: index + 2)
+            words[index + 1] += " " + version
+        }
+        guard let text = try option(name) else { return nil }
+        guard Profile(text) != nil else {
+            throw CommandError("\(name) \(text) is not known; \(Profile.advice)", status: 2)
+        }
+        return text
     }
 
     /// Takes `--name N`.

@@ -8,7 +8,7 @@ import GradePolicy
 exit {
     switch try Invocation(CommandLine.arguments.dropFirst()) {
     case .print(let text): print(text)
-    case .version: print("labs (Quorum) \(version)")
+    case .version: print("labs (Quorum) \(KitVersion.number)")
     case .listLabs(let kit): print(TestCatalogue(kit: try KitSearch(option: kit).kit()).names.joined(separator: "\n"))
     case .run(let command, let arguments, let option):
         let isGrading = command.name == "grade"

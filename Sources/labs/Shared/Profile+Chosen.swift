@@ -2,21 +2,21 @@ import Foundation
 import GradePolicy
 
 extension Profile {
-    /// The profile that `--profile` or `LAB_PROFILE` names, or else the course; nil if none does.
-    package static var named: Profile? {
-        ProcessInfo.processInfo.environment["LAB_PROFILE"].flatMap(Profile.init(rawValue:)) ?? Course.current.profile
-    }
+    /// The profile that `--profile` or `LAB_PROFILE` names, or else the course's.
+    package static var chosen: Profile { chosen(default: Course.current.effectiveProfile) }
 
-    package static var chosen: Profile { named ?? .standard }
+    /// - Parameter usual: applies if they name no profile, and decides the version if they name none.
+    package static func chosen(default usual: Profile) -> Profile {
+        Profile(variable: ProcessInfo.processInfo.environment["LAB_PROFILE"], default: usual) ?? usual
+    }
 
     /// Takes `--profile NAME`, and hands it to the graders through the environment.
     /// - Throws: `CommandError` if the option or the variable names no profile.
     package static func choose(from arguments: inout Arguments) throws {
-        if let profile: Profile = try arguments.choice("--profile") { setenv("LAB_PROFILE", profile.rawValue, 1) }
+        if let text = try arguments.profile("--profile") { setenv("LAB_PROFILE", text, 1) }
         let name = ProcessInfo.processInfo.environment["LAB_PROFILE"] ?? ""
         guard Profile(variable: name) == nil else { return }
-        throw CommandError(
-            "LAB_PROFILE=\(name.debugDescription) is not a profile: write mit, standard or strict.", status: 2)
+        throw CommandError("LAB_PROFILE=\(name.debugDescription) is not a profile: \(advice)", status: 2)
     }
 
     /// The percentage that `LAB_SAFETY_CAP` names, or else the course; nil if neither does.

@@ -36,7 +36,7 @@ package struct RequirementsPage {
         return problems
     }
 
-    private var profile: Profile { course.profile ?? .standard }
+    private var profile: Profile { course.effectiveProfile }
     private var included: [SurveyLine] { tests.filter { $0.points(in: course, profile: profile) != nil } }
 
     private var requirements: [String] {
@@ -61,7 +61,7 @@ package struct RequirementsPage {
             let scaled = course.partPoints[part].map { ", which this course scales to \($0)" } ?? ""
             let sentence =
                 "\(part) has \(counted(tests.count, "test")) and \(counted(points.reduce(0, +), "point")) in the "
-                + "`\(profile.rawValue)` profile\(scaled)."
+                + "`\(profile.name.rawValue)` profile\(scaled)."
             let rows = zip(tests, points).map {
                 [code([String(TestName($0.test).method)]), "\($1)", description(of: $0)]
             }
@@ -72,14 +72,14 @@ package struct RequirementsPage {
     /// The other profiles, unless the course has chosen one.
     private var totals: [[String]] {
         guard course.profile == nil, !included.isEmpty else { return [] }
-        let profiles: [Profile] = [.standard, .mit, .strict]
+        let profiles = [Profile.Name.standard, .mit, .strict].map { Profile($0, at: profile.revision) }
         let rows = byPart(tests).filter { course.includes(part: $0.key) }.map { part, tests in
             [part]
                 + profiles.map { profile in
                     "\(tests.compactMap { $0.points(in: course, profile: profile) }.reduce(0, +))"
                 }
         }
-        return [["### Points in each profile"], table(["Part"] + profiles.map { code([$0.rawValue]) }, rows)]
+        return [["### Points in each profile"], table(["Part"] + profiles.map { code([$0.name.rawValue]) }, rows)]
     }
 
     private func byPart(_ tests: [SurveyLine]) -> [(key: String, value: [SurveyLine])] {

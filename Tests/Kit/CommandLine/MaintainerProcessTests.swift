@@ -26,6 +26,14 @@ final class MaintainerProcessTests: ProcessTestCase {
         XCTAssertEqual(findings.filter { !after.contains($0) }, [])
     }
 
+    func testAPublishedProfileIsNeverOverwritten() throws {
+        try copyKit()
+        let command = [labs, "requirements", "--graders", graders, "--kit", "kit", "--publish"]
+        try expect(command + ["standard", "1"], 2, "standard 1 is already published")
+        try "".write(toFile: "\(folder)/kit/Tests/Project/Profiles/mit-2.txt", atomically: false, encoding: .utf8)
+        try expect(command + ["mit"], 2, "mit 2 is already published")
+    }
+
     func testMutantsOfASmallFileAreListedAndCompile() throws {
         let sample = "\(repository)/Tests/Project/Mutants"
         // The first call also reports that it builds the mutator.

@@ -74,12 +74,25 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(course.name, "Systèmes #2")
         XCTAssertEqual(course.parts(of: try catalogue().parts), ["Lab3A", "Lab2A"])
         XCTAssertEqual([course.safetyCap, course.seeds, course.partPoints["Lab2A"]], [60, 3, 30])
-        XCTAssertEqual(course.profile, .mit)
+        XCTAssertEqual(course.profile?.name, .mit)
         let points = [
             "Lab3ATests.Plain/testSpeed", "Lab3BTests.Snapshots/testSpeed", "Lab2ATests.Election/testElection",
             "Exam.Lab2AExam/testSecret", "Exam.General/testOther",
         ].map { course.points(of: TestName($0), usually: 5) }
         XCTAssertEqual(points, [7, nil, 5, nil, 5])
+    }
+
+    func testACourseKeepsItsProfilesVersion() throws {
+        let labels = [
+            "seeds = 2": "standard 1", "profile = mit": "mit 1", "format = 1\nprofile = standard": "standard 1",
+            "format = 1\nprofile = standard 2": "standard 2", "profile = mit\nformat = 2": "mit 2",
+            "format = 2": "standard 2", "format = 2\nprofile = strict 1": "strict 1",
+        ]
+        for (text, label) in labels {
+            XCTAssertEqual(try read(text).effectiveProfile.label, label, text)
+            XCTAssertEqual(try read(read(text).text(for: .student)).effectiveProfile.label, label, text)
+        }
+        XCTAssertThrowsError(try read("profile = standard 99"))
     }
 
     func testEditorsDoNotChangeTheMeaning() throws {
@@ -98,7 +111,7 @@ final class CourseFileTests: XCTestCase {
             "seeds = 99999999999999999999": "from 1 to 10000", "safety-cap = 101": "from 0 to 100",
             "seeds: 3": "Write NAME = VALUE", "seeds =": "has no value",
             "seeds = 1\nseeds = 2": "already set on line 1",
-            "# Nothing.": "has no settings", "format = 2": "reads format 1", "[point]": "'[points]'",
+            "# Nothing.": "has no settings", "format = 3": "reads formats 1 to 2", "[point]": "'[points]'",
             "Lab2A = 3": "below a line [points]",
             "[points]\nseeds = 3": "above [points]", "[points]\ntestElektion = 3": ":2: 'testElektion' is not a test",
             "[points]\ntestCommentedOut = 3": "is not a test", "[points]\nLab3 = 50": "Write Lab3A or Lab3B",

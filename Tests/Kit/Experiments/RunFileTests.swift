@@ -36,7 +36,8 @@ final class RunFileTests: XCTestCase {
             "no JSON": "", "another thing": #"{"seed": 1}"#, "letters": head + #"{"a": "3:x"}}"#,
             "backwards": head + #"{"a": "3:1 2:1"}}"#, "all memory": head + #"{"a": "99999999999:1"}}"#,
             "too large": head + #"{"a": "0:99999999999999999999999"}}"#,
-            "another version": #"{"version": 2, "test": "A/b", "rule": "r", "seed": "0x1", "choices": {}}"#,
+            "a later profile": #"{"version": 2, "profile": "mit 99", "test": "A/b", "rule": "r", "seed": "0x1"}"#,
+            "another version": #"{"version": 3, "test": "A/b", "rule": "r", "seed": "0x1", "choices": {}}"#,
             "no seed": #"{"version": 1, "test": "A/b", "rule": "r", "seed": "one", "choices": {}}"#,
         ]
         for (what, text) in files {

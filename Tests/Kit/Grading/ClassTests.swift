@@ -13,8 +13,8 @@ final class ClassTests: FolderTestCase {
             table.csv.components(separatedBy: "\r\n"),
             [
                 "submission,Lab2A,points,maximum,complete,remark,profile,severity,status,notes",
-                "'=cmd|'/c calc'!A1,0,0,5,yes,\"Refused: \"\"a\"\", b\",standard 1,,refused,",
-                "bob,0,0,5,no,,standard 1,,incomplete,", "",
+                "'=cmd|'/c calc'!A1,0,0,5,yes,\"Refused: \"\"a\"\", b\",standard 2,,refused,",
+                "bob,0,0,5,no,,standard 2,,incomplete,", "",
             ])
         XCTAssert(table.text.contains("A1      -      -  Refused"), table.text)
         XCTAssert(table.text.contains("0      0  incomplete"), table.text)

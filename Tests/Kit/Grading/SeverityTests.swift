@@ -44,14 +44,14 @@ final class SeverityTests: XCTestCase {
     func testEveryFormatShowsTheProfileTheSeverityAndTheCap() throws {
         for format in SheetFormat.allCases {
             let text = String(decoding: try format.render(sheet()), as: UTF8.self)
-            for words in ["standard 1", "safety", "2A.5", "Lab2 is capped at 75 %", "convention", "2A.2"] {
+            for words in ["standard 2", "safety", "2A.5", "Lab2 is capped at 75 %", "convention", "2A.2"] {
                 XCTAssert(text.contains(words), "\(format) lacks \(words): \(text)")
             }
         }
         let text = String(decoding: try SheetFormat.autolab.render(sheet()), as: UTF8.self)
         XCTAssert(text.contains("MIT's tests: 95 of 95 points") && text.contains("Warning in 2 runs"), text)
         XCTAssert(text.hasSuffix(#"{"scoreboard":[75],"scores":{"Lab2A":75,"Lab2B":0}}"# + "\n"), text)
-        XCTAssert(try ClassTable([sheet()]).csv.hasSuffix("not 95.\",standard 1,safety,graded,\r\n"))
+        XCTAssert(try ClassTable([sheet()]).csv.hasSuffix("not 95.\",standard 2,safety,graded,\r\n"))
     }
 
     func testAHiddenTestCapsHoweverLittleItTells() throws {

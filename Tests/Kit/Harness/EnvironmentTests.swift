@@ -17,6 +17,31 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
+    func testAProfileKeepsTheCoursesVersionUnlessItNamesOne() throws {
+        var course = Course()
+        course.format = 1
+        let labels = try ["", "mit", "mit 2", "strict-2"].map {
+            try LabEnvironment(["LAB_PROFILE": $0], course: course).profile.label
+        }
+        XCTAssertEqual(labels, ["standard 1", "mit 1", "mit 2", "strict 2"])
+        XCTAssertEqual(try LabEnvironment([:]).profile.label, "standard 2")
+        XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "standard 1"]).profile.revision, .first)
+        for name in ["standard 0", "standard 99", "standard 1 1", "1"] {
+            XCTAssertThrowsError(try LabEnvironment(["LAB_PROFILE": name]), name)
+        }
+    }
+
+    func testARunFileKeepsItsVersion() throws {
+        let path = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID()).json").path
+        defer { try? FileManager.default.removeItem(atPath: path) }
+        let labels = try [#""version": 1"#, #""version": 2, "profile": "strict 1""#].map { head in
+            let text = #"{\#(head), "test": "A/b", "rule": "r", "seed": "0x1"}"#
+            try text.write(toFile: path, atomically: false, encoding: .utf8)
+            return try LabEnvironment(["LAB_REPLAY": path, "LAB_PROFILE": "mit 2"]).profile.label
+        }
+        XCTAssertEqual(labels, ["mit 1", "strict 1"])
+    }
+
     func testDefaults() throws {
         let environment = try LabEnvironment([:])
         XCTAssertEqual(environment.seeds, Array(1...10))

@@ -2,6 +2,8 @@ import Foundation
 
 /// An instructor's choices: the labs, the profile and the points. Whatever it does not set keeps its default.
 package struct Course: Equatable, Sendable {
+    /// The format of its file; nil if it has no file.
+    package var format: Int?
     package var name: String?
     /// Labs and parts, such as `Lab2` and `Lab3A`, in the order in which they are taught. Nil for all.
     package var labs: [String]?
@@ -19,6 +21,12 @@ package struct Course: Equatable, Sendable {
 
     /// A course that changes nothing.
     package init() {}
+
+    /// The profile that applies unless a variable or an option names another.
+    package var effectiveProfile: Profile { profile ?? Profile(.standard, at: defaultRevision) }
+
+    /// A file that names no version keeps the one that was newest when its format was introduced.
+    var defaultRevision: Revision { format.map { $0 == 1 ? .first : .second } ?? .newest }
 
     /// The course file's name, in the kit's top folder.
     package static let fileName: String = "course.ini"

@@ -3,7 +3,7 @@ import Foundation
 /// Reads a course file. Sources/Docs/teaching.md describes the format.
 package struct CourseReader {
     /// The version of the format that `labs init` writes.
-    package static let format: Int = 1
+    package static let format: Int = 2
     private static let settings: [String] = [
         "format", "name", "labs", "profile", "safety-cap", "seeds", "release-also",
     ]
@@ -14,6 +14,8 @@ package struct CourseReader {
     private var course: Course = Course()
     private var lineNumber: Int = 0
     private var isInPoints: Bool = false
+    /// As it was written. Its version can depend on a later line, the format.
+    private var profile: String?
     /// The line on which each setting, part and test was set.
     private var lines: [String: Int] = [:]
 
@@ -32,7 +34,10 @@ package struct CourseReader {
         guard !reader.lines.isEmpty else {
             throw Course.Problem(description: "\(file) has no settings. Restore it, or delete it to use the defaults.")
         }
-        return reader.course
+        var course = reader.course
+        course.format = course.format ?? 1
+        course.profile = reader.profile.flatMap { Profile($0, at: course.defaultRevision) }
+        return course
     }
 
     private init(file: String, catalogue: TestCatalogue) {
@@ -64,14 +69,18 @@ package struct CourseReader {
         let list = value.split(separator: ",").map(\.trimmed).filter { !$0.isEmpty }
         switch key {
         case "format":
-            guard value == "\(Self.format)" else {
-                throw problem("this version of Quorum reads format \(Self.format), not \(value). Update the kit.")
+            guard let format = Int(value), (1...Self.format).contains(format) else {
+                throw problem("this version of Quorum reads formats 1 to \(Self.format), not \(value). Update the kit.")
             }
+            course.format = format
         case "name": course.name = value
         case "labs": course.labs = try labs(value.split { $0 == "," || $0.isWhitespace }.map(String.init))
         case "profile":
-            course.profile = Profile(rawValue: value)
-            if course.profile == nil { throw unknown(value, "a profile", among: Profile.allCases.map(\.rawValue)) }
+            guard Profile(value) != nil else {
+                let hasVersion = value.contains(where: \.isNumber)
+                throw unknown(value, "a profile", among: Profile.all.map { hasVersion ? $0.label : $0.name.rawValue })
+            }
+            profile = value
         case "safety-cap": course.safetyCap = try number(value.replacing("%", with: "").trimmed, in: 0...100, for: key)
         case "seeds": course.seeds = try number(value, in: 1...10_000, for: key)
         case "release-also": course.extraFiles = list

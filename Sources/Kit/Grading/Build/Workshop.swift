@@ -48,7 +48,7 @@ package final class Workshop {
     /// The program that holds the servers of `Labs`; nil unless servers are isolated.
     private var ownGuest: String? { isolated.map { _ in "\(home)/own.guest" } }
 
-    /// The exams by the names of their profiles.
+    /// The exams by the labels of their profiles.
     private var exams: [String: Exam] = [:]
     /// What keeps runs from the machine.
     package private(set) var sandbox: Sandbox!
@@ -75,11 +75,12 @@ package final class Workshop {
     deinit { close(lock) }
 
     /// What a submission is asked.
-    package func exam(of profile: Profile) -> Exam { exams[profile.rawValue] ?? Exam(tests: []) }
+    package func exam(of profile: Profile) -> Exam { exams[profile.label] ?? Exam(tests: []) }
 
     /// The same in a course, which can change points, switch tests off, and add tests of other profiles.
     package func exam(of profile: Profile, in course: Course) -> Exam {
-        exam(of: profile).following(course, others: Profile.allCases.flatMap { exam(of: $0).tests })
+        let others = Profile.Name.allCases.flatMap { exam(of: Profile($0, at: profile.revision)).tests }
+        return exam(of: profile).following(course, others: others)
     }
 
     // MARK: - The kit
@@ -134,7 +135,7 @@ package final class Workshop {
     /// Runs one test on the kit's own `Labs` inside the sandbox.
     /// - Throws: `Problem` if this machine cannot do that, and so cannot grade.
     package func runSelfTest() throws {
-        let tests = Profile.allCases.reversed().flatMap { exam(of: $0).limited(to: asked).tests }
+        let tests = Profile.all.reversed().flatMap { exam(of: $0).limited(to: asked).tests }
         // MIT's tests are the simplest.
         guard let test = tests.first(where: { $0.isMITs == true }) ?? tests.first else { return }
         try SelfTest(sandbox: sandbox, program: RunProgram(bundle: ownBundle, guest: ownGuest), test: test.name).check()

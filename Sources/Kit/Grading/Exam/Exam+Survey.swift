@@ -7,7 +7,7 @@ extension Exam {
     ///   - bundle: graders that were built without a submission.
     ///   - hiddenTargets: the test targets that only the instructor knows.
     ///   - file: a file to use for the answers.
-    /// - Returns: the exam of each profile, by the profile's name.
+    /// - Returns: the exam of each profile, by the profile's label.
     /// - Throws: `Workshop.Problem` if the graders refuse to run, or have no tests.
     static func survey(_ bundle: String, hiddenTargets: [String], file: String) throws -> [String: Exam] {
         try? FileManager.default.removeItem(atPath: file)
@@ -35,17 +35,17 @@ extension Exam {
         }
         let lines = names.compactMap { found[$0] }
         return Dictionary(
-            uniqueKeysWithValues: Profile.allCases.map { ($0.rawValue, Exam(lines, in: $0, hiding: hiddenTargets)) })
+            uniqueKeysWithValues: Profile.all.map { ($0.label, Exam(lines, in: $0, hiding: hiddenTargets)) })
     }
 
     private init(_ lines: [SurveyLine], in profile: Profile, hiding hiddenTargets: [String]) {
         self.init(
             tests: lines.compactMap { line in
-                line.points[profile.rawValue].map { points in
+                line.points[profile.label].map { points in
                     Test(
                         name: line.test, points: points,
                         isHidden: hiddenTargets.contains(String(line.test.prefix { $0 != "." })),
-                        isMITs: line.isMITs && profile == .standard)
+                        isMITs: line.isMITs && profile.name == .standard)
                 }
             })
     }

@@ -25,6 +25,7 @@ enum JSONSheet {
         let maxPoints: Int
         let seeds: Int
         let profile: String
+        let kit: KitVersion?
         /// By part, after the cap.
         let parts: [String: Int]
         let caps: [String]
@@ -57,7 +58,7 @@ enum JSONSheet {
         return try encode(
             Sheet(
                 submission: sheet.name, points: sheet.points, maxPoints: sheet.maximum, seeds: sheet.seeds,
-                profile: sheet.profileLabel,
+                profile: sheet.profileLabel, kit: sheet.kit,
                 parts: Dictionary(uniqueKeysWithValues: totals.parts.map { ($0.name, $0.earned) }),
                 caps: totals.caps, mitPoints: totals.mit?.earned, mitMaxPoints: totals.mit?.worth,
                 complete: sheet.isComplete, status: sheet.status.rawValue, refused: refused, buildErrors: errors,

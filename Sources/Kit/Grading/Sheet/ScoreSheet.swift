@@ -49,6 +49,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// The profile and its version, and the cap. Grades that were stored without them follow `strict 1`.
     private let profileVersion: String?
     package let safetyCap: Int?
+    /// The kit that graded it. Nil in older records.
+    package var kit: KitVersion?
     /// The total to which the course scales each of some parts; nil if it scales none.
     package var scales: [String: Int]?
     /// Whether all tests have a verdict.
@@ -82,7 +84,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     /// The profile and its version, such as `standard 1`.
     package var profileLabel: String { profileVersion ?? "strict 1" }
-    package var profile: Profile { Profile(rawValue: String(profileLabel.prefix { $0 != " " })) ?? .strict }
+    package var profile: Profile {
+        Profile(profileLabel) ?? Profile(String(profileLabel.prefix { $0 != " " })) ?? .strict
+    }
 
     package var status: Status {
         switch obstacle {

@@ -14,6 +14,7 @@ enum TextSheet {
         if !sheet.isComplete {
             lines.append("  note: this sheet is incomplete: grading is still running, or was interrupted")
         }
+        if let kit = sheet.kit { lines.append("  Graded with \(kit).") }
         return lines.joined(separator: "\n") + "\n"
     }
 

@@ -88,11 +88,11 @@ struct LabEnvironment: Sendable {
             try read("LAB_SAFETY_CAP", as: "a percentage", "0 to 100, such as LAB_SAFETY_CAP=60") {
                 Self.number($0, in: 0...100).map { Int($0) }
             } ?? course.safetyCap ?? Profile.defaultSafetyCap
-        guard let profile = Profile(variable: variables["LAB_PROFILE"], default: course.profile) else {
+        guard let profile = Profile(variable: variables["LAB_PROFILE"], default: course.effectiveProfile) else {
             let name = variables["LAB_PROFILE", default: ""].debugDescription
-            throw Problem(description: "LAB_PROFILE=\(name) is not a profile: write mit, standard or strict.")
+            throw Problem(description: "LAB_PROFILE=\(name) is not a profile: \(Profile.advice)")
         }
-        (self.profile, self.course) = (profile, course)
+        self.course = course
         survey = variables[SurveyLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         share = try read(Share.variable, as: "a share", "1 to n - 1, a slash, and n", Self.share)
@@ -104,6 +104,7 @@ struct LabEnvironment: Sendable {
         } catch {
             throw Problem(description: "LAB_REPLAY: \(error)")
         }
+        self.profile = replay?.run.profile(insteadOf: profile) ?? profile
         seeds =
             order?.seeds ?? replay.map { [$0.run.seedNumber] } ?? seed.map { [$0] }
             ?? Array(1...(count ?? course.seeds.map { UInt64($0) } ?? Self.defaultSeedCount))

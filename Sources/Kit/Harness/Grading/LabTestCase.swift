@@ -42,7 +42,7 @@ open class LabTestCase: XCTestCase {
             let scenario = Scenario(
                 cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
             // The runs of the strict profile never change.
-            return Series(retries: LabEnvironment.current.profile != .strict) { _ in scenario }
+            return Series(retries: LabEnvironment.current.profile.name != .strict) { _ in scenario }
         }
     }
 

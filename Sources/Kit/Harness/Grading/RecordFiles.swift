@@ -3,6 +3,8 @@ import RunRecord
 
 /// The files that `LAB_TRACE` and `LAB_PICTURES` ask for: of each run one.
 enum RecordFiles {
+    static let kit: KitVersion = KitVersion(ofKit: LabEnvironment.kit)
+
     /// Makes sure that there is such a folder, before the first test runs.
     /// - Parameters:
     ///   - folder: the folder; nil if nobody wants one.
@@ -55,6 +57,8 @@ extension RunResult {
             line.append("test", .text(test))
             line.append("seed", .text(LabEnvironment.name(ofSeed: seed)))
             line.append("options", .text(options))
+            line.append("profile", .text(LabEnvironment.current.profile.label))
+            line.append("kit", .text(RecordFiles.kit.description))
             line.append("replay", .text(TestCommand.replay(test, seed: seed).line))
         }
         lines.append(record)

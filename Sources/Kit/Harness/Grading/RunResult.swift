@@ -56,7 +56,9 @@ package struct RunResult: Sendable {
     }
 
     /// Whether a failure ended the run. A slip does not, unless the profile is strict.
-    var wasEnded: Bool { failure.map { !$0.severity.isSlip || LabEnvironment.current.profile == .strict } ?? false }
+    var wasEnded: Bool {
+        failure.map { !$0.severity.isSlip || LabEnvironment.current.profile.name == .strict } ?? false
+    }
 }
 
 extension RunResult {

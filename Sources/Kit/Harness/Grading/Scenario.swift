@@ -66,7 +66,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
         World(
             seed: seed, timeLimit: timeLimit, stepLimit: min(stepLimit, steps.map { $0 - 1 } ?? .max),
             isUnreliable: isUnreliable, hasOwnService: Subject.hasOwnService, traceEnd: traceEnd,
-            isRecorded: isRecorded, choices: choices)
+            isRecorded: isRecorded, choices: choices, revision: judge.revision)
     }
 
     /// Runs the scenario in a world.

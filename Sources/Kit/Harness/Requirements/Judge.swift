@@ -20,10 +20,11 @@ package struct Judge: Sendable {
     }
 
     var isMITs: Bool { rubric.isMITs(test) }
+    var revision: Revision { profile.revision }
 
     /// Whether the run goes on after a finding.
     func tolerates(_ finding: LabFailure) -> Bool {
-        guard profile != .strict, finding.kind != target else { return false }
+        guard profile.name != .strict, finding.kind != target else { return false }
         // What an added test checks for itself always fails it.
         guard position != nil else { return finding.isOfRule && finding.severity.isSlip }
         return finding.severity.isSlip || isExcused(finding)
@@ -31,7 +32,7 @@ package struct Judge: Sendable {
 
     /// Whether a failure of liveness does not count, provided that MIT's tester does not check it.
     func isExcused(_ finding: LabFailure) -> Bool {
-        profile == .mit && finding.severity == .liveness && !finding.isOfConduct && isMITs
+        profile.name == .mit && finding.severity == .liveness && !finding.isOfConduct && isMITs
     }
 
     /// - Parameters:

@@ -8,8 +8,9 @@ enum Survey {
     /// Writes what a test is worth in each profile.
     static func describe(_ test: String, declared points: Int, rubric: Rubric, to path: String) {
         let name = TestName(test)
-        let worth = Profile.allCases.compactMap { profile in
-            rubric.points(of: name, declared: points, in: profile).map { (profile.rawValue, $0) }
+        let keys = Profile.all.map { ($0.label, $0) } + Profile.Name.allCases.map { ($0.rawValue, Profile($0)) }
+        let worth = keys.compactMap { key, profile in
+            rubric.points(of: name, declared: points, in: profile).map { (key, $0) }
         }
         append(
             SurveyLine(

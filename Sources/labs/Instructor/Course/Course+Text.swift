@@ -17,9 +17,9 @@ extension Course {
             ? "# The course. Sources/Docs/teaching.md describes this file."
             : "# Written by labs release. Grading uses the instructor's copy, so editing this one changes no grade."
         let settings = [
-            line("format", "\(CourseReader.format)"), line("name", name),
+            line("format", "\(format ?? CourseReader.format)"), line("name", name),
             line("labs", labs?.joined(separator: ", "), "labs or parts, in teaching order"),
-            line("profile", profile?.rawValue, "mit, standard or strict"),
+            line("profile", profile?.label, "mit, standard or strict, and the version"),
             line("safety-cap", safetyCap.map(String.init), "the percentage of a lab that an unsafe solution can earn"),
             line("seeds", seeds.map(String.init), "runs of each test"),
         ]

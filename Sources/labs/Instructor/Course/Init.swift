@@ -36,6 +36,13 @@ func initialise(_ arguments: inout Arguments) throws {
 extension Course {
     fileprivate func overview(in catalogue: TestCatalogue) -> String {
         let parts = parts(of: catalogue.parts).map { part in partPoints[part].map { "\(part) (\($0) points)" } ?? part }
-        return "The course has \(parts.joined(separator: ", "))."
+        let profile = effectiveProfile
+        let published = Profile.all.last { $0.name == profile.name && !$0.isOpen }
+        let warning = published.flatMap { published in
+            profile.isOpen
+                ? "\nnote: \(profile.label) is still open, so a later kit can change its tests. \(published.label) is final."
+                : nil
+        }
+        return "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label).\(warning ?? "")"
     }
 }

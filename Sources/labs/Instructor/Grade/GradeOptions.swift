@@ -52,7 +52,7 @@ struct GradeOptions {
         // Grades must not move because a default has changed, or because an option was forgotten the second time.
         let earlier: ScoreSheet? =
             if case .all(_, let out?, _) = subject { ClassRecords.sheets(in: out).first } else { nil }
-        profile = Profile.named ?? earlier?.profile ?? .standard
+        profile = try Self.profile(continuing: earlier)
         safetyCap =
             try arguments.number("--safety-cap", in: 0...100) ?? Profile.namedSafetyCap() ?? earlier?.safetyCap
             ?? Profile.defaultSafetyCap
@@ -92,6 +92,24 @@ struct GradeOptions {
         // This comes last, because it may write a file. A rate of few runs says little.
         let usual = scoring == .byRate ? 200 : Course.current.seeds ?? 10
         seeds = try Self.seeds(seedCount, from: seedsFile, of: subject, usually: usual, isDryRun: isDryRun)
+    }
+
+    /// A class keeps the version of its earlier grades, unless `--profile` or `LAB_PROFILE` names another.
+    private static func profile(continuing sheet: ScoreSheet?) throws -> Profile {
+        guard let label = sheet?.profileLabel else { return .chosen }
+        guard let earlier = Profile(label) else {
+            throw CommandError(
+                "the class was graded with \(label), which this kit does not have. Update the kit.", status: 2)
+        }
+        let profile = Profile.chosen(default: Profile((Course.current.profile ?? earlier).name, at: earlier.revision))
+        if profile != earlier {
+            note(
+                "note: the class was graded with \(label) and is now graded with \(profile.label), so grades can change"
+            )
+        } else if let wanted = Course.current.profile, wanted.name == profile.name, wanted != profile {
+            note("note: the class keeps \(label). To grade it as the course says, pass --profile '\(wanted.label)'")
+        }
+        return profile
     }
 
     /// The lab that is asked for, if its servers can have processes of their own.

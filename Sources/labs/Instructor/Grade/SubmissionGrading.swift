@@ -38,7 +38,7 @@ struct SubmissionGrading {
                 options.allowed.sorted() + [options.scoring.rawValue, options.hiddenTests.rawValue]
                 + (options.isolatedLab == nil ? [] : ["isolated"])
                 // Grades that name no profile are those of strict 1.
-                + (options.profile == .strict ? [] : [options.profile.label, "\(options.safetyCap)"])
+                + (options.profile.label == "strict 1" ? [] : [options.profile.label, "\(options.safetyCap)"])
             let scaled = scales.map { "\($0)=\($1)" }.sorted()
             return try encoder.encode(exam) + encoder.encode(options.seeds)
                 + Data((rules + scaled).joined(separator: ",").utf8)
@@ -60,7 +60,7 @@ struct SubmissionGrading {
         let exam = exam
         let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
         var start = emptySheet(name, notes: isolation + notes)
-        start.intakeNotes = intake.notes
+        (start.intakeNotes, start.kit) = (intake.notes, .current)
         start.scales = scales.isEmpty ? nil : scales
         let sheet = Mutex(start)
         let progress = ProgressNote()

@@ -92,6 +92,11 @@ struct ReleaseFolder {
     /// Adds one commit, unless nothing has changed.
     func commit(_ message: String) throws {
         if !git.isRepository { try git.run("init", "--quiet", "--initial-branch=main") }
+        // A new commit of the course is no change for the students, unless another file has changed too.
+        if released.contains(KitVersion.commitFile) { try git.run("checkout", "HEAD", "--", KitVersion.commitFile) }
+        if try !git.run("status", "--porcelain").isEmpty {
+            try write("\(KitVersion.current.commit ?? "")\n", to: KitVersion.commitFile)
+        }
         try git.run("add", "--all")
         if try !git.run("status", "--porcelain").isEmpty {
             try git.runAsAuthor("commit", "--quiet", "--message", message)

@@ -79,7 +79,7 @@ struct ReleaseProof {
     /// Every test that carries points fails on the skeleton.
     static func skeletonHasNoPoints(_ graders: ReleasedGraders, survey: [SurveyLine]) throws -> ReleaseProof {
         let course = try Course(ofKit: graders.release.path, override: nil)
-        let tests = survey.filter { $0.points(in: course, profile: course.profile ?? .standard) != nil }.map(\.test)
+        let tests = survey.filter { $0.points(in: course, profile: course.effectiveProfile) != nil }.map(\.test)
         let results = try graders.results()
         return ReleaseProof(
             claim: "the skeleton earns no points in its \(counted(tests.count, "test"))",

@@ -11,12 +11,23 @@ struct PublishedProfile {
         self.profile = profile
         // A test that is worth nothing in every profile cannot move a grade.
         let graded = survey.filter { $0.points.values.contains { $0 > 0 } }
-        lines = graded.compactMap { line in line.points[profile.rawValue].map { "\(line.test) \($0)" } }.sorted()
+        lines = graded.compactMap { line in line.points[profile.label].map { "\(line.test) \($0)" } }.sorted()
     }
 
-    private var path: String { Kit.path("Tests/Project/Profiles/\(profile.rawValue)-\(profile.version).txt") }
+    private var path: String { Self.path(of: profile) }
+
+    private static func path(of profile: Profile) -> String {
+        Kit.path("Tests/Project/Profiles/\(profile.name.rawValue)-\(profile.version).txt")
+    }
+
+    static func checkIsUnpublished(_ profile: Profile) throws {
+        guard !profile.isOpen || FileManager.default.fileExists(atPath: path(of: profile)) else { return }
+        throw CommandError(
+            "\(profile.label) is already published, and never changes. Add a new version to Profile.all.", status: 2)
+    }
 
     var problems: [String] {
+        if profile.isOpen, !FileManager.default.fileExists(atPath: path) { return [] }
         let text = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
         let published = Set(text.split(separator: "\n").map(String.init))
         let changes =
@@ -28,6 +39,7 @@ struct PublishedProfile {
     }
 
     func write() throws {
-        try lines.map { $0 + "\n" }.joined().write(toFile: path, atomically: true, encoding: .utf8)
+        try Data(lines.map { $0 + "\n" }.joined().utf8).write(
+            to: URL(fileURLWithPath: path), options: .withoutOverwriting)
     }
 }

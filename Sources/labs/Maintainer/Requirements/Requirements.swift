@@ -8,13 +8,14 @@ func requirements(_ arguments: inout Arguments) throws {
     }
     let auditFile = try arguments.option("--audit")
     let isWriting = arguments.flag("--write")
-    let published: Profile? = try arguments.choice("--publish")
+    let published = try arguments.profile("--publish").flatMap { Profile($0) }
     let lab = arguments.next()
     try arguments.finish()
     if let lab {
         try Kit.check(lab: lab)
         guard published == nil else { throw CommandError("--publish needs all labs: leave \(lab) out.", status: 2) }
     }
+    if let published { try PublishedProfile.checkIsUnpublished(published) }
     // The checks need every test. Only the pages follow the course.
     setenv(Course.variable, "none", 1)
     let grader = Grader(bundle: bundle, lab: lab.map(CourseLab.number))
@@ -27,7 +28,7 @@ func requirements(_ arguments: inout Arguments) throws {
     }
     let audit = try auditFile.map(bounds(in:)) ?? bounds(of: grader)
     if let published { try PublishedProfile(published, survey).write() }
-    var problems = lab == nil ? Profile.allCases.flatMap { PublishedProfile($0, survey).problems } : []
+    var problems = lab == nil ? Profile.all.flatMap { PublishedProfile($0, survey).problems } : []
     let declared = TestCatalogue(kit: Kit.root).tests()
     for rubric in rubrics {
         let tests = survey.filter { $0.lab == rubric.lab }

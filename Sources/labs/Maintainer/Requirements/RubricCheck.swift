@@ -25,7 +25,7 @@ struct RubricCheck {
     var problems: [String] { form + names + kinds + bounds + share }
 
     private func points(of tests: [SurveyLine]) -> Int {
-        tests.reduce(0) { $0 + $1.points[Profile.standard.rawValue, default: 0] }
+        tests.reduce(0) { $0 + $1.points[Profile.standard.label, default: 0] }
     }
 
     private var form: [String] {

@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import GradePolicy
 import Synchronization
 
 /// Some processes in which one test runs with changed choices, over and over (see `ExperimentBench`). Where lab code
@@ -12,8 +13,9 @@ final class ExperimentPool: Sendable {
     ///   - test: `Target.Class/method`.
     init(
         bundle: String, test: String, processes: Int = ProcessInfo.processInfo.activeProcessorCount,
-        environment: [String: String] = [:]
+        profile: Profile = .chosen, environment: [String: String] = [:]
     ) {
+        let environment = environment.merging(["LAB_PROFILE": profile.label]) { $1 }
         // Writing to a process that has just died must return an error instead of ending this process.
         signal(SIGPIPE, SIG_IGN)
         workers = (0..<max(1, processes)).map { _ in Worker(bundle: bundle, test: test, environment: environment) }
@@ -111,13 +113,11 @@ private final class Worker: @unchecked Sendable {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: bundle)
         process.arguments = [test]
-        process.environment = ProcessInfo.processInfo.environment.filter {
-            !$0.key.hasPrefix("LAB_") || $0.key == "LAB_PROFILE"
-        }
-        .merging(["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]) {
-            $1
-        }
-        .merging(environment) { $1 }
+        process.environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("LAB_") }
+            .merging(["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]) {
+                $1
+            }
+            .merging(environment) { $1 }
         process.standardInput = orders
         process.standardOutput = FileHandle.nullDevice
         process.standardError = outcomes

@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import GradePolicy
 import Simulation
 
 /// A run that failed, and the means to make it again with other choices.
@@ -41,11 +42,12 @@ package final class FailedRun {
     /// - Returns: nil, after printing a note, if the run passes.
     /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
     package init?(
-        of test: String, seed: UInt64, plan: ChoicePlan = ChoicePlan(), in bundle: String, _ note: ProgressNote
+        of test: String, seed: UInt64, plan: ChoicePlan = ChoicePlan(), profile: Profile = .chosen, in bundle: String,
+        _ note: ProgressNote
     ) throws {
         (self.test, self.bundle, self.note) = (test, bundle, note)
         note.say("running \(test)")
-        pool = ExperimentPool(bundle: bundle, test: test)
+        pool = ExperimentPool(bundle: bundle, test: test, profile: profile)
         var first = Experiment(seed: seed)
         (first.plan, first.wantsScript, first.isSeries) = (plan, true, plan == ChoicePlan())
         original = try pool.run([first])[0]

@@ -15,7 +15,8 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     let found = outcome.failure ?? failed.failure
     let path = file ?? ".labs/runs/\(failed.test.split(separator: "/").last ?? "run").json"
     let result = RunFile(
-        test: failed.test, rule: found.rule, seed: smallest.seed, choices: smallest.script)
+        test: failed.test, rule: found.rule, seed: smallest.seed, choices: smallest.script, profile: .chosen,
+        kit: .current)
     try write(result, to: path)
     print(
         """

@@ -49,13 +49,14 @@ struct ExploreFolder {
     func failingRuns(of tests: [String], in bundle: String) throws -> [Explorer.Violation] {
         var violations: [Explorer.Violation] = []
         for (_, run) in KeptFailures(in: path).runs where tests.contains(run.test) {
-            var experiment = Experiment(seed: run.seedNumber)
-            experiment.plan.script = run.choices
-            let outcome = try ExperimentPool(bundle: bundle, test: run.test).run([experiment])[0]
+            let outcome = try run.repeated(in: bundle)
             guard let failure = outcome.failure, !violations.contains(where: { $0.failure.rule == failure.rule }) else {
                 continue
             }
-            violations.append(.init(test: run.test, experiment: experiment, failure: failure, steps: outcome.steps))
+            violations.append(
+                .init(
+                    test: run.test, experiment: run.experiment, failure: failure, steps: outcome.steps,
+                    profile: run.profile(insteadOf: .chosen)))
         }
         return violations
     }

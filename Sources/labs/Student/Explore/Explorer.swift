@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import GradePolicy
 import Synchronization
 
 /// Runs some tests again and again on all cores, each for the same share of the time.
@@ -10,6 +11,8 @@ package final class Explorer: Sendable {
         package let experiment: Experiment
         package let failure: Outcome.Failure
         package let steps: Int
+        /// A run that was kept earlier can have another version.
+        package var profile: Profile = .chosen
     }
 
     package struct Progress: Sendable {

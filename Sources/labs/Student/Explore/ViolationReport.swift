@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import Simulation
 
 /// Shrinks a run that a search found, saves it, and prints the graders' own report of it.
 struct ViolationReport {
@@ -35,14 +36,18 @@ struct ViolationReport {
 
     private func smallestRun(of violation: Explorer.Violation) throws -> (RunFile, remark: String) {
         let (test, experiment, rule) = (violation.test, violation.experiment, violation.failure.rule)
+        func file(seed: UInt64, choices: ChoiceScript?) -> RunFile {
+            RunFile(test: test, rule: rule, seed: seed, choices: choices, profile: violation.profile, kit: .current)
+        }
         // A process that dies cannot report its choices.
         guard violation.steps > 0,
-            let failed = try FailedRun(of: test, seed: experiment.seed, plan: experiment.plan, in: bundle, note)
+            let failed = try FailedRun(
+                of: test, seed: experiment.seed, plan: experiment.plan, profile: violation.profile, in: bundle, note)
         else {
-            return (RunFile(test: test, rule: rule, seed: experiment.seed, choices: nil), "")
+            return (file(seed: experiment.seed, choices: nil), "")
         }
         let (smallest, outcome) = try failed.shrink()
         let remark = ", shrunk from \(failed.original.eventCount) to \(outcome.eventCount) events,"
-        return (RunFile(test: test, rule: rule, seed: smallest.seed, choices: smallest.script), remark)
+        return (file(seed: smallest.seed, choices: smallest.script), remark)
     }
 }

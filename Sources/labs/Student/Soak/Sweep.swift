@@ -62,7 +62,9 @@ final class Sweep: Sendable {
     ///   - note: shows the progress.
     init(bundle: String, tests: [String], keepingIn folder: String, _ note: ProgressNote) {
         (self.bundle, self.tests, self.note) = (bundle, tests, note)
-        state = Mutex(State(tallies: tests.map { Tally(test: $0) }, failures: KeptFailures(in: folder)))
+        var failures = KeptFailures(in: folder)
+        failures.origin = (.chosen, .current)
+        state = Mutex(State(tallies: tests.map { Tally(test: $0) }, failures: failures))
     }
 
     /// The results of each test so far.
@@ -80,9 +82,7 @@ final class Sweep: Sendable {
         var failed = 0
         for (number, (path, run)) in runs.enumerated() where !Interruption.isAsked {
             note.say("earlier failures: \(number + 1) of \(runs.count)")
-            var experiment = Experiment(seed: run.seedNumber)
-            experiment.plan.script = run.choices
-            let outcome = try ExperimentPool(bundle: bundle, test: run.test).run([experiment])[0]
+            let outcome = try run.repeated(in: bundle)
             guard let failure = outcome.failure else { continue }
             failed += 1
             state.withLock { $0.failures.stillFails(run, at: path, failure, steps: outcome.steps) }

@@ -1,0 +1,205 @@
+import LabKit
+import XCTest
+
+@testable import Harness
+@testable import SimulatedWorld
+
+/// An `await` that stays on one actor and waits for nothing lets no other task of that actor run.
+final class SuspensionTests: XCTestCase {
+    private typealias Work = @Sendable () async -> Void
+    private typealias Start = @Sendable (World, Node, Host, @escaping Work) async -> Void
+
+    /// Every kind of task in which lab code runs.
+    private static let tasks: [String: Start] = [
+        "the scenario": { _, _, _, work in await work() },
+        "a client of the test": { world, _, _, work in world.spawn(work) },
+        "a child of the scenario": { _, _, _, work in await withDiscardingTaskGroup { $0.addTask { await work() } } },
+        "async let": { _, _, _, work in
+            async let child: Void = work()
+            await child
+        },
+        "a task of the scenario": { _, _, _, work in Task { await work() } },
+        "a detached task": { _, _, _, work in Task.detached { await work() } },
+        "run()": { _, node, host, work in (node.platform as! SimulatedPlatform).machine.spawn(on: host, work) },
+        "a task of an actor": { _, _, host, work in await host.start(work) },
+        "a child of such a task": { _, _, host, work in
+            await host.start { await withDiscardingTaskGroup { $0.addTask { await work() } } }
+        },
+        "an actor's handler": { _, node, host, work in
+            await host.serve(work)
+            _ = await Peer(from: node, to: 0, name: "S0").call(Poke())
+        },
+        "a nonisolated handler": { _, node, _, work in
+            node.serve(Poke.self, isolation: nil) { _ in
+                await work()
+                return 0
+            }
+            _ = await Peer(from: node, to: 0, name: "S0").call(Poke())
+        },
+    ]
+
+    func testPlainSwiftDoesNotSuspend() async {
+        let probe = PlainProbe()
+        async let rival: Void = probe.compete()
+        await probe.measure()
+        await rival
+        let gaps = await probe.tally.gaps
+        XCTAssertEqual(gaps, [])
+    }
+
+    func testNoKindOfTaskSuspendsOnANodesActor() {
+        for (name, start) in Self.tasks {
+            for tally in tallies(start, probe: NodeProbe.init) {
+                XCTAssertEqual(tally.gaps, [], name)
+                XCTAssertGreaterThan(tally.turnsWhileSuspended, 0, "a yield lets others run in \(name)")
+            }
+        }
+    }
+
+    func testNoKindOfTaskSuspendsOnAPlainActor() {
+        for (name, start) in Self.tasks {
+            for tally in tallies(start, probe: { _ in PlainProbe() }) {
+                XCTAssertEqual(tally.gaps, [], name)
+                XCTAssertGreaterThan(tally.turnsWhileSuspended, 0, name)
+            }
+        }
+    }
+
+    func testTheFirstRevisionStillSuspends() throws {
+        let start = try XCTUnwrap(Self.tasks["the scenario"])
+        for tally in tallies(start, revision: .first, probe: NodeProbe.init) {
+            XCTAssert(tally.gaps.contains("a checked continuation"), "\(tally.gaps)")
+        }
+    }
+
+    private func tallies(
+        _ start: @escaping Start, revision: Revision = .newest, probe make: @escaping @Sendable (Node) -> any Probe
+    ) -> [Tally] {
+        (1...5 as ClosedRange<UInt64>).map { seed in
+            let world = World(seed: seed, timeLimit: .seconds(60), revision: revision)
+            nonisolated(unsafe) var tally = Tally()
+            let failure = world.run {
+                let node = Node(platform: world.boot(world.addMachine("S0", isServer: true), disk: SimulatedDisk()))
+                let probe = make(node)
+                await start(world, node, Host(node: node)) {
+                    for _ in 0..<5 {
+                        let rival = Task { await probe.compete() }
+                        await probe.measure()
+                        await rival.value
+                    }
+                    // A task that wakes from a sleep takes another way to its actor.
+                    let rival = Task {
+                        try? await node.clock.sleep(for: .milliseconds(1))
+                        await probe.compete()
+                    }
+                    await probe.measure(after: node.clock)
+                    await rival.value
+                    tally = await probe.tally
+                }
+                try await world.sleep(for: .seconds(1))
+            }
+            XCTAssertNil(failure)
+            XCTAssertEqual(tally.measurements, 6)
+            return tally
+        }
+    }
+}
+
+private struct Poke: RPC { typealias Reply = Int }
+
+private actor Host: NodeActor {
+    nonisolated let node: Node
+
+    init(node: Node) { self.node = node }
+
+    func start(_ work: @escaping @Sendable () async -> Void) {
+        Task {
+            _ = self
+            await work()
+        }
+    }
+
+    func serve(_ work: @escaping @Sendable () async -> Void) {
+        node.serve(Poke.self) { _ in
+            await work()
+            return 0
+        }
+    }
+}
+
+private struct Tally {
+    var turns = 0, turnsWhileSuspended = 0, measurements = 0
+    /// The awaits during which the rival ran.
+    var gaps: Set<String> = []
+}
+
+private protocol Probe: Actor {
+    var tally: Tally { get set }
+    /// Really suspends.
+    func suspend() async
+}
+
+private actor PlainProbe: Probe {
+    var tally = Tally()
+
+    func suspend() async { await Task.detached {}.value }
+}
+
+private actor NodeProbe: Probe, NodeActor {
+    nonisolated let node: Node
+    var tally = Tally()
+
+    init(node: Node) { self.node = node }
+
+    func suspend() async { await Task.yield() }
+}
+
+private enum Local { @TaskLocal static var value = 0 }
+
+private func nonisolatedHelper() async {}
+
+extension Probe {
+    fileprivate func compete() async {
+        for _ in 0..<100 {
+            tally.turns += 1
+            await suspend()
+        }
+    }
+
+    fileprivate func measure(after clock: NodeClock? = nil) async {
+        try? await clock?.sleep(for: .milliseconds(1))
+        for _ in 0..<10 {
+            var turns = tally.turns
+            func check(_ name: String) {
+                if tally.turns != turns { tally.gaps.insert(name) }
+                turns = tally.turns
+            }
+            await method()
+            check("a method")
+            await nonisolatedHelper()
+            check("a nonisolated function")
+            await withTaskCancellationHandler {
+                _ = self
+                check("a cancellation handler")
+            } onCancel: {
+            }
+            await Local.$value.withValue(1) { await self.method() }
+            check("a task-local value")
+            await withUnsafeContinuation {
+                check("an unsafe continuation")
+                $0.resume()
+            }
+            turns = tally.turns
+            await withCheckedContinuation {
+                check("a checked continuation")
+                $0.resume()
+            }
+            turns = tally.turns
+            await suspend()
+            tally.turnsWhileSuspended += tally.turns - turns
+        }
+        tally.measurements += 1
+    }
+
+    private func method() async {}
+}

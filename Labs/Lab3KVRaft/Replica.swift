@@ -8,6 +8,7 @@ public actor Replica<Machine: StateMachine>: LabActor {
     /// The replica's Raft instance.
     public nonisolated let raft: Raft
     private let committed: AsyncStream<ApplyMessage>
+    private var coder: Coder = Coder()
     private let maxRaftState: Int?
 
     /// The state of the service after the commands that this server has executed. Other servers may be ahead.
@@ -41,7 +42,9 @@ public actor Replica<Machine: StateMachine>: LabActor {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.raft.run() }
             group.addTask { await self.runMachine() }
-            try await group.waitForAll()
+            group.addTask { try await self.coder.waitForFailure() }
+            // Unlike `waitForAll()`, this loop throws as soon as one task does.
+            for try await _ in group {}
         }
     }
 
@@ -58,6 +61,7 @@ public actor Replica<Machine: StateMachine>: LabActor {
     private func runMachine() async {
         for await message in committed {
             // 3A: Execute each command, and answer the request that waits for it (3A.5, 3A.11).
+            // Decode it with `coder`, which stops the server if that fails. Skip empty entries, which are Raft's own.
             // 3B: Take and install snapshots.
             // Sources/Lab3KVRaft/HANDOUT.md#step-7-add-snapshots-to-the-service
             _ = message

@@ -38,8 +38,6 @@ extension Raft {
         guard term >= core.term else { return }
         reads.leader = (leader, term)
         reads.lastHeard = node.clock.now
-        // Another server is the leader, so the reads that wait here will never be confirmed.
-        reads.waiting.giveUp()
     }
 
     /// When a quorum last confirmed this leader. It is nil on other servers, and until a quorum has replied.
@@ -50,8 +48,6 @@ extension Raft {
 
     /// Records that a follower has answered a request that was sent at `time`.
     func didFollow(_ peer: Int, inTerm term: Int, sentAt time: NodeClock.Instant) {
-        // This reply may have committed the leader's own removal (Lab 7), and then no successor will contact it.
-        if !core.isLeader, core.term == term { reads.waiting.giveUp() }
         reads.confirmations.note(peer, inTerm: term, sentAt: time)
         confirmReads()
     }

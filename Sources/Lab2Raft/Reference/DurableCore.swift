@@ -8,6 +8,7 @@ import LabKit
 struct DurableCore {
     private(set) var core: RaftCore
     private let disk: Disk
+    private(set) var committedPrefix: CommittedPrefix = CommittedPrefix()
 
     /// Restores the state from the disk. If the disk is empty, the server starts with the initial state.
     init(me: Int, peerCount: Int, disk: Disk) {
@@ -21,6 +22,9 @@ struct DurableCore {
     mutating func step<Result>(_ rule: (inout RaftCore) -> Result) -> (result: Result, effects: Effects) {
         core.effects = Effects()
         let result = rule(&core)
+        committedPrefix.check(core.log, commitIndex: core.commitIndex)
+        // Keep the entries on disk, and do none of the step's work. `Raft.run` stops the server.
+        guard committedPrefix.violation == nil else { return (result, Effects()) }
         if core.effects.mustSaveSnapshot {
             // Save both atomically. A crash between two saves would leave a log and a snapshot that do not match.
             disk.save(core.persistent, snapshot: core.snapshot)

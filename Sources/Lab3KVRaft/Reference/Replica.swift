@@ -15,6 +15,7 @@ public actor Replica<Machine: StateMachine>: LabActor {
     /// The replica's Raft instance.
     public nonisolated let raft: Raft
     private let committed: AsyncStream<ApplyMessage>
+    private var coder: Coder = Coder()
     private let maxRaftState: Int?
 
     /// The state of the service after the commands that this server has executed. Other servers may be ahead.
@@ -50,7 +51,9 @@ public actor Replica<Machine: StateMachine>: LabActor {
             group.addTask { try await self.raft.run() }
             group.addTask { await self.runMachine() }
             group.addTask { try await self.watchLeadership() }
-            try await group.waitForAll()
+            group.addTask { try await self.coder.waitForFailure() }
+            // Unlike `waitForAll()`, this loop throws as soon as one task does.
+            for try await _ in group {}
         }
     }
 
@@ -63,7 +66,7 @@ public actor Replica<Machine: StateMachine>: LabActor {
         // This shortcut only keeps duplicates out of the log. The check in `apply` is the one that matters, because the
         // first copy may be in the log without having been executed.
         if let response = machine.earlierResponse(to: command) { return .done(response) }
-        guard let bytes = try? WireEncoder().encode(command) else { return .notLeader }
+        guard let bytes = coder.encode(command) else { return .notLeader }
         let submission = await raft.start(bytes)
         guard submission.isLeader else { return .notLeader }
         // In a cluster of one server, the command may have been executed before `start` returned.
@@ -90,7 +93,9 @@ public actor Replica<Machine: StateMachine>: LabActor {
 
     private func apply(_ bytes: [UInt8], index: Int, term: Int) {
         lastApplied = index
-        guard let command = try? WireDecoder().decode(Machine.Command.self, from: bytes) else { return }
+        // An empty entry is Raft's own, such as the one that a new leader may append (section 8).
+        guard !bytes.isEmpty else { return }
+        guard let command = coder.decode(Machine.Command.self, from: bytes, at: index) else { return }
         waiting.resolve(index: index, term: term, with: machine.apply(command))
     }
 
@@ -98,12 +103,12 @@ public actor Replica<Machine: StateMachine>: LabActor {
 
     private func takeSnapshotIfDue() async {
         guard let maxRaftState, node.disk.raftState.count >= maxRaftState else { return }
-        guard let bytes = try? WireEncoder().encode(machine) else { return }
+        guard let bytes = coder.encode(machine) else { return }
         await raft.snapshot(upTo: lastApplied, state: bytes)
     }
 
     private func install(_ bytes: [UInt8], upTo index: Int) {
-        guard index > lastApplied, let restored = try? WireDecoder().decode(Machine.self, from: bytes) else { return }
+        guard index > lastApplied, let restored = coder.decode(Machine.self, from: bytes, at: index) else { return }
         machine = restored
         lastApplied = index
         // The snapshot does not show which commands were executed at these indexes, so their clerks must retry.

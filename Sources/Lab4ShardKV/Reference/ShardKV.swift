@@ -45,7 +45,8 @@ public actor ShardKV: ShardKVServer {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.replica.run() }
             group.addTask { try await self.lead() }
-            try await group.waitForAll()
+            // Unlike `waitForAll()`, this loop throws as soon as one task does.
+            for try await _ in group {}
         }
     }
 

@@ -17,6 +17,7 @@ public actor ReadServer: ReadPeer {
     private let me: Int
     private let clockError: Double
     private let committed: AsyncStream<ApplyMessage>
+    private var coder: Coder = Coder()
     /// The number of leadership transfers in progress.
     private var transfers = 0
 
@@ -44,7 +45,9 @@ public actor ReadServer: ReadPeer {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.raft.run() }
             group.addTask { await self.execute() }
-            try await group.waitForAll()
+            group.addTask { try await self.coder.waitForFailure() }
+            // Unlike `waitForAll()`, this loop throws as soon as one task does.
+            for try await _ in group {}
         }
     }
 
@@ -67,7 +70,8 @@ public actor ReadServer: ReadPeer {
         for await message in committed {
             guard case .command(let index, _, let bytes) = message else { continue }
             // An empty entry changes nothing. It marks a read or the start of a term.
-            if !bytes.isEmpty, let write = try? WireDecoder().decode(Store.Write.self, from: bytes) {
+            if !bytes.isEmpty {
+                guard let write = coder.decode(Store.Write.self, from: bytes, at: index) else { return }
                 store.execute(write)
             }
             execution.advance(to: index)
@@ -90,7 +94,7 @@ public actor ReadServer: ReadPeer {
     }
 
     private func answer(_ request: WriteRequest) async -> WriteRequest.Reply? {
-        guard let bytes = try? WireEncoder().encode(request.write) else { return nil }
+        guard let bytes = coder.encode(request.write) else { return nil }
         return WriteRequest.Reply(isDone: await commit(bytes) != nil)
     }
 

@@ -15,6 +15,7 @@ public actor CurpServer: CurpPeer {
     let member: MemberServer
     private let maxRaftState: Int?
     private let committed: AsyncStream<ApplyMessage>
+    private var coder: Coder = Coder()
 
     /// The requested members, while the change waits for this leader's view to open.
     private var goal: [Int]?
@@ -56,7 +57,9 @@ public actor CurpServer: CurpPeer {
             group.addTask { await self.execute() }
             group.addTask { try await self.watchLeadership() }
             group.addTask { try await self.reportOrphans() }
-            try await group.waitForAll()
+            group.addTask { try await self.coder.waitForFailure() }
+            // Unlike `waitForAll()`, this loop throws as soon as one task does.
+            for try await _ in group {}
         }
     }
 
@@ -136,7 +139,7 @@ public actor CurpServer: CurpPeer {
     /// - Returns: whether this server is still the leader of the term in `leadership`.
     func append(_ entry: Entry) -> Bool {
         guard let leadership, raft.assumeIsolated({ $0.status() }) == (leadership.term, true),
-            let bytes = try? WireEncoder().encode(entry)
+            let bytes = coder.encode(entry)
         else { return false }
         return raft.assumeIsolated { $0.start(bytes) }.isLeader
     }
@@ -148,8 +151,8 @@ public actor CurpServer: CurpPeer {
             switch message {
             case .command(let index, _, let bytes):
                 lastApplied = index
-                // Raft's own entries are empty, so they do not decode.
-                if let entry = try? WireDecoder().decode(Entry.self, from: bytes) { execute(entry) }
+                // Raft's own entries are empty.
+                if !bytes.isEmpty, let entry = coder.decode(Entry.self, from: bytes, at: index) { execute(entry) }
                 await takeSnapshotIfDue()
             case .snapshot(let index, _, let bytes):
                 install(bytes, upTo: index)
@@ -173,12 +176,12 @@ public actor CurpServer: CurpPeer {
 
     private func takeSnapshotIfDue() async {
         guard let maxRaftState, node.disk.raftState.count >= maxRaftState else { return }
-        guard let bytes = try? WireEncoder().encode(store) else { return }
+        guard let bytes = coder.encode(store) else { return }
         await raft.snapshot(upTo: lastApplied, state: bytes)
     }
 
     private func install(_ bytes: [UInt8], upTo index: Int) {
-        guard index > lastApplied, let restored = try? WireDecoder().decode(Store.self, from: bytes) else { return }
+        guard index > lastApplied, let restored = coder.decode(Store.self, from: bytes, at: index) else { return }
         store = restored
         lastApplied = index
         changeWitness { witness in

@@ -62,6 +62,26 @@ final class DurableCoreTests: XCTestCase {
         XCTAssertEqual(platform.saves, 2)
     }
 
+    /// Servers that have lost their disks can elect a leader that lacks committed entries.
+    func testCommittedEntriesAreNotOverwrittenOnDisk() {
+        let node = Node(platform: MemoryPlatform())
+        var durable = DurableCore(me: 0, peerCount: 3, disk: node.disk)
+        _ = durable.step { $0.answer(appendRequest(term: 1, terms: [1, 1])) }
+        _ = durable.step { $0.answer(heartbeat(term: 1, previous: 2, of: 1, commit: 2)) }
+        let before = durable.core.persistent
+        XCTAssertNil(durable.committedPrefix.violation)
+        _ = durable.step { $0.answer(appendRequest(term: 2, terms: [2, 2, 2])) }
+        XCTAssertEqual(durable.committedPrefix.violation?.index, 2)
+        XCTAssertTrue(durable.step { $0.startElection() }.effects.requests.isEmpty)
+        XCTAssertEqual(DurableCore(me: 0, peerCount: 3, disk: node.disk).core.persistent, before)
+    }
+
+    func testTheCommitIndexMustStayWithinTheLog() {
+        var prefix = CommittedPrefix()
+        prefix.check(Log(), commitIndex: 1)
+        XCTAssertEqual(prefix.violation?.index, 1)
+    }
+
     /// On a new disk a server begins in term 0, without a vote, with an empty log (Figure 2).
     func testNewDisk() {
         let durable = DurableCore(me: 0, peerCount: 3, disk: Node(platform: MemoryPlatform()).disk)

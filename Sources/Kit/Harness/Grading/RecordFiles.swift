@@ -12,6 +12,8 @@ enum RecordFiles {
     /// - Throws: `LabEnvironment.Problem` with one sentence if there can't be one.
     static func prepare(_ folder: String?, as name: String) throws {
         guard let folder else { return }
+        // A process that is crashing cannot ask git any more.
+        _ = kit
         try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         guard access(folder, W_OK) == 0 else {
             throw LabEnvironment.Problem(

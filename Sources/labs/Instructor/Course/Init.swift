@@ -37,12 +37,11 @@ extension Course {
     fileprivate func overview(in catalogue: TestCatalogue) -> String {
         let parts = parts(of: catalogue.parts).map { part in partPoints[part].map { "\(part) (\($0) points)" } ?? part }
         let profile = effectiveProfile
-        let published = Profile.all.last { $0.name == profile.name && !$0.isOpen }
-        let warning = published.flatMap { published in
-            profile.isOpen
-                ? "\nnote: \(profile.label) is still open, so a later kit can change its tests. \(published.label) is final."
-                : nil
+        let overview = "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label)."
+        guard profile.isOpen, let final = Profile.all.last(where: { $0.name == profile.name && !$0.isOpen }) else {
+            return overview
         }
-        return "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label).\(warning ?? "")"
+        return overview + "\nnote: \(profile.label) is still open, so a later kit can change its tests. "
+            + "\(final.label) is final."
     }
 }

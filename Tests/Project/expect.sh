@@ -36,6 +36,13 @@ snapshot() {
     echo "${commit:-HEAD}"
 }
 
+# check_out COMMIT DIR: writes all files of a commit, also those that its archive would leave out.
+check_out() {
+    mkdir -p "$2"
+    GIT_INDEX_FILE=$2.index git read-tree "$1"
+    GIT_INDEX_FILE=$2.index git checkout-index --all --prefix="$2/"
+}
+
 # copy_reference DIR: puts the references of all labs into one folder, as a solution. Its Raft is the extended one,
 # where the tree has one, because Labs 6 to 8 need that.
 copy_reference() {

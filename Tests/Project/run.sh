@@ -16,10 +16,10 @@ make=(make --no-print-directory)
 
 # Steps always run in this order. The last three replace the project's build with another.
 order=(lint build quick tests requirements variables course zoo search marks reports poor toy calibration steps swiftbuild
-    package installed serve hidden compatibility docs bench reference isolated)
+    package installed serve hidden profiles compatibility docs bench reference isolated)
 declare -A suites=(
     [check]="build quick"
-    [test]="lint build tests requirements variables course hidden compatibility"
+    [test]="lint build tests requirements variables course hidden profiles compatibility"
     [test-builds]="build zoo search marks reports poor toy calibration steps swiftbuild package installed serve docs
         bench reference isolated"
 )

@@ -285,6 +285,16 @@ func kitTarget(_ name: String, imports: [String] = [], and folder: String? = nil
 /// The labs that have a module `<Lab>Grading`.
 let gradings: [String] = labs.filter { isDirectory("Sources/\($0)/Grading") }
 
+/// The module of released names that only old hidden tests use. Without hidden tests, nobody waits for its build.
+let deprecated: [String] =
+    isDirectory("Sources/DeprecatedNames")
+        && descendants(of: "Tests/Hidden").contains { $0.hasSuffix(".swift") && $0 != "NewFolders.swift" }
+    ? ["DeprecatedNames"] : []
+
+let deprecatedTarget: Target = .target(
+    name: "DeprecatedNames", dependencies: dependencies(["Harness"] + gradings.map { "\($0)Grading" }),
+    swiftSettings: kit + gradings.map { .define($0) })
+
 let kitTargets: [Target] = [
     cTarget("CDeterministicHashing"),
     cTarget("CLive"),
@@ -306,7 +316,9 @@ let kitTargets: [Target] = [
     kitTarget("LinearizabilityCore"),
     kitTarget("Linearizability", imports: ["CPages", "LinearizabilityCore"]),
     kitTarget("KeyValueClients", imports: ["Adversary", "Harness", "Linearizability"]),
-    kitTarget("LabHarness", imports: gradings.map { "\($0)Grading" }, settings: kit + gradings.map { .define($0) }),
+    kitTarget(
+        "LabHarness", imports: gradings.map { "\($0)Grading" } + deprecated,
+        settings: kit + (gradings + deprecated).map { .define($0) }),
     kitTarget("Grading", imports: ["CSpawn", "GradePolicy"], settings: everywhere),
     kitTarget("IsolationGuest", imports: ["LabKit", "Simulation"], and: "Isolation"),
     kitTarget("IsolationHost", imports: ["CSpawn", "Harness", "IsolationGuest"]),
@@ -519,7 +531,7 @@ let wanted: [Target] =
         if case .byNameItem(let name, _) = dependency { name } else { nil }
     }
     let labTargets = gradingTargets + solutionTargets + extendedTargets
-    let available = kitTargets + labTargets + settingsTargets + commandTargets + [benchTarget]
+    let available = kitTargets + labTargets + settingsTargets + commandTargets + [benchTarget, deprecatedTarget]
     let missing = available.filter { target in
         imported.contains(target.name) && !targets.contains { $0.name == target.name }
     }

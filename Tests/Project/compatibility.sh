@@ -15,28 +15,55 @@ stored=$PWD/Tests/Project/Compatibility
 labs=$PWD/.build/reference/debug/labs
 graders=$PWD/.build/reference/debug/QuorumPackageTests.xctest
 rm -rf "$work"
-mkdir -p "$work/tree"
-GIT_INDEX_FILE=$work/index git read-tree "$release"
-GIT_INDEX_FILE=$work/index git checkout-index --all --prefix="$work/tree/"
+check_out "$release" "$work/tree"
+check_out 979cb26 "$work/first"
 
 # --- Solutions and hidden tests. The released graders use all of the API for tests, so they serve as hidden tests.
 
 parts=("$work"/tree/Tests/Lab*/[0-9]*)
 hidden=Tests/Hidden/Released
-borrow_build "${parts[@]/*\//$hidden}" "$hidden"{Example,FourTypes}
+first_parts=("$work"/first/Tests/Lab[2-4]?Tests)
+borrow_build "${parts[@]/*\//$hidden}" "$hidden"{Example,FourTypes} "${first_parts[@]/*\//Tests/Hidden/First}"
+
+# The first release's scenarios are deprecated names now. Its own solution must pass them.
+for part in "${first_parts[@]}"; do cp -R "$part" "Tests/Hidden/First${part##*/}"; done
+expect 0 "Build complete" env LAB_SOLUTION="$work/first/Sources/Reference" LAB_ONLY=First \
+    swift build --build-system native --build-tests --manifest-cache none --scratch-path .build/reference
+expect 0 Score env LAB_SEEDS=1 "$graders" "$("$graders" --list-tests | grep '^FirstLab[34]' | paste -s -d ,)"
+rm -r "${first_parts[@]/*\//Tests/Hidden/First}"
+
 (cd "$work/tree" && copy_reference ../solution)
 for part in "${parts[@]}"; do cp -R "$part" "$hidden${part##*/}"; done
 cp -R "$work/tree/Tests/Project/HiddenExample" "${hidden}Example"
 cp -R "$stored/FourTypes" "${hidden}FourTypes"
-expect 0 "Build complete" env LAB_SOLUTION="$work/solution" LAB_ONLY=Lab2A,Lab4A,Released \
+expect 0 "Build complete" env LAB_SOLUTION="$work/solution" LAB_ONLY=Lab1A,Lab2A,Lab4A,Released \
     swift build --build-system native --build-tests --manifest-cache none --scratch-path .build/reference
 expect 0 "2 of 2 tests" env LAB_SEEDS=1 "$graders" \
     ReleasedExample.Lab2AHiddenLeaderTests,ReleasedFourTypes.Lab4BFourTypesTests
 
+# --- Public declarations
+
+tools=$(dirname "$(readlink -f "$(command -v swift)")")
+products=$(dirname "$graders")
+target=$(swift -print-target-info | sed -n 's/.*"triple": "\(.*\)".*/\1/p' | head -n 1)
+maps=()
+for map in "$products"/C*.build/module.modulemap; do maps+=(-Xcc "-fmodule-map-file=$map"); done
+mkdir "$work/graphs"
+for module in Simulation Experiments GradePolicy Wire LabRPC LabKit SimulatedWorld Harness Adversary Linearizability{,Core} \
+    KeyValueClients Lab2RaftRules DeprecatedNames RunRecord $(printf '%sGrading\n' Sources/Lab* | cut -d / -f 2); do
+    "$tools/swift-symbolgraph-extract" -module-name "$module" -target "$target" -I "$products/Modules" "${maps[@]}" \
+        -module-cache-path "$products/ModuleCache" -skip-synthesized-members -output-dir "$work/graphs"
+done
+swiftc -swift-version 6 "$stored/API/main.swift" -o "$work/declarations"
+"$work/declarations" "$work/graphs" >"$work/declarations.txt"
+"$work/declarations" "$work/graphs" "$stored"/API/[0-9a-f]*.txt | cut -d '|' -f 1 | LC_ALL=C sort -u >"$work/changed"
+holds "every released declaration is still there; deprecate one instead of changing it" \
+    diff <(grep -v -e '^#' -e '^$' "$stored/API/known-changes.txt" | LC_ALL=C sort) <(sed 's/ $//' "$work/changed" | LC_ALL=C sort)
+
 # --- Results: a seed still makes the same run, in every part, and its line keeps its keys.
 
 tests=$(sed -E 's/.*"test":"Lab([0-9A-Z]+)Tests([^"]*)".*/Released\1\2/' "$stored/results.jsonl" | paste -s -d ,)
-expect 0 Score env LAB_SEED=1 LAB_RESULTS="$work/results.jsonl" "$graders" "$tests"
+expect 0 Score env LAB_PROFILE='standard 1' LAB_SEED=1 LAB_RESULTS="$work/results.jsonl" "$graders" "$tests"
 fields() { sed -E 's/"test":"(Lab|Released)([0-9A-Z]{2})(Tests)?/"test":"\2/' "$1" | tr -d '{}' | tr , '\n' | grep -v wallMilli | sort; }
 holds "the results are the same" test -z "$(comm -23 <(fields "$stored/results.jsonl") <(fields "$work/results.jsonl"))"
 
@@ -45,6 +72,7 @@ holds "the results are the same" test -z "$(comm -23 <(fields "$stored/results.j
 expect 0 "testInitialElection, seed 0x1, passed" "$labs" replay "$stored/record.jsonl"
 expect 0 run.html "$labs" replay "$stored/record.jsonl" --html "$work/run.html"
 expect 0 "1 of 1 test" env LAB_REPLAY="$stored/run.json" "$graders" Lab2ATests.ElectionTests
+holds "it keeps its profile's version" grep -qF "(profile standard 1)" "$work/output"
 mkdir -p "$work/.labs/failures"
 cp "$stored"/failures/* "$work/.labs/failures"
 expect 0 "1 failure was kept earlier" env -C "$work" "$labs" soak testInitialElection --seeds 2 --graders "$graders"

@@ -1,0 +1,37 @@
+import Harness
+
+// This module holds released names that the kit no longer uses. `LabHarness` exports it to hidden tests.
+
+extension World {
+    @available(*, deprecated, renamed: "now.seconds")
+    public var seconds: Double { now.seconds }
+}
+
+@available(*, deprecated, renamed: "ReplicaGroup")
+public typealias ServiceGroup<Server: RaftService> = ReplicaGroup<Server>
+
+@available(*, deprecated, renamed: "BoundToMachine")
+public typealias Dependent = BoundToMachine
+
+extension Machine {
+    @available(*, deprecated, renamed: "bind(_:)")
+    public func adopt(_ dependent: BoundToMachine) -> Bool { bind(dependent) }
+}
+
+@available(*, deprecated, renamed: "RequestHandler")
+public typealias Service = RequestHandler
+
+extension Network {
+    @available(*, deprecated, renamed: "attach(_:handler:)")
+    public func attach(_ machine: Machine, service: any RequestHandler) { attach(machine, handler: service) }
+}
+
+/// The fault profiles of a key/value test.
+@available(*, deprecated, message: "the seed chooses the fault profile")
+public enum Weather: String, CaseIterable, Sendable {
+    case fair = "nothing else goes wrong"
+    case duplicates = "three requests in ten arrive twice"
+    case reordering = "requests wait up to 40 ms, one reply in ten is late"
+    case powerFailures = "servers crash right after a save"
+    case longPartitions = "partitions last up to 6 s"
+}

@@ -9,15 +9,19 @@ package struct Rubric: Codable, Sendable {
     package let standardPoints: [String: Int]
     /// The tests that only the standard profile has.
     package let standardOnly: [String]
+    /// The numbers of the requirements that a published design breaks. From the second revision on, a slip against them
+    /// is only a warning in the standard profile.
+    package let advice: [String]
     /// The rubrics whose requirements still hold here, the nearest first.
     package let buildsOn: [Rubric]
 
     package init(
         lab: String, buildsOn: [Rubric], requirements: [Requirement], mitTests: [String] = [],
-        standardPoints: [String: Int] = [:], standardOnly: [String] = []
+        standardPoints: [String: Int] = [:], standardOnly: [String] = [], advice: [String] = []
     ) {
         (self.lab, self.buildsOn, self.requirements) = (lab, buildsOn, requirements)
         (self.mitTests, self.standardPoints, self.standardOnly) = (mitTests, standardPoints, standardOnly)
+        self.advice = advice
     }
 
     /// Its own requirements, and then those that it builds on.
@@ -60,6 +64,7 @@ package struct Rubric: Codable, Sendable {
         guard position(of: test) != nil, let requirement = requirements.first(where: { $0.number == number }) else {
             return false
         }
+        if profile.name == .standard, profile.revision >= .second, advice.contains(number) { return false }
         return requirement.tests.contains(where: test.matches)
             || profile.name == .mit && requirement.isMITs && isMITs(test)
     }

@@ -4,10 +4,19 @@ extension LabFailure.Kind {
     /// A disk holds more bytes than the test allows.
     public static let stateTooLarge = Self(rawValue: "stateTooLarge", severity: .efficiency)
     /// The disks hold too few bytes to contain the data that was acknowledged to clients.
+    ///
+    /// Sound because the values are random letters and digits, which no encoding stores in five bits each. The bound
+    /// counts only the copies on a majority, and everything on the disks counts towards it.
     public static let stateTooSmall = Self(rawValue: "stateTooSmall", severity: .safety)
     /// After a crash, a server had state that was not on its disk (Figure 2, persistent state).
+    ///
+    /// Sound because it compares two servers that were created on equal disks, before either ran or received anything.
     public static let stateOutsideDisk = Self(rawValue: "stateOutsideDisk", severity: .safety)
-    /// A crash made a server lose state that it had already reported to others (Figure 2, persistent state).
+    /// A crash made a server lose state that others rely on, or would do so (Figure 2, persistent state).
+    ///
+    /// Sound because it inspects servers that restarted, or copies that were restarted from their disks. In Raft, a
+    /// quorum must lack a vote that elected a leader, or a committed entry; a message that merely leaves before a save
+    /// is a hint.
     public static let notDurable = Self(rawValue: "notDurable", severity: .safety)
     /// The cluster did not recover after all faults had ended.
     public static let notRecovered = Self(rawValue: "notRecovered")
@@ -16,6 +25,8 @@ extension LabFailure.Kind {
     /// An operation took longer than the test allows.
     public static let tooSlow = Self(rawValue: "tooSlow", severity: .efficiency)
     /// An operation completed when it could not correctly have done so.
+    ///
+    /// Sound because the scenario had cut the client off from every quorum or group that could decide the operation.
     public static let unexpectedAnswer = Self(rawValue: "unexpectedAnswer", severity: .safety)
     /// The servers sent more RPCs than the test allows.
     public static let tooManyRPCs = Self(rawValue: "tooManyRPCs", severity: .efficiency)

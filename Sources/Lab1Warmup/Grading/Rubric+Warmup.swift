@@ -2,10 +2,17 @@ import Harness
 
 extension LabFailure.Kind {
     /// A value has text that no client appended, or has appends in the wrong order.
+    ///
+    /// Sound because each append adds a letter of its own, and an order is demanded only if one append returned before
+    /// the other began.
     static let unexpectedValue: Self = Self(rawValue: "unexpectedValue", severity: .safety)
     /// One append took effect twice.
+    ///
+    /// Sound because the test appends each letter to a key once, and the server's own value contains it twice.
     static let duplicateAppend: Self = Self(rawValue: "duplicateAppend", severity: .safety)
     /// An append returned without taking effect.
+    ///
+    /// Sound because the clerk has returned, no operation removes text, and the server's own value lacks the letter.
     static let lostAppend: Self = Self(rawValue: "lostAppend", severity: .safety)
     /// An operation did not return in time.
     static let clerkStuck: Self = Self(rawValue: "clerkStuck", severity: .liveness)

@@ -116,16 +116,16 @@ extension Rubric {
         Requirement(
             "2A.19",
             """
-            Within a term, a candidate does not give up in its first 100 ms unless another has won, and a leader does \
-            not step down if a majority has been replying for 1 s or since its election.
+            Within a term, a candidate does not give up in its first 100 ms unless it has lost, and a leader that knows \
+            of no newer term does not step down if a majority has been replying for 1 s or since its election.
             """,
             kinds: [.candidacyGivenUp, .leaderSteppedDown], isGeneral: true,
             tests: ["testASlowRivalOfTheSameTerm", "testOverlappingElections"]),
         Requirement(
             "2A.20",
             """
-            A server adopts the newer term in a reply within 150 ms, unless it sent the request in an earlier term or \
-            role.
+            A server adopts the newer term in a voter's reply within 150 ms, or steps down within 400 ms if it leads, \
+            unless it sent the request in an earlier term or role.
             """,
             kinds: [.termIgnored], isGeneral: true, tests: ["testRefusalsComeLate"]),
         Requirement(

@@ -22,5 +22,6 @@ extension Rubric {
             "testSlowServicesHoldUpNobody": 1, "testALongConflictIsResolvedQuickly": 2, "testALostMessageAmongMany": 1,
             "testAMuteFollowerThatRefusesStaysQuiet": 1, "testANewLeaderSendsNobodyWhatTheyHave": 1,
         ],
-        standardOnly: ["testSearchElections", "testSearchReplication", "testSearchPersistence"])
+        standardOnly: ["testSearchElections", "testSearchReplication", "testSearchPersistence"],
+        advice: ["2B.4", "2B.14", fastBacktracking, promptElections, batchedCommands])
 }

@@ -1,6 +1,11 @@
 import Harness
 
 extension Rubric {
+    // The requirements that checks cite by number, because any test may check them.
+    static let fastBacktracking: String = "2B.21"
+    static let promptElections: String = "2B.27"
+    static let batchedCommands: String = "2B.28"
+
     /// Lab 2B: the log.
     static let replicationRequirements: [Requirement] = [
         Requirement(
@@ -28,8 +33,8 @@ extension Rubric {
         Requirement(
             "2B.4",
             """
-            The log holds only the commands given to `start`, from index 1 on, so a new leader appends no no-op \
-            entry.
+            The log holds only the commands given to `start`, from index 1 on, because MIT's tester refuses a new \
+            leader's no-op entry.
             """,
             kinds: [.extraEntry], isGeneral: true, tests: ["testBasicAgree"], isMITs: true),
         Requirement(
@@ -39,8 +44,8 @@ extension Rubric {
         Requirement(
             "2B.6",
             """
-            Refusing a candidate does not reset the election timer, and the refusal carries the current term, so the \
-            only server that can win is elected within 5 s.
+            Outdated candidates do not keep the only server that can win from learning the current term and being \
+            elected, normally within 5 s.
             """,
             kinds: [.noLeader], tests: ["testTheLongestLogIsInAnOlderTerm", "testOutdatedServersDoNotHoldUpElections"]),
         Requirement(
@@ -73,7 +78,10 @@ extension Rubric {
             ]),
         Requirement(
             "2B.11",
-            "A leader commits by counting replicas only for entries of its current term (Figure 8).",
+            """
+            A leader commits an entry of an older term by counting replicas only if no server without it can still be \
+            elected (Figure 8).
+            """,
             kinds: [.committedOldTerm], isGeneral: true, tests: ["testOneLeaderAfterAnother"]),
         Requirement(
             "2B.12",
@@ -130,12 +138,13 @@ extension Rubric {
             """,
             kinds: [.tooSlow], tests: ["testSteadyStream", "testSlowServicesHoldUpNobody"]),
         Requirement(
-            "2B.21",
+            fastBacktracking,
             """
             A leader skips a whole conflicting term at a time, so a follower with a long conflict catches up within 5 \
             s, or 6 s after a restart.
             """,
-            kinds: [.tooSlow], tests: ["testALongConflictIsResolvedQuickly"], alsoIn: ["testALeaderLeadsAgain"]),
+            kinds: [.tooSlow], tests: ["testALongConflictIsResolvedQuickly"], alsoIn: ["testALeaderLeadsAgain"],
+            isMITs: true),
         Requirement(
             "2B.22",
             """
@@ -173,5 +182,19 @@ extension Rubric {
             thousand bytes at least 62,500 bytes.
             """,
             kinds: [.tooFewRPCs, .tooFewBytes], isGeneral: true, tests: ["testRPCBytes", "testCount"]),
+        Requirement(
+            promptElections,
+            """
+            Refusing a candidate does not reset the election timer, so outdated candidates do not delay an election by \
+            up to forty seconds.
+            """,
+            kinds: [.tooSlow], tests: ["testOutdatedServersDoNotHoldUpElections"], isMITs: true),
+        Requirement(
+            batchedCommands,
+            """
+            A leader batches commands and sends no extra message for a commit, instead of using up to four RPCs for \
+            each command and follower.
+            """,
+            kinds: [.tooManyRPCs], tests: ["testCount"], isMITs: true),
     ]
 }

@@ -1,8 +1,8 @@
 import LabKit
 import SimulatedWorld
 
-/// What `start` promised holds: the entry with that index and term is that command, and nothing is applied that no
-/// leader ever took (sections 5.3 and 8).
+/// What `start` promised holds: the entry with that index and term is that command, and the command is applied nowhere
+/// else (sections 5.3 and 8). Any other entry is a leader's own, which is safe.
 ///
 /// That a command which was applied once is never lost follows from `AppliedLog`: no other may be applied in its place,
 /// and at the end of each scenario all servers must have applied everything.
@@ -20,7 +20,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     }
 
     private var promises: [Place: Promise] = [:]
-    /// The entries with which leaders began their terms.
+    /// The applied entries that leaders appended for themselves.
     private var noOps: Set<Place> = []
 
     /// A server has answered `start`.
@@ -44,6 +44,9 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
         promises[place] = Promise(command: command, server: server)
     }
 
+    /// Whether `start` gave an index and a term to a command.
+    func isPromised(index: Int, term: Int) -> Bool { promises[Place(index: index, term: term)] != nil }
+
     /// A server has applied an entry.
     /// - Throws: the violation.
     func didApply(
@@ -56,8 +59,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
         if cluster.electorate != nil, promise == nil, command.isEmpty { return }
         let ownPlace = promises.filter { $0.value.command == command }.keys
             .min { ($0.term, $0.index) < ($1.term, $1.index) }
-        let beginsTerm = !promises.keys.contains { $0.term == term && $0.index <= index }
-        if beginsTerm, command.isEmpty || ownPlace == nil {
+        if promise == nil, command.isEmpty || ownPlace == nil {
             noOps.insert(place)
             throw LabFailure(
                 .extraEntry, nodes: [server], term: term, index: index, section: "5.3",
@@ -66,14 +68,13 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                     no start() ever promised that index to a command.
                     """,
                 question: """
-                    Does a new leader append a no-op (section 8)? That is safe, but these tests count entries, as \
-                    MIT's do. Put only commands in the log.
+                    Does a new leader append a no-op (section 8)? That is safe, but MIT's tester counts entries and \
+                    expects only commands in the log.
                     """)
         }
         let fact =
             ownPlace.map { "start() had promised it index \($0.index) of term \($0.term)" }
-            ?? promise.map { "start() had promised that index to \(oneLine(bytes: $0.command))" }
-            ?? "no start() ever promised that index to a command"
+            ?? "start() had promised that index to \(oneLine(bytes: promise?.command ?? []))"
         throw LabFailure(
             .wrongSubmission, nodes: [server], term: term, index: index, section: "5.3",
             message: """

@@ -47,17 +47,29 @@ package struct AppliedLog {
     }
 
     /// The service reads the snapshot that its server started with from the disk, unless Raft has handed it anything.
+    /// - Parameter mayOverlap: whether the log may still hold entries that the snapshot covers.
     /// - Throws: `wrongSnapshot` if that is not the snapshot that the log begins after.
-    package mutating func readSnapshotFromDisk(on server: Int) throws(LabFailure) {
+    package mutating func readSnapshotFromDisk(on server: Int, mayOverlap: Bool = false) throws(LabFailure) {
         guard let (index, bytes) = restored.removeValue(forKey: server) else { return }
         // A solution may wrap more around the service's bytes, and its own service then knows how to read them.
-        let made = (try? WireDecoder().decode(ServiceState.self, from: bytes))?.index
+        let made = Self.index(ofSnapshot: bytes)
+        if mayOverlap, let made, made > index { return advance(server, to: made) }
         guard bytes.isEmpty || made ?? index != index else { return advance(server, to: index) }
         let found = made.map { "the snapshot on its disk was made at index \($0)" } ?? "its disk has no snapshot"
         throw LabFailure(
             .wrongSnapshot, nodes: [server], index: index, section: "7",
             message: "S\(server) restarted with a log that begins after index \(index), but \(found).",
             question: Self.questionOfSaving)
+    }
+
+    /// The index at which the service made a snapshot; nil if these are not the service's bytes.
+    package static func index(ofSnapshot bytes: [UInt8]) -> Int? {
+        (try? WireDecoder().decode(ServiceState.self, from: bytes))?.index
+    }
+
+    /// The last index that a server's service has, or can read from the snapshot that the server started with.
+    package func lastAvailableIndex(on server: Int) -> Int {
+        restored[server].map { max($0.index, Self.index(ofSnapshot: $0.bytes) ?? 0) } ?? lastApplied[server]
     }
 
     private static let questionOfSaving: String = """
@@ -75,7 +87,12 @@ package struct AppliedLog {
     package mutating func apply(_ message: ApplyMessage, on server: Int) throws(LabFailure) {
         switch message {
         case .command(let index, let term, let bytes):
-            if restored[server]?.index == index - 1 { try readSnapshotFromDisk(on: server) }
+            if index > 1, let start = restored[server]?.index {
+                let followsSnapshot = lastAvailableIndex(on: server) == index - 1
+                if followsSnapshot || start == index - 1 {
+                    try readSnapshotFromDisk(on: server, mayOverlap: followsSnapshot)
+                }
+            }
             restored[server] = nil
             try checkOrder(index, on: server, term: term)
             try checkCommand(bytes, at: index, on: server, term: term)

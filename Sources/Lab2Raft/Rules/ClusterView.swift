@@ -16,6 +16,8 @@ struct Change {
     let firstChangedIndex: Int?
     /// The terms of the entries that are not in the log any more, from `firstChangedIndex` on.
     let removedTerms: [Int]
+    /// How many entries any server had committed before this step.
+    let committedBefore: Int
 
     /// Whether it has another term, vote or role than before, or may have lost some.
     var concernsElections: Bool {
@@ -57,12 +59,19 @@ package final class ClusterView {
         package var lastCandidacy: VirtualTime?
         /// When it last answered a request.
         var lastAnswer: VirtualTime?
+        /// Whether it has crashed since it was last seen.
+        var isDown: Bool = false
     }
 
     /// Where a log ended.
-    package struct LogEnd {
+    package struct LogEnd: Comparable {
         package let index: Int
         package let term: Int
+
+        /// Whether the left log is less up-to-date (section 5.4.1).
+        package static func < (left: LogEnd, right: LogEnd) -> Bool {
+            (left.term, left.index) < (right.term, right.index)
+        }
     }
 
     struct CommittedEntry {
@@ -81,9 +90,12 @@ package final class ClusterView {
     private(set) var newestTerm = 0
     /// Who was first seen in each term, and when.
     package private(set) var beginnings: [Int: (server: Int, time: VirtualTime)] = [:]
-    /// Who was first seen to lead each term.
+    /// Who led each term, or had the votes for it and may have led it within one step.
     private(set) var leaders: [Int: Int] = [:]
-    /// For each term, the log of each candidate when its candidacy began, or it voted for itself.
+    /// The terms in which the leader has sent a request.
+    private(set) var announcedTerms: Set<Int> = []
+    private(set) var unseenVotes: UnseenVotes
+    /// For each term, the most up-to-date log with which each candidate may have asked for votes.
     package private(set) var candidates: [Int: [Int: LogEnd]] = [:]
     /// What was first seen committed at each index from 1.
     private(set) var committed: [CommittedEntry] = []
@@ -94,10 +106,17 @@ package final class ClusterView {
     /// What leaders send, and what candidates send.
     var requestKinds = RequestKinds()
 
+    /// Whether the habits of etcd and hashicorp/raft that depart from Figure 2 are accepted, as they are from the
+    /// second revision on.
+    var acceptsLibraryHabits: Bool = false
+    /// Takes evidence that proves nothing by itself.
+    var hint: (String) -> Void = { _ in }
+
     /// - Parameter names: the servers' names.
     init(names: [String]) {
         self.names = names
         servers = Array(repeating: Server(), count: names.count)
+        unseenVotes = UnseenVotes(size: names.count)
     }
 
     /// What people call a server.
@@ -122,6 +141,22 @@ package final class ClusterView {
         (votes[term] ?? [:]).filter { $0.value == candidate }.keys.sorted()
     }
 
+    /// Whether the votes that were seen, or may have been missed, elect a candidate.
+    func mayBeElected(_ candidate: Int, in term: Int) -> Bool {
+        isQuorum(for: candidate) { votes[term]?[$0] == candidate || unseenVotes.contains($0, for: candidate, in: term) }
+    }
+
+    /// Where a server's log ends.
+    func logEnd(of server: Int) -> LogEnd { servers[server].state.logEnd }
+
+    /// The most entries of earlier terms that one of these servers lacks, compared with the most up-to-date log among
+    /// them. A leader that decrements `nextIndex` needs a round trip for each.
+    package func longestRepair(among servers: [Int]) -> Int {
+        guard let best = servers.max(by: { logEnd(of: $0) < logEnd(of: $1) }) else { return 0 }
+        let older = self.servers[best].logTerms.prefix { $0 < self.servers[best].state.term }
+        return servers.map { server in older.indices.count { term(at: $0 + 1, on: server) != older[$0] } }.max() ?? 0
+    }
+
     /// Takes a new look at a server.
     /// - Parameters:
     ///   - server: its number.
@@ -141,11 +176,11 @@ package final class ClusterView {
         if isRestart || state.lastIndex != before.lastIndex || state.lastTerm != before.lastTerm {
             (firstChangedIndex, removedTerms) = readLog(of: server, state, isRestart: isRestart, logTerm: logTerm)
         }
-        servers[server].state = state
+        (servers[server].state, servers[server].isDown) = (state, false)
         if state.role == .candidate { servers[server].lastCandidacy = time }
         let change = Change(
             server: server, before: before, after: state, isRestart: isRestart, time: time,
-            firstChangedIndex: firstChangedIndex, removedTerms: removedTerms)
+            firstChangedIndex: firstChangedIndex, removedTerms: removedTerms, committedBefore: committed.count)
         remember(change)
         return change
     }
@@ -159,8 +194,12 @@ package final class ClusterView {
         var new: [Int] = []
         var index = state.lastIndex
         while index > 0 {
-            let isReplaced = index < state.snapshotIndex && index <= committed.count
-            let term = isReplaced ? committed[index - 1].term : logTerm(index) ?? 0
+            let isReplaced = index < state.snapshotIndex
+            // A server can commit entries and replace them within one step.
+            let term =
+                isReplaced && index <= committed.count
+                ? committed[index - 1].term
+                : logTerm(index) ?? (isReplaced ? self.term(at: index, on: server) ?? new.last : nil) ?? 0
             if !isRestart, self.term(at: index, on: server) == term { break }
             new.append(term)
             index -= 1
@@ -182,12 +221,31 @@ package final class ClusterView {
         for term in votes.keys { votes[term]?[server] = nil }
     }
 
-    /// A server has crashed, and may have forgotten votes in this term and later ones: those of which nobody had heard,
-    /// because they were on their way to the disk.
-    func takeBackVotes(of server: Int, since first: Int, where isForgotten: (_ term: Int) -> Bool) {
-        for term in votes.keys where term >= first && votes[term]?[server] != nil && isForgotten(term) {
-            votes[term]?[server] = nil
-        }
+    /// A server has crashed.
+    func noteCrash(of server: Int) { servers[server].isDown = true }
+
+    /// A server has restarted without its votes in this term and later ones. If a candidate counts one of them, it
+    /// lacks a quorum.
+    func takeBackVotes(of server: Int, since first: Int) {
+        for term in votes.keys where term >= first { votes[term]?[server] = nil }
+    }
+
+    /// A server has sent a request in the step that is over.
+    func noteRequest(of server: Int) {
+        let state = servers[server].state
+        if state.role == .leader { announcedTerms.insert(state.term) }
+    }
+
+    /// A request from another server arrives.
+    func noteRequest(at receiver: Int, from sender: Int) {
+        unseenVotes.requestDidArrive(at: receiver, from: sender, in: servers[sender].state.term)
+    }
+
+    /// A server has passed through the terms from its last known one up to `last` without being inspected.
+    func noteUnseenTerms(of server: Int, from before: RaftState, through last: Int) {
+        let votes = votes
+        unseenVotes.didMiss(server) { $0 >= before.term && $0 <= last && votes[$0]?[server] == nil }
+        if before.role == .candidate, mayBeElected(server, in: before.term) { noteLeader(server, inTerm: before.term) }
     }
 
     /// A server leads a term.
@@ -214,7 +272,10 @@ package final class ClusterView {
     private func remember(_ change: Change) {
         let (server, state) = (change.server, change.after)
         if beginnings[state.term] == nil { beginnings[state.term] = (server, change.time) }
-        if state.role == .leader { noteLeader(server, inTerm: state.term) }
+        if !change.isRestart, state.term > change.before.term {
+            noteUnseenTerms(of: server, from: change.before, through: state.term - 1)
+        }
+        if change.isElection { leaders[state.term] = server }
         if let candidate = change.newVote, votes[state.term]?[server] == nil,
             candidate == server || leaders[state.term] != candidate
         {
@@ -222,12 +283,18 @@ package final class ClusterView {
         }
         // A server may ask itself over the network, as raft.tla allows; then it is a candidate before it has its own
         // vote.
-        if state.role == .candidate || change.newVote == server, candidates[state.term]?[server] == nil {
-            candidates[state.term, default: [:]][server] = LogEnd(index: state.lastIndex, term: state.lastTerm)
+        if state.role == .candidate || change.newVote == server {
+            // The same step may have cut its log, and a server that lost its term in a crash is a candidate twice.
+            let known = candidates[state.term]?[server] ?? (change.isRestart ? state : change.before).logEnd
+            candidates[state.term, default: [:]][server] = max(known, state.logEnd)
         }
         for index in change.newlyCommitted where index == committed.count + 1 {
             let term = servers[server].logTerms[index - 1]
             committed.append(CommittedEntry(term: term, inTerm: state.term, server: server))
         }
     }
+}
+
+extension RaftState {
+    var logEnd: ClusterView.LogEnd { ClusterView.LogEnd(index: lastIndex, term: lastTerm) }
 }

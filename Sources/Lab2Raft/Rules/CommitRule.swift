@@ -3,6 +3,9 @@ import SimulatedWorld
 /// A leader commits an entry once a majority stores it, and counts only copies of entries of its own term; older ones
 /// are committed along with those (sections 5.3 and 5.4.2, Figure 8).
 ///
+/// Section 5.4.2 also allows a leader to commit an older entry that is safe for another reason, for example because
+/// every server stores it. So that is a violation only while a server without the entry can still be elected.
+///
 /// In raft.tla: the action `AdvanceCommitIndex`, on which `QuorumLogInv` rests.
 final class CommitRule: ChangeRule {
     static let sources = [
@@ -14,6 +17,8 @@ final class CommitRule: ChangeRule {
         // One that has left the cluster stops leading as soon as it has committed that (Lab 7).
         let leads = leader.role == .leader || change.before.role == .leader && change.before.term == leader.term
         guard leads, !change.isRestart, leader.commitIndex > change.before.commitIndex else { return }
+        // A leader may learn from any server what is committed already. `StateMachineSafety` compares the entries.
+        guard leader.commitIndex > change.committedBefore, !cluster.mayHaveMissedMembership(in: change) else { return }
         let isStored = { (index: Int, term: Int) in
             cluster.isQuorum(for: change.server) { cluster.term(at: index, on: $0) == term }
         }
@@ -25,13 +30,15 @@ final class CommitRule: ChangeRule {
         }
         guard let term = cluster.term(at: leader.commitIndex, on: change.server) else { return }
         if isStored(leader.commitIndex, term) {
+            guard let rival = rival(toEntryAt: leader.commitIndex, term: term, in: cluster) else { return }
             throw LabFailure(
-                .committedOldTerm, nodes: [change.server], term: leader.term, index: leader.commitIndex,
+                .committedOldTerm, nodes: [change.server, rival], term: leader.term, index: leader.commitIndex,
                 section: "5.4.2",
                 message: """
                     \(cluster.name(change.server)) leads term \(leader.term) and committed index \
                     \(leader.commitIndex), an entry of term \(term), because a majority stores it. No entry of its own \
-                    term beyond it is on a majority yet.
+                    term beyond it is on a majority yet. \(cluster.name(rival)) lacks the entry, but its log ends \
+                    in term \(cluster.logEnd(of: rival).term), so it can still be elected and overwrite it.
                     """,
                 question: """
                     Does the leader require log[N].term == currentTerm before it sets commitIndex to N (Figure 2, \
@@ -51,6 +58,18 @@ final class CommitRule: ChangeRule {
                 entries? It must not depend on the current nextIndex or log. Does a follower reply with success only \
                 if it stores the entries?
                 """)
+    }
+
+    /// A server that lacks an entry, and for which a quorum would vote. Where members change, it counts the voters of
+    /// the last membership in its own log, so it need not be a member for the leader.
+    private func rival(toEntryAt index: Int, term: Int, in cluster: ClusterView) -> Int? {
+        cluster.servers.indices.first { server in
+            let end = cluster.logEnd(of: server)
+            // The membership of a server that is down cannot be inspected.
+            return end.term > term && cluster.term(at: index, on: server) != term
+                && (cluster.electorate == nil || !cluster.servers[server].isDown) && cluster.hasVote(server)
+                && cluster.isQuorum(for: server) { cluster.logEnd(of: $0) <= end }
+        }
     }
 
     /// Where members change, the number of copies says little: what matters is which voters store the entry.

@@ -8,9 +8,9 @@ import SimulatedWorld
 /// crashed right after the reply, and must know what the first has told. Every real restart is held to the same.
 /// In raft.tla the action `Restart` keeps these three variables.
 ///
-/// Nobody can see what a message rests on. An answer that leaves in the step in which its request came rests on all
-/// that the server is by then. One that comes later may have waited for the disk, and the server may have gone on
-/// meanwhile: it rests on what the server was at the end of that first step.
+/// Nobody can see what a message rests on, so this is a guess, and `DurableQuorum` decides. An answer that leaves in
+/// the step in which its request came is taken to rest on all that the server is by then. One that comes later may have
+/// waited for the disk: it is taken to rest on what the server was at the end of that first step.
 struct Durability {
     static let sources = [Source(paper: "Figure 2", specification: "Restart", finds: .notDurable)]
 
@@ -103,11 +103,6 @@ struct Durability {
         told[server].lastIndex = max(told[server].lastIndex, said.lastIndex)
     }
 
-    /// Whether others may have heard of a server's vote in a term.
-    func hasTold(_ server: Int, ofVoteIn term: Int) -> Bool {
-        told[server].term > term || told[server].term == term && told[server].votedFor != nil
-    }
-
     /// Whether to make a trial: only if what must be saved has changed since the last one, and the less often the
     /// longer the log is, since that is how long reading it back takes. A new term or vote is rarer than a new entry,
     /// and so is tried more often.
@@ -129,7 +124,7 @@ struct Durability {
     ///   - isTrial: whether the crash was only imagined.
     ///   - cluster: the cluster; what it knows of this server is from before the crash.
     ///   - logTerm: the term of its entry at an index.
-    /// - Throws: the violation.
+    /// - Throws: the doubt.
     func check(
         _ server: Int, _ restored: RaftState, isTrial: Bool, in cluster: ClusterView, logTerm: (Int) -> Int?
     ) throws(LabFailure) {

@@ -13,8 +13,11 @@ final class ElectionRestriction: ChangeRule {
             cluster.votes[voter.term]?[change.server] == candidate,
             let end = cluster.candidates[voter.term]?[candidate]
         else { return }
-        let isBehind = end.term != voter.lastTerm ? end.term < voter.lastTerm : end.index < voter.lastIndex
-        guard isBehind else { return }
+        // If the step also changed the log, the vote may have come first. It then saw at least the unchanged part.
+        let kept = change.firstChangedIndex.map { $0 - 1 } ?? voter.lastIndex
+        guard end < ClusterView.LogEnd(index: kept, term: cluster.term(at: kept, on: change.server) ?? 0) else {
+            return
+        }
         throw LabFailure(
             .votedForOutdated, nodes: [change.server, candidate], term: voter.term, section: "5.4.1",
             message: """

@@ -35,6 +35,11 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
     /// election at once, to hand over (section 3.10 of Ongaro's thesis).
     private var wishes: [VirtualTime?]
 
+    /// When each server last changed its term or became a follower.
+    private var changes: [VirtualTime]
+    /// When each server sent the last request that was answered, if it sent it since then and not as the leader.
+    private var polls: [VirtualTime?]
+
     /// Whether `votedFor` shows when a vote is granted. It does not if servers keep it from term to term.
     var seesVotes: Bool = true
 
@@ -43,6 +48,8 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
         restarts = Array(repeating: nil, count: size)
         heartbeats = Array(repeating: nil, count: size)
         wishes = Array(repeating: nil, count: size)
+        changes = Array(repeating: .zero, count: size)
+        polls = Array(repeating: nil, count: size)
     }
 
     /// A server was started.
@@ -57,7 +64,8 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
         let oldTerm = change?.before.term ?? newTerm
         if cluster.requestKinds.areHeartbeats(request.method), cluster.leaders[newTerm] == request.sender {
             heartbeats[server] = Heartbeat(request: request, term: newTerm, time: time)
-        } else if !cluster.requestKinds.isLeaders(request.method), cluster.leaders[oldTerm] == request.sender {
+        } else if cluster.leaders[oldTerm] == request.sender {
+            // It is no heartbeat, or it has started an election, however often such requests come.
             wishes[server] = time
         }
     }
@@ -66,10 +74,15 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
     /// when they have answered. Its time-out was over when it asked, and it may have heard from a leader since.
     func didHear(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
         heartbeats[server] = nil
+        if asked > changes[server], cluster.servers[server].state.role != .leader { polls[server] = asked }
     }
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let (server, term) = (change.server, change.after.term)
+        let poll = polls[server]
+        if term != change.before.term || change.after.role == .follower && change.before.role != .follower {
+            (changes[server], polls[server]) = (change.time, nil)
+        }
         guard !change.isRestart else { return }
         if seesVotes, let vote = change.newVote, vote != server { restarts[server] = (.vote, change.time) }
         guard change.after.role != .follower, term > change.before.term else { return }
@@ -81,6 +94,8 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
             last = (.leader, heartbeat)
         }
         guard let last, change.time - last.time < Self.shortest else { return }
+        // A round of PreVote that began before it granted a vote may end just after it.
+        if let poll, last.cause == .vote, poll <= last.time { return }
         if let wish = wishes[server], change.time - wish < Self.shortest { return }
         throw LabFailure(
             .electionTooSoon, nodes: [server], term: term, section: "5.2",

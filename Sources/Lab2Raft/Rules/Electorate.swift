@@ -17,7 +17,16 @@ extension ClusterView {
     }
 
     /// Whether a server has a vote: all do, unless members change.
-    func hasVote(_ server: Int) -> Bool { electorate?.hasVote(server, for: server) ?? true }
+    func hasVote(_ server: Int) -> Bool { hasVote(server, for: server) }
+
+    /// Whether a voter counts, by the membership in a server's log.
+    func hasVote(_ voter: Int, for server: Int) -> Bool { electorate?.hasVote(voter, for: server) ?? true }
+
+    /// Whether a leader may have used a membership that began and ended within one step. A sole voter can append a
+    /// membership, commit it, and append the next.
+    func mayHaveMissedMembership(in change: Change) -> Bool {
+        electorate != nil && change.newEntries.count > 1 && change.after.commitIndex > change.before.lastIndex
+    }
 
     /// Who is enough for a server, to follow "but".
     func quorum(for server: Int) -> String {

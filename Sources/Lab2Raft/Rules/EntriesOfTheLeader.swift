@@ -8,14 +8,15 @@ import SimulatedWorld
 final class EntriesOfTheLeader: ChangeRule {
     static let sources = [Source(paper: "5.3", specification: "ClientRequest", finds: .foreignEntry)]
 
-    /// Who was seen to lead each term.
-    private var leaders: [Int: Int] = [:]
-
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let after = change.after
-        if after.role == .leader { leaders[after.term] = change.server }
+        let (server, after) = (change.server, change.after)
         guard !change.isRestart, after.role != .leader, let firstChanged = change.firstChangedIndex else { return }
-        guard let leader = leaders[after.term] else {
+        // One step may handle several messages, so the log may have changed in any term that the step passed through.
+        let terms =
+            change.before.term < after.term
+            ? cluster.leaders.keys.filter { (change.before.term...after.term).contains($0) }.sorted() : [after.term]
+        let leaders = terms.compactMap { term in cluster.leaders[term].map { (server: $0, term: term) } }
+        guard let (leader, leadersTerm) = leaders.last else {
             throw violation(
                 change, at: firstChanged,
                 """
@@ -24,26 +25,39 @@ final class EntriesOfTheLeader: ChangeRule {
                 """,
                 in: cluster)
         }
-        // A leader that crashed or was deposed may have another log by now.
-        let state = cluster.servers[leader].state
-        guard state.role == .leader, state.term == after.term else { return }
-        for index in change.newEntries
-        where cluster.term(at: index, on: change.server) != cluster.term(at: index, on: leader) {
+        /// Whether one of the leaders may have that entry, or may lack it.
+        func isExplained(_ index: Int, _ term: Int?, isAdded: Bool) -> Bool {
+            leaders.contains { leader in
+                if leader.server == server { return isAdded && term == leader.term }
+                // A leader that crashed or was deposed may have another log by now.
+                let seen = cluster.servers[leader.server]
+                guard !seen.isDown, seen.state.role == .leader, seen.state.term == leader.term else { return true }
+                return (cluster.term(at: index, on: leader.server) == term) == isAdded
+            }
+        }
+        if leader == server, leadersTerm == after.term { return }
+        var led: String { leadersTerm == after.term ? "that term" : "term \(leadersTerm)" }
+        // A term that it led itself explains only entries that it appended before it stepped down.
+        if leader == server, !change.removedTerms.isEmpty || change.before.role == .follower, leaders.count == 1 {
+            let fact = "changed its log at index \(firstChanged), though no other server has led since its own term"
+            throw violation(change, at: firstChanged, fact, in: cluster)
+        }
+        for index in change.newEntries where !isExplained(index, cluster.term(at: index, on: server), isAdded: true) {
             throw violation(
                 change, at: index,
                 """
-                accepted an entry at index \(index) that \(cluster.name(leader)), the leader of that term, does not \
-                have
+                accepted an entry at index \(index) that \(cluster.name(leader)), the leader of \(led), \
+                does not have
                 """,
                 leader, in: cluster)
         }
         for (index, term) in zip(firstChanged..., change.removedTerms)
-        where index > after.lastIndex && cluster.term(at: index, on: leader) == term {
+        where index > after.lastIndex && !isExplained(index, term, isAdded: false) {
             throw LabFailure(
-                .logMismatch, nodes: [change.server, leader], term: after.term, index: index, section: "5.3",
+                .logMismatch, nodes: [change.server, leader].uniqued(), term: after.term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(change.server)), in term \(after.term), removed its entry at index \(index), though \
-                    \(cluster.name(leader)), the leader of that term, has the same one.
+                    \(cluster.name(leader)), the leader of \(led), has the same one.
                     """,
                 question: """
                     Does a follower remove entries only from the first conflict on (Figure 2, AppendEntries step 3)? A \
@@ -66,8 +80,8 @@ final class EntriesOfTheLeader: ChangeRule {
             request and storing its entries?
             """
         return LabFailure(
-            .foreignEntry, nodes: [change.server] + (leader.map { [$0] } ?? []), term: change.after.term, index: index,
-            section: "5.3",
+            .foreignEntry, nodes: [change.server, leader ?? change.server].uniqued(), term: change.after.term,
+            index: index, section: "5.3",
             message: "\(cluster.name(change.server)), in term \(change.after.term), \(fact).", question: question)
     }
 }

@@ -4,43 +4,71 @@ import Simulation
 
 /// Only the leader of a term sends entries, heartbeats and snapshots in it (section 5.2; Figure 2, rules for leaders).
 ///
-/// No message is known here by its name. What leaders send is learned: a kind of request that comes again and again
-/// from a server that leads, and never brings a candidate a vote. A receiver that takes a newer term from such a
-/// request, or gives up its own candidacy or leadership for it, was told by the sender that it leads this term. In
-/// raft.tla the action `AppendEntries` asks for a leader.
+/// The graders cannot read a solution's messages, so a request that merely behaves like a leader's is a hint. It is a
+/// violation only if it is the sender's own heartbeat with another term. Entries that a server accepts from a false
+/// leader violate `EntriesOfTheLeader` in any case. In raft.tla the action `AppendEntries` asks for a leader.
 final class FalseLeader: RequestRule {
     static let sources = [Source(paper: "5.2, Figure 2", specification: "AppendEntries", finds: .falseLeader)]
+
+    /// What a server sent while it led a term.
+    private struct Sent {
+        let term: Int
+        /// Its only request; nil if it sent different ones.
+        var only: LeavingMessage?
+    }
+
+    private static let question: String = """
+        Can a task that the leader started run after the leader is deposed? Build the request before you start the \
+        task, or check the role and the term again inside it.
+        """
+
+    /// For each server, what it sent in the last term that it led.
+    private var sent: [Sent?]
+    private var hasHinted: Bool = false
+
+    init(size: Int) {
+        sent = Array(repeating: nil, count: size)
+    }
+
+    /// The leader of a term sends a request.
+    func leader(_ server: Int, of term: Int, didSend request: LeavingMessage) {
+        guard sent[server]?.term == term else { return sent[server] = Sent(term: term, only: request) }
+        guard let only = sent[server]?.only else { return }
+        if only.method != request.method || only.arguments != request.arguments { sent[server]?.only = nil }
+    }
 
     func didHandle(
         _ request: Request, at receiver: Int, _ change: Change?, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
-        guard let change, !change.isRestart, cluster.requestKinds.isLeaders(request.method),
-            cluster.leaders[change.after.term] != request.sender
-        else { return }
-        let term = change.after.term
-        if term > change.before.term {
-            throw violation(request, at: receiver, "adopted term \(term) because of", term, in: cluster)
-        }
+        guard let change, !change.isRestart, change.after.role == .follower else { return }
+        let (before, term) = (change.before, change.after.term)
         // A request of an older term should change nothing, but then it is the receiver that is wrong.
-        guard change.before.role != .follower, change.after.role == .follower, request.terms().contains(term) else {
-            return
+        guard term > before.term || before.role != .follower, cluster.requestKinds.isLeaders(request.method),
+            cluster.leaders[term] != request.sender, request.terms().contains(term)
+        else { return }
+        let effect = term > before.term ? "adopted term \(term)" : "was a \(before.role.rawValue) and became a follower"
+        let message = """
+            \(cluster.name(request.sender)) sent \(request.method.name) in term \(term), but was never the leader of \
+            that term. \(cluster.name(receiver)) \(effect) because of this request.
+            """
+        if isHeartbeat(request, renumberedTo: term) {
+            throw LabFailure(
+                .falseLeader, nodes: [request.sender, receiver], term: term, section: "5.2", message: message,
+                question: Self.question)
         }
-        let effect = "was a \(change.before.role.rawValue) and became a follower because of"
-        throw violation(request, at: receiver, effect, term, in: cluster)
+        guard !hasHinted else { return }
+        hasHinted = true
+        cluster.hint("at \(time) \(message) That is wrong if only leaders may send it. \(Self.question)")
     }
 
-    private func violation(
-        _ request: Request, at receiver: Int, _ effect: String, _ term: Int, in cluster: ClusterView
-    ) -> LabFailure {
-        LabFailure(
-            .falseLeader, nodes: [request.sender, receiver], term: term, section: "5.2",
-            message: """
-                \(cluster.name(request.sender)) sent \(request.method.name) in term \(term), but was never the leader \
-                of that term. \(cluster.name(receiver)) \(effect) this request.
-                """,
-            question: """
-                Can a task that the leader started run after the leader is deposed? Build the request before you start \
-                the task, or check the role and the term again inside it.
-                """)
+    /// Whether a request differs only in its term from the AppendEntries that was all its sender sent as the leader.
+    private func isHeartbeat(_ request: Request, renumberedTo term: Int) -> Bool {
+        guard let sent = sent[request.sender], let heartbeat = sent.only, sent.term < term,
+            heartbeat.method == request.method, request.method.name.hasPrefix("AppendEntries"),
+            (request.method as? any LabelledMethod.Type)?.terms(in: heartbeat.arguments) == [sent.term],
+            heartbeat.arguments.count == request.arguments.count
+        else { return false }
+        // The terms differ, so a single byte that differs belongs to the term.
+        return zip(heartbeat.arguments, request.arguments).count { $0 != $1 } == 1
     }
 }

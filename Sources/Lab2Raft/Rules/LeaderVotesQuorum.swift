@@ -10,8 +10,8 @@ final class LeaderVotesQuorum: ChangeRule {
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         guard change.isElection else { return }
         let term = change.after.term
+        if cluster.mayHaveMissedMembership(in: change) || cluster.mayBeElected(change.server, in: term) { return }
         let voters = cluster.voters(for: change.server, in: term)
-        guard !cluster.isQuorum(for: change.server, voters.contains) else { return }
         let names = voters.isEmpty ? "no server" : voters.map { "\(cluster.name($0))" }.joined(separator: ", ")
         throw LabFailure(
             .unelectedLeader, nodes: [change.server], term: term, section: "5.2",

@@ -25,6 +25,8 @@ package final class RaftRules: LifeObserver, StepObserver {
     /// Whether the servers are held to the rules.
     package var areChecked: Bool { monitor != nil }
     private var outside: StateOutsideDisk
+    /// Nil until a message seems to have left before a save.
+    private var durableQuorum: DurableQuorum?
     /// Randomness of its own for what isn't the scenario's affair, so that neither disturbs the other.
     private var trialChoices: ChoiceStream
     private let trialShare: Double
@@ -77,7 +79,11 @@ package final class RaftRules: LifeObserver, StepObserver {
         group.observeSteps(by: self)
         guard let monitor else { return }
         monitor.didSlip = { [unowned self] in violate($0) }
+        monitor.didDoubt = { [unowned self] in doubtDurability($0) }
+        monitor.cluster.hint = { [unowned world] in world.hint($0) }
+        monitor.cluster.acceptsLibraryHabits = world.revision >= .second
         world.enforces(TermExchange.patience, .termIgnored)
+        world.enforces(TermExchange.leadersPatience, .termIgnored)
         world.enforces(FollowsLeader.patience, .leaderNotFollowed)
         world.enforces(ElectionTimeout.shortest, .electionTooSoon)
         world.enforces(RoleTransitions.shortestCandidacy, .candidacyGivenUp)
@@ -130,6 +136,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         probes[server] = nil
         sent[server] = nil
         record?.serverDidCrash(server)
+        monitor?.cluster.noteCrash(of: server)
     }
 
     package func diskWasReplaced(of server: Int) { monitor?.forget(server) }
@@ -166,11 +173,13 @@ package final class RaftRules: LifeObserver, StepObserver {
         guard areChecked || record != nil, let probe = probes[server] else { return }
         let state = probe.state()
         record?.look(at: server, state, probe)
+        let before = durableQuorum?.cluster.committed.count
         check { (monitor) throws(LabFailure) in
             try monitor.look(
                 at: server, state, isRestart: isRestart, time: world.now, handling: request,
                 logTerm: probe.logTerm)
         }
+        if let before, commitCount > before { checkDisks(afterCommitBy: server, from: before) }
     }
 
     /// The request that a server has begun to handle in the step that is over; nil if there is none.
@@ -183,6 +192,7 @@ package final class RaftRules: LifeObserver, StepObserver {
     /// From now on a server must remember what it said, even if it crashes: now and then that is tried.
     private func remember(_ message: LeavingMessage, of server: Int) {
         monitor?.didSend(message, from: server)
+        if !message.isReply { report { () throws(LabFailure) in try durableQuorum?.didSendRequest(server) } }
         let isDue = monitor?.isTrialDue(for: server) { trialChoices.chance($0 * trialShare) }
         guard isDue == true else { return }
         let storage = disks[server].storage
@@ -199,6 +209,41 @@ package final class RaftRules: LifeObserver, StepObserver {
         guard let state = probes[server]?.state(), state.role == .leader else { return }
         let before = commitIndexes.updateValue(state.commitIndex, forKey: server) ?? 0
         if state.commitIndex > before { world.nemesis.leaderDidCommit(on: numbers[server]) }
+    }
+
+    // MARK: - Disks
+
+    /// What a server would report if it crashed and restarted now.
+    package func stateAfterRestart(of server: Int) -> RaftState? {
+        var state: RaftState?
+        tryStart(server, disks[server].storage) { state = $0.state() }
+        return state
+    }
+
+    /// From the first doubt on, elections and commits are checked against the disks.
+    private func doubtDurability(_ doubt: LabFailure) {
+        guard let cluster = monitor?.cluster else { return }
+        if durableQuorum == nil {
+            world.hint(
+                "at \(world.now): \(doubt.message) That is safe only if nothing depended on the unsaved state. "
+                    + (doubt.question ?? ""))
+            durableQuorum = DurableQuorum(in: cluster, doubt: doubt) { [tryStart, disks] server, look in
+                tryStart(server, disks[server].storage) { look($0.state(), $0.logTerm) }
+            }
+        }
+        durableQuorum?.doubt = doubt
+        report { () throws(LabFailure) in try durableQuorum?.checkPast() }
+    }
+
+    private func checkDisks(afterCommitBy server: Int, from before: Int) {
+        guard let durableQuorum else { return }
+        let cluster = durableQuorum.cluster
+        let state = cluster.servers[server].state
+        // Where members change, the quorum is that of the leader's last membership, unless a newer entry replaced it.
+        if cluster.electorate != nil, state.role != .leader || state.lastIndex > state.commitIndex { return }
+        // Reading a long log back takes time.
+        guard trialChoices.chance(min(1, 200 / Double(before + 1))) else { return }
+        report { () throws(LabFailure) in try durableQuorum.checkEntries(committedBy: server) }
     }
 
     // MARK: - Commands
@@ -227,7 +272,11 @@ package final class RaftRules: LifeObserver, StepObserver {
     /// The state that a message rests on is looked at when the step that sent it is over.
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
         guard areChecked else { return }
-        if message.isReply { monitor?.didAnswer(server, time: world.now) }
+        if message.isReply {
+            monitor?.didAnswer(server, time: world.now)
+        } else {
+            monitor?.willSend(message, from: server)
+        }
         guard isRafts(message.method, message.arguments), message.isReply || sent[server]?.isReply != true else {
             return
         }
@@ -239,11 +288,12 @@ package final class RaftRules: LifeObserver, StepObserver {
         if caller == nil { clientsRequests.insert(ObjectIdentifier(method)) }
         if isRafts(method, arguments) { begun = (server, world.simulator.steps) }
         guard let caller, caller != server else { return }
-        let request = Request(sender: caller, method: method) {
+        let request = Request(sender: caller, method: method, arguments: arguments) {
             (method as? any LabelledMethod.Type)?.terms(in: arguments) ?? []
         }
         handled = (server, world.simulator.steps, request)
         heard[server][caller] = world.now
+        monitor?.cluster.noteRequest(at: server, from: caller)
     }
 
     /// When a server last began to handle a request of another; nil if it never did.

@@ -4,11 +4,13 @@ import LabRPC
 struct Request {
     let sender: Int
     let method: any Method.Type
+    var arguments: [UInt8] = []
     /// The numbers in it that are called a term.
     let terms: () -> [Int]
 }
 
-/// What leaders send, and what candidates send. No message is known here by its name; it is learned.
+/// What leaders send, and what candidates send. No message is known here by its name; it is learned. That is a guess,
+/// so no safety finding may rest on it alone.
 struct RequestKinds {
     /// So many requests of one kind to one server come from leaders only: nobody asks for one vote so often.
     private static let often = 5

@@ -8,6 +8,9 @@ import Simulation
 /// only one that a majority has answered without a break is held to this: just after a break, its count of replies may
 /// still be too low. In raft.tla the actions `UpdateTerm` and `HandleAppendEntriesRequest` are all that makes anybody a
 /// follower.
+///
+/// In etcd a candidate gives up once a majority has refused, and in hashicorp/raft a leader steps down for a newer term
+/// in a reply without adopting it.
 final class RoleTransitions: ReplyRule, ChangeRule {
     static let sources = [
         Source(paper: "Figure 4", specification: "UpdateTerm", finds: .leaderSteppedDown, .candidacyGivenUp)
@@ -29,16 +32,20 @@ final class RoleTransitions: ReplyRule, ChangeRule {
     private var elections: [VirtualTime]
     /// For each server, when it sent the first and the last request that each other has answered without a break.
     private var answers: [[ClosedRange<VirtualTime>?]]
+    /// The newest term that each server was told in a reply.
+    private var toldTerms: [Int]
 
     /// - Parameter size: how many servers there are.
     init(size: Int) {
         candidacies = Array(repeating: .zero, count: size)
         elections = candidacies
+        toldTerms = Array(repeating: 0, count: size)
         answers = Array(repeating: Array(repeating: nil, count: size), count: size)
     }
 
     /// An answer arrives at a server.
     func didHear(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
+        toldTerms[server] = max(toldTerms[server], term)
         if let run = answers[server][other], asked <= run.upperBound + Self.lately {
             answers[server][other] = run.lowerBound...max(asked, run.upperBound)
         } else {
@@ -55,6 +62,8 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         }
         guard !change.isRestart, before.term == after.term else { return }
         switch (before.role, after.role) {
+        case (.leader, .follower) where cluster.acceptsLibraryHabits && toldTerms[change.server] > after.term: return
+        case (.candidate, .follower) where cluster.acceptsLibraryHabits && hasLost(change, cluster): return
         case (.leader, .candidate),
             (.leader, .follower) where cluster.hasVote(change.server) && hearsMajority(change, cluster):
             throw LabFailure(
@@ -87,6 +96,14 @@ final class RoleTransitions: ReplyRule, ChangeRule {
                     continue until it wins, learns of a leader or a newer term, or times out.
                     """)
         default: return
+        }
+    }
+
+    /// Whether the servers that may still vote for a candidate are no quorum.
+    private func hasLost(_ change: Change, _ cluster: ClusterView) -> Bool {
+        let (candidate, term) = (change.server, change.after.term)
+        return !cluster.isQuorum(for: candidate) {
+            cluster.votes[term]?[$0] == candidate || !cluster.unseenVotes.hasAsked($0, by: candidate, in: term)
         }
     }
 

@@ -19,11 +19,15 @@ package final class SafetyMonitor {
     /// what a server would remember.
     private var durability: Durability?
     private let electionTimeout: ElectionTimeout
+    private let falseLeader: FalseLeader
+    private let acknowledgedCommands: AcknowledgedCommands = AcknowledgedCommands()
     // These two correct what a server reports before the rules see it.
     private var keptVotes: KeptVotes = KeptVotes()
     private var highestCommitIndex: HighestCommitIndex = HighestCommitIndex()
     /// Takes slips, after which the other rules are still asked. If it is nil, slips are thrown like all violations.
     var didSlip: ((LabFailure) -> Void)?
+    /// Takes the guesses of `Durability`. If it is nil, they are thrown.
+    var didDoubt: ((LabFailure) -> Void)?
 
     /// - Parameters:
     ///   - names: the servers' names.
@@ -36,10 +40,10 @@ package final class SafetyMonitor {
         let stateMachineSafety = StateMachineSafety()
         let roleTransitions = RoleTransitions(size: names.count)
         electionTimeout = ElectionTimeout(size: names.count)
-        let acknowledgedCommands = AcknowledgedCommands()
+        falseLeader = FalseLeader(size: names.count)
         startRules = [electionTimeout]
         // False leaders are looked for first, since a server that believes one is its victim.
-        requestRules = [FalseLeader(), followsLeader, electionTimeout]
+        requestRules = [falseLeader, followsLeader, electionTimeout]
         replyRules = [termExchange, roleTransitions, electionTimeout]
         changeRules = [
             SnapshotRule(), OneVotePerTerm(), VotesAreAsked(), ElectionRestriction(), LeaderVotesQuorum(),
@@ -130,10 +134,9 @@ package final class SafetyMonitor {
                     """,
                 question: "Does inspect() report 0 as lastIndex for an empty log? The first entry has index 1.")
         }
-        if isRestart, let durability {
-            try durability.check(server, state, isTrial: false, in: cluster, logTerm: logTerm)
-            let first = state.votedFor == nil ? state.term : state.term + 1
-            cluster.takeBackVotes(of: server, since: first) { !durability.hasTold(server, ofVoteIn: $0) }
+        if isRestart, followsCrashes {
+            try checkRestart(of: server, state, isTrial: false, logTerm: logTerm)
+            cluster.takeBackVotes(of: server, since: state.votedFor == nil ? state.term : state.term + 1)
         }
         try checkLogEnd(of: server, state, logTerm)
         let change = cluster.look(at: server, state, isRestart: isRestart, time: time, logTerm: logTerm)
@@ -197,12 +200,19 @@ package final class SafetyMonitor {
         }
     }
 
+    /// A server sends a request, in a step that is not over.
+    func willSend(_ request: LeavingMessage, from server: Int) {
+        let state = cluster.servers[server].state
+        if state.role == .leader { falseLeader.leader(server, of: state.term, didSend: request) }
+    }
+
     /// A server answers a request, in a step that is not over.
     func didAnswer(_ server: Int, time: VirtualTime) { cluster.noteAnswer(of: server, time: time) }
 
     /// A message has left a server, which was just looked at.
     package func didSend(_ message: LeavingMessage, from server: Int) {
         durability?.didSend(message, from: server, in: cluster)
+        if !message.isReply { cluster.noteRequest(of: server) }
     }
 
     /// A server has begun to handle a request, and hasn't answered in the same step.
@@ -217,6 +227,7 @@ package final class SafetyMonitor {
     ///   - logTerm: the term of its entry at an index.
     func powerDidFail(on server: Int, _ state: RaftState, logTerm: (Int) -> Int?) {
         // What it sent in that step before the save may arrive.
+        cluster.noteUnseenTerms(of: server, from: cluster.servers[server].state, through: state.term)
         if state.role == .leader { cluster.noteLeader(server, inTerm: state.term) }
         durability?.powerDidFail(on: server, state, in: cluster, logTerm: logTerm)
     }
@@ -227,9 +238,36 @@ package final class SafetyMonitor {
     }
 
     /// Compares what a trial restored with what the server has told others.
-    /// - Throws: the violation.
+    /// - Throws: the doubt, unless `didDoubt` takes it.
     func checkTrial(of server: Int, _ restored: RaftState, logTerm: (Int) -> Int?) throws(LabFailure) {
-        try durability?.check(server, restored, isTrial: true, in: cluster, logTerm: logTerm)
+        try checkRestart(of: server, restored, isTrial: true, logTerm: logTerm)
+    }
+
+    private func checkRestart(
+        of server: Int, _ restored: RaftState, isTrial: Bool, logTerm: (Int) -> Int?
+    ) throws(LabFailure) {
+        do {
+            try durability?.check(server, restored, isTrial: isTrial, in: cluster, logTerm: logTerm)
+        } catch {
+            guard let didDoubt else { throw error }
+            didDoubt(error)
+        }
+    }
+
+    /// The term of a committed entry that a leader appended for itself; nil if the entry is a command.
+    /// - Parameter term: the term of a later entry, for an entry that was appended in the step that is going on.
+    package func termOfOwnEntry(at index: Int, on server: Int, before term: Int) -> Int? {
+        let committed = cluster.committed.indices.contains(index - 1) ? cluster.committed[index - 1].term : nil
+        let own = committed ?? cluster.term(at: index, on: server) ?? term
+        return cluster.electorate != nil || acknowledgedCommands.isPromised(index: index, term: own) ? nil : own
+    }
+
+    /// Whether an index was committed by a later leader than its entry's own, or holds no command. The invariants have
+    /// checked such a commit, and a scenario cannot rule it out.
+    package func isCommittedUnasked(_ index: Int) -> Bool {
+        guard cluster.committed.indices.contains(index - 1) else { return false }
+        let entry = cluster.committed[index - 1]
+        return entry.inTerm > entry.term || termOfOwnEntry(at: index, on: entry.server, before: entry.term) != nil
     }
 
     /// A server has answered `start`.

@@ -5,7 +5,11 @@ import Simulation
 ///
 /// Only answers to Raft's own requests count, which are those with a field that is called a term: a service may have
 /// others. A server may discard the answer to what it asked in an earlier term or role, for the network might have lost
-/// it too. In raft.tla: the action `UpdateTerm`, which comes before any other for a message with a newer term.
+/// it too, and the answer of a server that is no longer a voter. In raft.tla: the action `UpdateTerm`, which comes before
+/// any other for a message with a newer term.
+///
+/// A leader in hashicorp/raft reads the term only in replies to replication, not to heartbeats, and then steps down
+/// without adopting it.
 final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
     static let sources = [Source(paper: "5.1", specification: "UpdateTerm", finds: .termIgnored)]
     static let isAboutElections = true
@@ -19,6 +23,8 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
 
     /// Answers are dealt with at once, or at the latest when the next one comes; nobody takes longer than this.
     static let patience = Duration.milliseconds(150)
+    /// Long enough for a leader's next request that is not a heartbeat.
+    static let leadersPatience: Duration = .milliseconds(400)
 
     /// What each server was told first of a term that is newer than its own.
     private var heard: [Heard?]
@@ -42,7 +48,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
         // Candidates and leaders send at the instant when they take on their role. What a follower sent at that
         // instant, it sent in the role before.
         let isCurrent = state.role == .follower ? asked > changes[server] : asked >= changes[server]
-        guard term > state.term, isCurrent, heard[server] == nil else { return }
+        guard term > state.term, isCurrent, heard[server] == nil, cluster.hasVote(other, for: server) else { return }
         heard[server] = Heard(term: term, server: other)
     }
 
@@ -50,6 +56,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
         let (server, before, after) = (change.server, change.before, change.after)
         guard before.term != after.term || before.role != after.role else { return }
         changes[server] = change.time
+        if cluster.acceptsLibraryHabits, before.role == .leader, before.term == after.term { heard[server] = nil }
         // Something else that arrived at the same instant may have made the answer stale before it was read.
         let isOver = before.term != after.term || before.role == .candidate && cluster.leaders[after.term] != nil
         if isOver, heard[server]?.since ?? change.time == change.time { heard[server] = nil }
@@ -70,14 +77,17 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
             self.heard[server]?.since = time
             return
         }
-        guard time - since > Self.patience else { return }
+        let patience = cluster.acceptsLibraryHabits && state.role == .leader ? Self.leadersPatience : Self.patience
+        guard time - since > patience else { return }
         self.heard[server] = nil
+        // It may have been removed before its reply was read.
+        guard cluster.hasVote(heard.server, for: server) else { return }
         throw LabFailure(
             .termIgnored, nodes: [server, heard.server], term: state.term, section: "5.1",
             message: """
                 \(cluster.name(server)) is still a \(state.role.rawValue) in term \(state.term), though \
                 \(cluster.name(heard.server)) sent it a reply with term \(heard.term) more than \
-                \(Self.patience.inMilliseconds) ms ago.
+                \(patience.inMilliseconds) ms ago.
                 """,
             question: """
                 Does each reply carry the current term of its sender, and not the term of the request? Is that term \

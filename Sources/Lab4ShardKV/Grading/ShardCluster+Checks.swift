@@ -64,11 +64,13 @@ extension ShardCluster {
         world.enforces(bounds.upperBound, "bytes", .stateTooLarge)
         let total = sizes.reduce(0) { $0 + $1.1 }
         let words = sizes.map { "\(world.names[$0.0]) \($0.1)" }.joined(separator: ", ")
-        if total < bounds.lowerBound {
+        // A service may also keep data outside Raft's state and the snapshot.
+        let elsewhere = groupNumbers.flatMap { self[$0].disks }.reduce(0) { $0 + $1.size(of: \.serviceState) }
+        if total + elsewhere < bounds.lowerBound {
             throw LabFailure(
                 .stateTooSmall, nodes: sizes.map(\.0), section: "Figure 2",
                 message: """
-                    all disks together hold \(total) bytes, but a majority of each group needs at least \
+                    all disks together hold \(total + elsewhere) bytes, but a majority of each group needs at least \
                     \(bounds.lowerBound) to store what the clients wrote: \(words).
                     """,
                 question: """

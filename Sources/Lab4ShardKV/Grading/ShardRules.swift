@@ -18,6 +18,8 @@ struct ShardRules: Sendable {
     private var sights: [Int: Sight] = [:]
     /// The newest configuration number observed on any server of a group.
     private var reached: [Int: Int] = [:]
+    /// The shards that a server of each group was seen not to serve in the group's newest configuration.
+    private var released: [Int: Set<Int>] = [:]
     /// The group that most recently started to serve each shard.
     private var holders: [Int: Int] = [:]
     /// Findings that leave this state consistent, so that a run can go on after them.
@@ -59,6 +61,7 @@ struct ShardRules: Sendable {
         }
         // A server that has restarted goes through earlier configurations again.
         guard state.configuration.number == reached(by: group) else { return [] }
+        released[group, default: []].formUnion(state.configuration.shards.indices.filter { !sight.serves.contains($0) })
         let arrived = state.serves.filter { holders.updateValue(group, forKey: $0) != group }
         progress += arrived.count
         return arrived
@@ -88,7 +91,7 @@ struct ShardRules: Sendable {
                         """))
         }
         if config.number > before {
-            reached[group] = config.number
+            (reached[group], released[group]) = (config.number, nil)
             progress += 1
         }
     }
@@ -131,8 +134,8 @@ struct ShardRules: Sendable {
                 question: "Does a new configuration affect only the shards whose owner changes?"))
     }
 
-    /// Checks that a shard's previous owner has applied the configuration that takes the shard away. Until then, that
-    /// group still serves it.
+    /// Checks that a shard's previous owner has applied the configuration that takes the shard away, or has reported
+    /// in the one before that it does not serve the shard.
     private func checkFormerOwner(
         of shard: Int, in config: ShardConfig, _ server: Int, _ name: String, _ group: Int,
         _ configurations: ConfigurationLog
@@ -141,13 +144,14 @@ struct ShardRules: Sendable {
         while number > 0, let earlier = configurations[number] {
             let owner = earlier.shards[shard]
             if owner != group, owner != ShardConfig.nobody {
-                guard reached(by: owner) <= number else { return }
+                let reached = reached(by: owner)
+                if reached > number || reached == number && released[owner]?.contains(shard) == true { return }
                 throw LabFailure(
                     .twoGroupsServe, nodes: [server], index: config.number,
                     message: """
                         \(name) serves shard \(shard) in configuration \(config.number), but group \(owner), which \
-                        owned it until configuration \(number), has only reached configuration \(reached(by: owner)) \
-                        and still serves it.
+                        owned it until configuration \(number), has only reached configuration \(reached) and \
+                        still serves it.
                         """,
                     question: """
                         Does the new owner wait for the shard's data? Does the old owner send the data only after it \

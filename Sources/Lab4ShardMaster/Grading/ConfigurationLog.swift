@@ -216,7 +216,10 @@ package struct ConfigurationLog: Sendable {
         }
         // Nothing has changed. Any request without an effect could be the cause, so all of them stay outstanding.
         guard former.groups != config.groups || former.shards != config.shards else { return }
-        executed[number] = outstanding.removeValue(forKey: number)
+        // If different requests explain the change, any of them may still be to come.
+        if !asked.contains(where: { $0.value != request && $0.value.leads(to: config, from: former) }) {
+            executed[number] = outstanding.removeValue(forKey: number)
+        }
         if case .move = request { return }
         checkBalance(of: config, after: request, nodes)
         checkMoves(from: former, to: config, after: request, nodes)

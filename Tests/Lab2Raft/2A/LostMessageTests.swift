@@ -95,11 +95,12 @@ final class LostMessageTests: LabTestCase {
                 lateRejection.reach(if: isElected && refusals[0].heldCount > 0)
                 let term = cluster.status(of: next)?.term
                 refusals[isAboutElection ? 1 : 0].release(1)
-                try await cluster.sleep(for: .milliseconds(400))
+                let patience = Duration.milliseconds(cluster.world.revision >= .second ? 650 : 400)
+                try await cluster.sleep(for: patience)
                 // If it has discarded the stale refusal, it now gets those of its heartbeats.
                 if isAboutElection, cluster.status(of: next)?.term == term {
                     refusals[1].end()
-                    try await cluster.sleep(for: .milliseconds(400))
+                    try await cluster.sleep(for: patience)
                 }
                 for server in [old, next] { cluster.setLatency(nil, from: server, to: ahead) }
                 messages.endAll()

@@ -220,10 +220,8 @@ extension RaftCluster {
         // The voters were given no command in their newer term.
         let ahead = voters.first { inspect($0)?.lastTerm ?? 0 > inspect(server)?.lastTerm ?? 0 }
         world.enforces(.seconds(5), .noLeader)
-        let isElected = try await world.wait(within: .seconds(5)) {
-            status(of: server).map { $0.isLeader && $0.term > term } ?? false
-        }
-        guard !isElected else { return }
+        let isElected = { self.status(of: server).map { $0.isLeader && $0.term > term } ?? false }
+        if try await world.wait(within: .seconds(5), until: isElected) { return }
         if let ahead {
             throw world.endScenario(
                 with: LabFailure(
@@ -232,7 +230,12 @@ extension RaftCluster {
                         S\(server) should have the most up-to-date log, but S\(ahead) had an entry of a newer term, \
                         in which no command reached it. \(situation)
                         """,
-                    question: "Does a new leader append a no-op? These tests expect only commands in the log."))
+                    question: "Does a new leader append a no-op? MIT's tester expects only commands in the log."))
+        }
+        if try excusesSlowElection(among: [server] + voters, sinceTerm: term),
+            try await world.wait(within: Self.grace, until: isElected)
+        {
+            return
         }
         throw LabFailure(
             .noLeader, nodes: [server] + voters, section: "5.4.1",

@@ -133,6 +133,12 @@ final class ReplicationTests: LabTestCase {
                     return await group.reduce(into: [Int]()) { if let index = $1 { $0.append(index) } }
                 }
                 if cluster.hasTermOther(than: first.term) { continue }
+                guard indexes.count == commands.count else {
+                    throw LabFailure(
+                        .commandRefused, nodes: [leader], term: first.term,
+                        message: "S\(leader) accepted only \(indexes.count) of five concurrent commands.",
+                        question: "Does start() accept every command on a leader, even while others are uncommitted?")
+                }
                 var found: Set<String> = []
                 for index in indexes {
                     let command = try await cluster.waitForCommit(at: index, servers: 3, term: first.term)
@@ -227,25 +233,26 @@ extension RaftCluster {
     /// - Returns: false if the term changed, so that the counts mean nothing.
     fileprivate func countRPCs(attempt: Int) async throws -> Bool {
         let leader = try await checkOneLeader()
-        let (before, traffic) = (requestsReceived, self.traffic)
+        let (before, traffic, start) = (requestsReceived, self.traffic, world.now)
         let extra = 10
         guard let first = submit("count \(attempt)", to: leader), first.isLeader else { return false }
-        var commands: [String] = []
+        var commands: [(command: String, index: Int)] = []
         for number in 1..<(extra + 2) {
             let command = "count \(attempt).\(number) \(randomCommand(length: 8))"
             guard let submission = submit(command, to: leader), submission.isLeader, submission.term == first.term
             else { return false }
             try expectNext(submission, after: first, number: number, from: leader)
-            commands.append(command)
+            commands.append((command, submission.index))
         }
-        for number in 1...extra {
-            let index = first.index + number
+        for (command, index) in commands.prefix(extra) {
             guard try await waitForCommit(at: index, servers: 3, term: first.term) != nil else { return false }
-            try expect(commands[number - 1], at: index, got: index)
+            try expect(command, at: index, got: index)
         }
         if hasTermOther(than: first.term) { return false }
-        try expectRPCs(
-            requestsReceived - before, within: 0...((extra + 1 + 3) * 3), to: "commit a dozen commands", since: traffic)
+        let (count, bound) = (requestsReceived - before, (extra + 1 + 3) * 3)
+        if try !excusesRPCs(count, above: bound, forCommands: extra + 2, in: world.now - start) {
+            try expectRPCs(count, within: 0...bound, to: "commit a dozen commands", since: traffic)
+        }
 
         let (idleStart, idleTraffic) = (requestsReceived, self.traffic)
         try await sleep(for: electionTimeout)

@@ -77,16 +77,14 @@ final class NemesisTests: XCTestCase {
         }
     }
 
-    /// A solution that forgets: only the imagined restart after a reply can know, for nobody really crashes.
-    func testAnImaginedRestartFindsWhatIsNotOnDisk() throws {
+    /// Only the imagined restart can know, for nobody really crashes. No election or commit rests on that term.
+    func testAMessageThatLeavesBeforeASaveIsAHint() throws {
         let result = runOnce(ForgetsItsTerm.self, stage: .persistence) { cluster in
             _ = cluster.submit("ask", to: 0)
             try await cluster.sleep(for: .seconds(1))
         }
-        let failure = try XCTUnwrap(result.failure)
-        XCTAssertEqual(failure.kind, .notDurable)
-        XCTAssertEqual(failure.nodes, [0])
-        XCTAssert(failure.message.contains("If S0 crashed right now"), failure.message)
+        XCTAssertEqual(result.failure?.kind, .notRecovered)
+        XCTAssert(result.hints.contains { $0.contains("If S0 crashed right now") }, "\(result.hints)")
         XCTAssertFalse(result.events.contains { $0.contains("crashes") }, "\(result.events)")
     }
 

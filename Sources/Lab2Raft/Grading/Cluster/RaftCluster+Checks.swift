@@ -20,11 +20,18 @@ extension RaftCluster {
     @discardableResult
     public func checkOneLeader(among servers: [Int]? = nil) async throws -> Int {
         world.enforces(.seconds(5), .noLeader)
-        let (start, wait) = (world.now, beginWait(for: .leader))
+        let (start, term, wait) = (world.now, lastSeenTerm, beginWait(for: .leader))
         defer { endWait(wait) }
         for _ in 0..<10 {
             try await sleep(for: .milliseconds(450 + random(below: 100)))
             if let leader = try newestLeader(among: servers ?? connectedServers) { return leader }
+        }
+        if try excusesSlowElection(among: servers ?? connectedServers, sinceTerm: term),
+            let leader = try await waitForLeader(among: servers ?? connectedServers, within: Self.grace)
+        {
+            // Its first heartbeats should arrive, as they have after one of the pauses above.
+            try await sleep(for: .milliseconds(200))
+            return leader
         }
         throw LabFailure(
             .noLeader, nodes: servers ?? connectedServers, since: start, section: "5.2",
@@ -187,8 +194,13 @@ extension RaftCluster {
         world.enforces(retry ? limit : .seconds(2), .noAgreement)
         let wait = beginWait(for: .agreement(command: command, servers: servers))
         defer { endWait(wait) }
-        var candidate = 0
-        while world.now - start < limit {
+        let term = lastSeenTerm
+        var (candidate, allowed) = (0, limit)
+        while true {
+            if world.now - start >= allowed {
+                guard retry, allowed == limit, try excusesSlowAgreement(sinceTerm: term) else { break }
+                allowed += Self.grace
+            }
             guard let index = submitToLeader(command, startingAt: &candidate) else {
                 try await sleep(for: .milliseconds(50))
                 continue
@@ -196,7 +208,7 @@ extension RaftCluster {
             if try await isApplied(command, at: index, servers: servers) { return index }
             if !retry { throw noAgreement(on: command, at: index, servers: servers, within: .seconds(2)) }
         }
-        throw noAgreement(on: command, at: nil, servers: servers, within: limit, since: start)
+        throw noAgreement(on: command, at: nil, servers: servers, within: allowed, since: start)
     }
 
     /// Submits to the connected servers in turn until one says it leads.

@@ -27,11 +27,11 @@ extension RaftCluster {
                     """))
     }
 
-    /// Checks that no server has applied an index.
+    /// Checks that no server has applied an index, unless it holds a leader's own entry or a later leader committed it.
     /// - Parameter reason: why it can't be committed, to end the sentence "it can't be committed, because …".
     public func expectNothingCommitted(at index: Int, because reason: String) throws {
         let count = committedCount(at: index)
-        guard count > 0 else { return }
+        guard count > 0, rules.monitor?.isCommittedUnasked(index) != true else { return }
         throw LabFailure(
             .unexpectedCommit, nodes: connectedServers, index: index, section: "5.3",
             message: """
@@ -79,13 +79,16 @@ extension RaftCluster {
     ///   - number: how many commands after the first this one came.
     public func expectNext(_ submission: Submission, after first: Submission, number: Int, from server: Int) throws {
         guard submission.index != first.index + number else { return }
-        throw LabFailure(
-            .wrongSubmission, nodes: [server], term: first.term, index: submission.index,
+        let failure = LabFailure(
+            submission.index > first.index + number ? .extraEntry : .wrongSubmission, nodes: [server],
+            term: first.term, index: submission.index,
             message: """
                 S\(server)'s start() returned index \(submission.index) for command \(number + 1) of a series. The \
                 first command got index \(first.index), so this one must get \(first.index + number).
                 """,
             question: "Is the command already in the log when start() returns?")
+        guard failure.kind == .extraEntry else { throw failure }
+        try world.report(failure)
     }
 
     /// Checks that the log contains commands that were accepted or applied earlier.

@@ -57,16 +57,22 @@ extension RaftCluster {
     func checkSnapshots() {
         group.observeSteps(
             by: SnapshotWatch(on: group.disks) { [unowned self] server, bytes in
-                guard rules.areChecked, let state = inspect(server) else { return }
+                guard rules.areChecked, let made = AppliedLog.index(ofSnapshot: bytes),
+                    let state = inspect(server), made != state.snapshotIndex,
+                    // The disk may lag behind the server, so only a restart shows which log was saved.
+                    let saved = rules.stateAfterRestart(of: server),
+                    // The log may keep some entries that the snapshot covers.
+                    made < saved.snapshotIndex || made > saved.lastIndex
+                else { return }
                 rules.report { () throws(LabFailure) in
-                    try applied.checkSaved(bytes, at: state.snapshotIndex, on: server)
+                    try applied.checkSaved(bytes, at: saved.snapshotIndex, on: server)
                 }
             })
         group.observeLives(
             by: RestartWatch { [unowned self] server in
-                guard let index = inspect(server)?.snapshotIndex, index > 0 else { return }
-                applied.serverDidRestore(
-                    server, snapshot: group.disks[server].storage.snapshot.bytes { _ in }, upTo: index)
+                let bytes = group.disks[server].storage.snapshot.bytes { _ in }
+                guard let index = inspect(server)?.snapshotIndex, index > 0 || !bytes.isEmpty else { return }
+                applied.serverDidRestore(server, snapshot: bytes, upTo: index)
             })
     }
 
@@ -115,7 +121,7 @@ extension RaftCluster {
     package func expectRestored(upTo index: Int, on server: Int) async throws {
         let limit = Duration.seconds(2)
         if try await world.wait(within: limit, until: { lastApplied(on: server) >= index }) { return }
-        try applied.readSnapshotFromDisk(on: server)
+        try applied.readSnapshotFromDisk(on: server, mayOverlap: true)
         guard lastApplied(on: server) < index else { return }
         try await expectCatchUp(within: limit, isOver: true, until: { lastApplied(on: server) >= index }) {
             notApplied($0, upTo: index, on: server, within: $1, after: "it restarted")

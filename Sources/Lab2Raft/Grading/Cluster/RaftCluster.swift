@@ -205,12 +205,25 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
                         """,
                     question: "Is each call of apply awaited before the next? Does only one task call apply?")
             }
+            try passOwnEntries(before: message, on: server)
             try applied.apply(message, on: server)
             if case .command(let index, let term, let bytes) = message {
                 try rules.didApply(bytes, index: index, term: term, by: server)
             }
         } catch {
             world.violate(error)
+        }
+    }
+
+    /// A server may keep leaders' own entries from its service, as hashicorp/raft does. They count as empty commands.
+    private func passOwnEntries(before message: ApplyMessage, on server: Int) throws(LabFailure) {
+        guard case .command(let next, let later, _) = message, let monitor = rules.monitor else { return }
+        for index in stride(from: applied.lastAvailableIndex(on: server) + 1, to: next, by: 1) {
+            guard index <= max(rules.lastSeen(server).lastIndex, commitCount) + 1,
+                let term = monitor.termOfOwnEntry(at: index, on: server, before: later)
+            else { return }
+            try applied.apply(.command(index: index, term: term, bytes: []), on: server)
+            try rules.didApply([], index: index, term: term, by: server)
         }
     }
 

@@ -69,6 +69,14 @@ extension KVCluster {
         let count = world.network.traffic.calls - before.calls
         // The shared check words the failure, but it would also record this run's figure as a bound.
         guard !(operations...bound).contains(count) else { return }
+        let byServers = (0..<size).reduce(0) { $0 + servers.callsMade(by: $1) - before.callsMade[$1] }
+        // The clerk must keep to its share of the bound, whatever Raft sends.
+        if count - byServers <= operations * size * 3 / 2 - operations * (size - 1),
+            try servers.excusesRPCs(
+                byServers, above: bound - (count - byServers), forCommands: operations, in: duration)
+        {
+            return
+        }
         try servers.expectRPCs(
             count, within: operations...bound, to: "perform \(operations) operations", since: before,
             question: """

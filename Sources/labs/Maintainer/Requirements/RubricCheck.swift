@@ -18,7 +18,8 @@ struct RubricCheck {
 
     /// The points that a safe and live solution can lose.
     var slipPoints: Int {
-        let names = rubric.requirements.filter(\.severity.isSlip).flatMap(\.tests)
+        let names = rubric.requirements.filter { $0.severity.isSlip && !rubric.advice.contains($0.number) }
+            .flatMap(\.tests)
         return points(of: tests.filter { names.contains(where: TestName($0.test).matches) })
     }
 

@@ -21,6 +21,8 @@ struct Variant {
     /// What is wrong, or what is different, in plain words.
     let description: String
     let promise: Promise
+    /// The requirements that a correct alternative may be warned about.
+    let allowedWarnings: [String]
 
     /// The lab whose graders hunt it; for a bug that of the test.
     var lab: String {
@@ -62,7 +64,8 @@ struct Variant {
             throw CommandError("\(file.path) can't be read as text: save it as UTF-8.", status: 2)
         }
         self.text = text
-        let fields = PatchHeader.fields(["Bug", "Rule", "Expect", "Shape", "Pass", "Lab", "On"], in: text)
+        let fields = PatchHeader.fields(["Bug", "Rule", "Expect", "Shape", "Pass", "Lab", "On", "Warns"], in: text)
+        allowedWarnings = fields["Warns"]?.split { ", ".contains($0) }.map(String.init) ?? []
         baseLab = fields["On"].flatMap { $0.wholeMatch(of: /Lab\d+/) == nil ? nil : $0 }
         baseName = baseLab == nil ? fields["On"] : nil
         if let bug = fields["Bug"], fields["Rule"] != nil, let test = fields["Expect"], fields["Pass"] == nil {

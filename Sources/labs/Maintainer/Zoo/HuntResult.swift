@@ -56,8 +56,11 @@ struct HuntResult: Codable {
         tests = runs.count
         seeds = runs.values.map(\.count).max() ?? 0
         let found = runs.compactMap { test, runs in
-            (runs.firstIndex { !$0.passed } ?? runs.firstIndex { $0.finding != nil }).map { index in
-                let finding = runs[index].finding
+            let findings = runs.map { run in
+                run.failure ?? run.warnings?.first { !variant.allowedWarnings.contains($0.requirement ?? "") }
+            }
+            return (runs.firstIndex { !$0.passed } ?? findings.firstIndex { $0 != nil }).map { index in
+                let finding = findings[index]
                 return Killer(
                     test: test, seed: runs[index].seed, seedsTried: index + 1, property: finding?.kind ?? "unknown",
                     severity: finding?.severity, requirement: finding?.requirement, isWarning: runs[index].passed)

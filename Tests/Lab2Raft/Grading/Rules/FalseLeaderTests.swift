@@ -13,6 +13,7 @@ final class FalseLeaderTests: XCTestCase {
         var story = Story()
         try story.elect(0, voters: [1, 2], term: 1)
         for _ in 0..<heartbeats {
+            story.send(.heartbeat(from: 0, term: 1))
             try story.step(1, term: 1, vote: 0, handling: .heartbeat(from: 0, term: 1))
             try story.step(2, term: 1, vote: 0, handling: .heartbeat(from: 0, term: 1))
         }
@@ -34,7 +35,7 @@ final class FalseLeaderTests: XCTestCase {
         assertViolates(
             .falseLeader, nodes: [0, 2], term: 2, section: "5.2",
             says: [
-                "S0 sent Heartbeat in term 2, but was never the leader of that term", "S2 adopted term 2",
+                "S0 sent AppendEntries in term 2, but was never the leader of that term", "S2 adopted term 2",
                 "before you start the task",
             ]
         ) { try story.step(2, term: 2, handling: .heartbeat(from: 0, term: 2)) }
@@ -46,7 +47,7 @@ final class FalseLeaderTests: XCTestCase {
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
         assertViolates(
             .falseLeader, nodes: [0, 1], term: 2, section: "5.2",
-            says: ["S0 sent Heartbeat in term 2", "S1 was a candidate and became a follower because of"]
+            says: ["S0 sent AppendEntries in term 2", "S1 was a candidate and became a follower because of"]
         ) { try story.step(1, term: 2, vote: 1, handling: .heartbeat(from: 0, term: 2)) }
     }
 
@@ -57,8 +58,28 @@ final class FalseLeaderTests: XCTestCase {
         story.answer(from: 2, term: 2, to: 1)
         assertViolates(
             .leaderSteppedDown, nodes: [1, 0], term: 2, section: "5.1",
-            says: ["S1 led term 2", "S1 was handling Heartbeat from S0"]
+            says: ["S1 led term 2", "S1 was handling AppendEntries from S0"]
         ) { try story.step(1, term: 2, vote: 1, handling: .heartbeat(from: 0, term: 1)) }
+    }
+
+    func testARepeatedTimeoutNowIsNoHeartbeat() throws {
+        var (story, hints) = (try story(), [String]())
+        story.takeHints { hints.append($0) }
+        for _ in 0..<5 { try story.step(1, term: 1, vote: 0, handling: .answer(from: 0, term: 1)) }
+        try story.step(1, .candidate, term: 2, vote: 1, handling: .answer(from: 0, term: 1))
+        XCTAssertEqual(hints, [])
+    }
+
+    /// Its other fields may say that it is no heartbeat.
+    func testAnotherUseOfTheSameTypeIsOnlyAHint() throws {
+        var (story, hints) = (try story(), [String]())
+        story.takeHints { hints.append($0) }
+        try story.step(1, .candidate, term: 2, vote: 1)
+        try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
+        var notice = Request.heartbeat(from: 0, term: 2)
+        notice.arguments[1] = 1
+        try story.step(2, term: 2, handling: notice)
+        XCTAssertEqual(hints.map { $0.contains("S0 sent AppendEntries in term 2") }, [true])
     }
 
     func testKindsThatAreNotKnownYetAreNotJudged() throws {
@@ -93,7 +114,7 @@ final class FalseLeaderTests: XCTestCase {
 
 extension Request {
     fileprivate static func heartbeat(from sender: Int, term: Int) -> Self {
-        Self(sender: sender, method: Heartbeat.self) { [term] }
+        Self(sender: sender, method: AppendEntries.self, arguments: [UInt8(term), 0]) { [term] }
     }
 
     fileprivate static func answer(from sender: Int, term: Int) -> Self {
@@ -113,7 +134,9 @@ extension Plain {
     static func describe(reply: [UInt8]) -> String { "" }
 }
 
-private enum Heartbeat: Plain {}
+private enum AppendEntries: Plain, LabelledMethod {
+    static func terms(in arguments: [UInt8]) -> [Int] { [Int(arguments[0])] }
+}
 
 private enum Answer: Plain {}
 

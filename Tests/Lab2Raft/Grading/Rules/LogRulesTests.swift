@@ -177,11 +177,21 @@ final class LogRulesTests: XCTestCase {
 
     func testAnOlderTermThatIsCommittedByCounting() throws {
         var story = Story()
+        try story.step(2, term: 3, log: [3])
         try story.elect(0, voters: [1], term: 4, log: [2])
         assertViolates(
-            .committedOldTerm, nodes: [0], term: 4, index: 1, section: "5.4.2",
+            .committedOldTerm, nodes: [0, 2], term: 4, index: 1, section: "5.4.2",
             says: ["leads term 4 and committed index 1, an entry of term 2, because a majority stores it", "Figure 8"]
         ) { try story.step(0, .leader, term: 4, vote: 0, log: [2], commit: 1) }
+    }
+
+    func testAnOlderTermThatNoRivalCanOverwrite() throws {
+        for third in [[2], [], [1, 1]] {
+            var story = Story()
+            try story.step(2, term: 3, log: third)
+            try story.elect(0, voters: [1], term: 4, log: [2])
+            try story.step(0, .leader, term: 4, vote: 0, log: [2], commit: 1)
+        }
     }
 
     func testAnOlderTermThatIsCommittedWithANewEntry() throws {

@@ -45,6 +45,17 @@ struct Story {
     /// From now on slips are handed to a closure, and the story goes on.
     func tolerateSlips(_ take: @escaping (LabFailure) -> Void) { monitor.didSlip = take }
 
+    /// From now on hints are handed to a closure.
+    func takeHints(_ take: @escaping (String) -> Void) { monitor.cluster.hint = take }
+
+    /// What the rules know of the cluster.
+    var cluster: ClusterView { monitor.cluster }
+
+    /// A server sends a request.
+    func send(_ request: Request) {
+        monitor.willSend(LeavingMessage(request.method, arguments: request.arguments), from: request.sender)
+    }
+
     /// A server was started.
     mutating func start(_ server: Int) { monitor.serverDidStart(server, time: time) }
 

@@ -40,6 +40,15 @@ final class TermExchangeTests: XCTestCase {
         try story.step(0, term: 3, log: [1])
     }
 
+    func testTheReplyOfARemovedServerMayBeIgnored() throws {
+        var story = Story()
+        try story.elect(0, voters: [1], term: 1)
+        story.cluster.electorate = Voters([0, 1])
+        try story.step(2, term: 3)
+        story.answer(from: 2, term: 3, to: 0)
+        for _ in 0..<5 { try story.step(0, .leader, term: 1, vote: 0) }
+    }
+
     func testOneThatIsAdopted() throws {
         var story = Story()
         try story.step(2, term: 3)

@@ -1,0 +1,87 @@
+import Harness
+import LabKit
+import Simulation
+
+// Published designs that are slower or send more than MIT's tester allows. From the second revision on, each breaks a
+// requirement that is only advice, and the test goes on with a wider bound.
+
+extension RaftCluster {
+    /// How much longer a test waits for such a design.
+    package static var grace: Duration { .seconds(40) }
+
+    /// The newest term in which a server was seen. It costs no inspection.
+    package var lastSeenTerm: Int { (0..<size).map { rules.lastSeen($0).term }.max() ?? 0 }
+
+    /// Whether outdated candidates explain why there is no leader yet. etcd resets the election timer for every newer
+    /// term, so without PreVote the server that can win must happen to time out first.
+    /// - Parameter term: `lastSeenTerm` when the wait began.
+    package func excusesSlowElection(among servers: [Int], sinceTerm term: Int) throws -> Bool {
+        guard world.revision >= .second else { return false }
+        let states = servers.filter(isConnected).map(rules.lastSeen)
+        let terms = (states.map(\.term).max() ?? 0) - term
+        guard terms >= 2, !states.contains(where: { $0.role == .leader }),
+            states.contains(where: { ($0.lastTerm, $0.lastIndex) != (states[0].lastTerm, states[0].lastIndex) })
+        else { return false }
+        try world.report(
+            LabFailure(
+                .tooSlow, nodes: servers, section: "5.2",
+                message: """
+                    \(names(servers)) have gone through \(terms) terms without a leader, and some of them have \
+                    outdated logs. \(situation)
+                    """,
+                question: """
+                    Does a server reset its election timer when it refuses a candidate, or adopts a newer term? Then \
+                    candidates that cannot win keep delaying the one that can.
+                    """
+            ).citing(Rubric.promptElections))
+        return true
+    }
+
+    /// Whether a slow election or a long repair explains why a command is not applied yet. The paper and hashicorp/raft
+    /// decrement `nextIndex`, which takes a round trip for each entry, so the network also stops losing and reordering.
+    func excusesSlowAgreement(sinceTerm term: Int) throws -> Bool {
+        guard world.revision >= .second, let cluster = rules.monitor?.cluster else { return false }
+        if try excusesSlowElection(among: connectedServers, sinceTerm: term) { return true }
+        let entries = cluster.longestRepair(among: connectedServers)
+        guard entries > 10 else { return false }
+        try world.report(
+            LabFailure(
+                .tooSlow, nodes: connectedServers, section: "5.3",
+                message: """
+                    a command was not applied in time, and a follower still lacks \(entries) entries of earlier terms. \
+                    \(situation)
+                    """,
+                question: """
+                    Does the leader step back one entry per round trip? It can skip a whole term (end of section 5.3).
+                    """
+            ).citing(Rubric.fastBacktracking))
+        conditions.setUnreliable(false)
+        conditions.setLongReordering(false)
+        return true
+    }
+
+    /// Whether etcd's messages explain why the servers made too many RPCs: for each command and follower, one with the
+    /// entry and one with the commit index, and a message of its own for every reply.
+    /// - Parameters:
+    ///   - count: the RPCs that the servers made.
+    ///   - bound: the usual limit for them.
+    ///   - duration: the time in which they committed the commands.
+    package func excusesRPCs(_ count: Int, above bound: Int, forCommands commands: Int, in duration: Duration) throws
+        -> Bool
+    {
+        let heartbeats = Int(duration / .milliseconds(100)) + 1
+        guard world.revision >= .second, count > bound, count <= (4 * commands + 2 * heartbeats) * (size - 1) else {
+            return false
+        }
+        try world.report(
+            LabFailure(
+                .tooManyRPCs, nodes: connectedServers,
+                message: "the servers used \(count) RPCs to commit \(commands) commands, but \(bound) are enough.",
+                question: """
+                    Does the leader send all waiting entries in one request? Does it send its commit index with the \
+                    next entries or heartbeat, instead of in an extra message?
+                    """
+            ).citing(Rubric.batchedCommands))
+        return true
+    }
+}

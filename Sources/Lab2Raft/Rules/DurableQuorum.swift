@@ -1,0 +1,103 @@
+import LabKit
+import SimulatedWorld
+
+/// An election and a commit rest on the disks of a quorum: if every server crashed now, a quorum would restart with the
+/// votes, or with the entries (Figure 2, persistent state).
+///
+/// This check is exact, but restarts a copy of every server. It therefore begins only after `Durability` has seen a
+/// message leave before a save.
+struct DurableQuorum {
+    let cluster: ClusterView
+    /// Inspects a server that is created on a copy of its disk.
+    let restart: (_ server: Int, _ look: (RaftState, _ logTerm: @escaping (Int) -> Int?) -> Void) -> Void
+    /// What `Durability` found last.
+    var doubt: LabFailure
+
+    /// The terms whose elections were checked.
+    private var elections: Set<Int> = []
+
+    init(
+        in cluster: ClusterView, doubt: LabFailure,
+        restart: @escaping (_ server: Int, _ look: (RaftState, _ logTerm: @escaping (Int) -> Int?) -> Void) -> Void
+    ) {
+        (self.cluster, self.doubt, self.restart) = (cluster, doubt, restart)
+    }
+
+    /// A server has sent a request. If it leads, it now relies on its election.
+    mutating func didSendRequest(_ server: Int) throws(LabFailure) {
+        let state = cluster.servers[server].state
+        // Once it has committed an entry of its own, it may have changed the membership that elected it.
+        guard state.role == .leader, cluster.term(at: state.commitIndex, on: server) != state.term,
+            elections.insert(state.term).inserted
+        else { return }
+        try checkVotes(for: server, in: state.term)
+    }
+
+    /// Checks the election and the entries that the doubt may concern. Where members change, their quorums are no
+    /// longer known.
+    func checkPast() throws(LabFailure) {
+        guard cluster.electorate == nil else { return }
+        if let term = doubt.term, let leader = cluster.leaders[term], cluster.announcedTerms.contains(term) {
+            try checkVotes(for: leader, in: term)
+        }
+        if let last = cluster.committed.last { try checkEntries(committedBy: last.server) }
+    }
+
+    /// Checks all entries that are committed.
+    func checkEntries(committedBy server: Int) throws(LabFailure) {
+        let committed = cluster.committed
+        guard let last = committed.last else { return }
+        let holders = servers { state, logTerm in
+            state.term >= last.term
+                && committed.indices.allSatisfy { $0 < state.snapshotIndex || logTerm($0 + 1) == committed[$0].term }
+        }
+        guard !cluster.isQuorum(for: server, holders.contains) else { return }
+        let stored = cluster.servers.indices.filter { cluster.term(at: committed.count, on: $0) == last.term }
+        throw violation(
+            "\(cluster.name(server)) committed the entries up to index \(committed.count)", by: server,
+            kept: "them and their term", holders, of: stored, term: last.inTerm, index: committed.count,
+            question: """
+                Does a follower save its term and new entries before it confirms them? Does the leader save an entry \
+                before it counts its own copy, even if it has no follower to send it to? Does init load all of it?
+                """)
+    }
+
+    private func checkVotes(for leader: Int, in term: Int) throws(LabFailure) {
+        let holders = servers { state, _ in state.term > term || state.term == term && state.votedFor == leader }
+        guard !cluster.isQuorum(for: leader, holders.contains) else { return }
+        throw violation(
+            "\(cluster.name(leader)) was elected in term \(term)", by: leader, kept: "that term and a vote for it",
+            holders, of: cluster.voters(for: leader, in: term), term: term, index: nil,
+            question: """
+                Are currentTerm and votedFor saved with node.disk.save before the vote leaves the server, including a \
+                candidate's own vote? Does init load them? A server that forgets its vote can help to elect two \
+                leaders in one term.
+                """)
+    }
+
+    /// The servers that satisfy a condition after a restart.
+    private func servers(where condition: (RaftState, _ logTerm: @escaping (Int) -> Int?) -> Bool) -> [Int] {
+        cluster.servers.indices.filter { server in
+            var isSatisfied = false
+            restart(server) { isSatisfied = condition($0, $1) }
+            return isSatisfied
+        }
+    }
+
+    /// - Parameter counted: the servers that had the vote or the entries in memory.
+    private func violation(
+        _ decision: String, by server: Int, kept: String, _ holders: [Int], of counted: [Int], term: Int, index: Int?,
+        question: String
+    ) -> LabFailure {
+        let unsaved = counted.filter { !holders.contains($0) }
+        let names = { (servers: [Int]) in servers.map(cluster.name).joined(separator: ", ") }
+        return LabFailure(
+            .notDurable, nodes: ((unsaved.isEmpty ? doubt.nodes : unsaved) + [server]).uniqued(), term: term,
+            index: index, section: "Figure 2",
+            message: """
+                \(decision). If all servers crashed right now, \(holders.isEmpty ? "none" : "only \(names(holders))") \
+                would restart with \(kept), but \(cluster.quorum(for: server)).
+                """ + (unsaved.isEmpty ? "" : " The save is missing on \(names(unsaved))."),
+            question: question)
+    }
+}

@@ -17,6 +17,7 @@ check_out "$frozen" "$work/tree"
 
 # These graders name the reference's extended Raft, and SwiftPM does not notice that another solution has none.
 forget_graders() { rm -f "$products"/Lab[6-8]?Tests.build/*.o; }
+# shellcheck disable=SC2119 # It creates no folder.
 borrow_build
 forget_graders
 status=0

@@ -20,6 +20,13 @@ final class SourceTests: XCTestCase {
         return occurrences(of: #"\b(?:\#(names.joined(separator: "|")))\b"#, in: shared)
     }
 
+    private func unexplainedSafetyKinds(in files: [Document]) -> [String] {
+        let kind = Pattern(#"((?: *///.*\n)*).*let (\w+).*\(\s*rawValue: "\w+",\s+severity: \.safety"#)
+        return files.filter { $0.text.contains("severity: .safety") }.flatMap { file in
+            kind.matches(in: file.text).filter { !$0[1].contains("Sound because") }.map { "\(file.path): \($0[2])" }
+        }
+    }
+
     /// The formatter leaves comments and literals alone.
     func testNoLineIsOver120Columns() {
         assertNone(occurrences(of: longLine, in: Document.all.filter(\.isSwift)))
@@ -35,7 +42,15 @@ final class SourceTests: XCTestCase {
         assertNone(mentionsOfBenchmarks(in: Document.all))
     }
 
+    func testEverySafetyKindSaysWhyItIsSound() {
+        assertNone(unexplainedSafetyKinds(in: Document.all.filter { $0.isSwift && $0.isIn("Sources/") }))
+    }
+
     func testEachMistakeIsFound() {
+        let kinds = ["", "/// Sound because.\n"].map {
+            Document("A.swift", "/// A.\n\($0)static let a = Self(\nrawValue: \"a\", severity: .safety)")
+        }
+        XCTAssertEqual(unexplainedSafetyKinds(in: kinds), ["A.swift: a"])
         let lines = [120, 121].map { Document("A.swift", String(repeating: "é", count: $0) + "\n") }
         XCTAssertEqual(occurrences(of: longLine, in: lines).count, 1)
         XCTAssertEqual(occurrences(of: labName, in: [Document("A.swift", "let peer: RaftPeer")]), ["A.swift: Raft"])

@@ -21,6 +21,10 @@ cd "$work/course"
 rm -f course.ini
 git init --quiet
 commit() { git add --all && git commit --quiet --message "$1"; }
+# The snapshot is the kit that this course is based on, whether or not its list is up to date.
+git add --all
+Tests/Project/published.sh --write --skeleton >/dev/null
+commit "The kit"
 # shown STATUS TEXT COMMAND...: as expect, for the steps on the instructor's page.
 shown() { expect "$@" && { echo "\$ ${*:3}" && cat "$work/output"; } >>"$work/transcript"; }
 
@@ -39,11 +43,21 @@ echo private | tee exam.seeds Grades/scores.csv Sources/Docs/answers.md >/dev/nu
 git add --force Tests/Hidden/Exam
 commit "Set up the course"
 
-# A piece of the reference and a dead link stop a release.
+# The reference, a hidden test, an added file and a dead link each stop a release before it is built.
 tail -n 20 Sources/Lab2Raft/Reference/RaftCore.swift >>Sources/Lab2Raft/Grading/Exports.swift
-echo 'See [there](nowhere.md).' >>HANDOUT.md
+cp Sources/Lab2Raft/Reference/RaftCore.swift Labs/Lab2Raft
+cp Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift Tests/Lab2Raft/2A/Exam.swift
+echo '<svg/>' >Sources/Docs/midterm.svg
+git add --all
 expect 1 "repeats Sources/Lab2Raft/Reference/RaftCore.swift" "$labs" release --to ../leaky
-holds "a dead link is reported" grep -q "links to nowhere.md" "$work/output"
+holds "the line to add names all four" grep -qxF "    release-also = Labs/Lab2Raft/RaftCore.swift, \
+Sources/Docs/midterm.svg, Sources/Lab2Raft/Grading/Exports.swift, Tests/Lab2Raft/2A/Exam.swift" "$work/output"
+holds "nothing is written" test ! -e ../leaky
+expect 2 "this clone holds a course" Tests/Project/published.sh --write --skeleton
+git reset --quiet --hard
+echo 'See [there](nowhere.md).' >>HANDOUT.md
+expect 1 "links to nowhere.md" "$labs" release --through Lab1 --to ../leaky
+holds "the change is listed" grep -qF "changed  HANDOUT.md (not committed)" "$work/output"
 holds "it is not committed" test ! -e ../leaky/.git
 git checkout --quiet .
 expect 2 "holds files that would be lost" "$labs" release --to Sources

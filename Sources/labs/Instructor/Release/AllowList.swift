@@ -5,7 +5,8 @@ import GradePolicy
 struct AllowList {
     /// `*` matches within one name, and `**` across folders.
     private let patterns: [String]
-    private let extraFiles: [String]
+    /// The entries of `release-also`.
+    let extraFiles: [String]
 
     /// What this release writes itself, unless the instructor provides it.
     static let readme: String = "README.md"
@@ -69,7 +70,8 @@ struct AllowList {
         }
     }
 
-    private func isExtra(_ file: String) -> Bool { extraFiles.contains { file == $0 || file.hasPrefix($0 + "/") } }
+    /// Whether `release-also` names a file, or a folder above it.
+    func isExtra(_ file: String) -> Bool { extraFiles.contains { file == $0 || file.hasPrefix($0 + "/") } }
 
     /// Whether a file holds a solution, or a change to one.
     static func isSolution(_ file: String) -> Bool {
@@ -86,4 +88,6 @@ struct AllowList {
     private static func isSecret(_ file: String) -> Bool {
         isSolution(file) || file.hasPrefix("Tests/Hidden/") || file == Course.fileName
     }
+
+    static func isHiddenTest(_ file: String) -> Bool { file.hasPrefix("Tests/Hidden/") && !always.contains(file) }
 }

@@ -31,4 +31,62 @@ struct Git {
     func files(of commit: String) -> [String] {
         ((try? run("ls-tree", "-r", "--name-only", "-z", commit)) ?? "").split(separator: "\0").map(String.init)
     }
+
+    /// The blob ID of each file of a commit, by path.
+    func blobs(of commit: String) throws -> [String: String] {
+        try run("ls-tree", "-r", "-z", commit).utf8.split(separator: 0).reduce(into: [:]) { blobs, line in
+            // MODE TYPE ID, a tab, and the path.
+            let (fields, path) = Self.fields(of: line)
+            if fields.count == 3 { blobs[path] = fields[2] }
+        }
+    }
+
+    /// One version of a file, and a commit that introduced it.
+    struct Version {
+        let path, blob, commit: String
+    }
+
+    /// Every version of every file in a history, oldest first.
+    /// - Parameter revision: a commit, or `--all`.
+    func versions(in revision: String) throws -> [Version] {
+        let log = try run(
+            "log", revision, "--reverse", "--topo-order", "--root", "-m", "--raw", "--no-abbrev", "--no-renames",
+            "--diff-filter=d", "--no-show-signature", "--format=%H", "--")
+        var commit = ""
+        return log.utf8.split(separator: 0x0a).compactMap { line in
+            // :MODE MODE ID ID STATUS, a tab, and the path.
+            let (fields, path) = Self.fields(of: line)
+            if fields.count == 1 { commit = fields[0] }
+            return fields.count == 5 ? Version(path: path, blob: fields[3], commit: commit) : nil
+        }
+    }
+
+    /// The contents of those blobs that the repository has.
+    func contents(of blobs: Set<String>) throws -> [String: Data] {
+        guard !blobs.isEmpty else { return [:] }
+        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)").path
+        defer { for suffix in [".in", ".out"] { unlink(file + suffix) } }
+        try blobs.map { $0 + "\n" }.joined().write(toFile: file + ".in", atomically: false, encoding: .utf8)
+        let result = try Shell.run(["sh", "-c", #"git -C "$0" cat-file --batch <"$1.in" >"$1.out""#, folder, file])
+        guard result.status == 0 else { throw CommandError("git cat-file: \(result.output.prefix { $0 != "\n" })") }
+        var rest = try Data(contentsOf: URL(fileURLWithPath: file + ".out"), options: .alwaysMapped)
+        var contents: [String: Data] = [:]
+        // Each blob follows a line ID TYPE SIZE. The line of a missing one has no size.
+        while let end = rest.firstIndex(of: 0x0a) {
+            let fields = String(decoding: rest[..<end], as: UTF8.self).split(separator: " ")
+            rest = rest[(end + 1)...]
+            guard fields.count == 3, let size = Int(fields[2]) else { continue }
+            contents[String(fields[0])] = rest.prefix(size)
+            rest = rest.dropFirst(size + 1)
+        }
+        return contents
+    }
+
+    private static func fields(of line: Substring.UTF8View) -> (fields: [String], path: String) {
+        let head = line.prefix { $0 != 0x09 }
+        return (
+            head.split(separator: 0x20).map { String(Substring($0)) },
+            String(Substring(line[head.endIndex...].dropFirst()))
+        )
+    }
 }

@@ -1,3 +1,5 @@
+import Foundation
+
 /// Consecutive lines that together are too long to be written twice by chance.
 struct Passage {
     /// The first line's number.
@@ -8,21 +10,12 @@ struct Passage {
     /// count.
     private static let length = 70
 
-    /// The passages of a text, one for each possible first line. If two texts have a passage in common, one
-    /// of these is equal.
-    /// - Parameter isPatch: whether to omit removed lines and the diff markers of the other lines.
-    static func all(in text: String, isPatch: Bool) -> [Passage] {
-        var lines: [(number: Int, text: Substring)] = []
-        for (index, line) in text.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
-            guard isPatch else {
-                lines.append((index + 1, line.trimmed))
-                continue
-            }
-            if (line.first == "+" && !line.hasPrefix("+++")) || line.first == " " {
-                lines.append((index + 1, line.dropFirst().trimmed))
-            }
-        }
-        lines.removeAll(where: \.text.isEmpty)
+    /// The passages of a file, one for each possible first line. If two files have a passage in common, one of these is
+    /// equal. A binary file has none. Of a variant, removed lines and the diff markers of the other lines are omitted.
+    static func all(in data: Data, named path: String) -> [Passage] {
+        guard data.withUnsafeBytes({ $0.baseAddress.flatMap { memchr($0, 0, data.count) } == nil }) else { return [] }
+        let isPatch = path.hasSuffix(".patch") || path.hasSuffix(".edit")
+        let lines = trimmedLines(of: data, isPatch: isPatch)
         return lines.indices.compactMap { start in
             var (passage, end) = ("", start)
             while end < lines.count, passage.utf8.count < length {
@@ -32,13 +25,30 @@ struct Passage {
             return passage.utf8.count < length ? nil : Passage(line: lines[start].number, text: passage)
         }
     }
-}
 
-extension Substring {
-    /// Without spaces at both ends.
-    fileprivate var trimmed: Substring {
-        var text = drop { $0 == " " }
-        while text.last == " " { text.removeLast() }
-        return text
+    /// The lines that are not blank, without the spaces, tabs and carriage returns at their ends.
+    private static func trimmedLines(of data: Data, isPatch: Bool) -> [(number: Int, text: String)] {
+        data.withUnsafeBytes { bytes in
+            guard let base = bytes.baseAddress else { return [] }
+            var lines: [(number: Int, text: String)] = []
+            var (next, number) = (0, 0)
+            while next < bytes.count {
+                var start = next
+                var end =
+                    memchr(base + start, 0x0a, bytes.count - start).map { UnsafeRawPointer($0) - base } ?? bytes.count
+                (next, number) = (end + 1, number + 1)
+                if isPatch {
+                    let line = bytes[start..<end]
+                    guard line.first == 0x20 || line.first == 0x2b && !line.starts(with: "+++".utf8) else { continue }
+                    start += 1
+                }
+                while start < end, bytes[start] <= 0x20 { start += 1 }
+                while start < end, bytes[end - 1] <= 0x20 { end -= 1 }
+                guard start < end else { continue }
+                let text = UnsafeRawBufferPointer(rebasing: bytes[start..<end])
+                lines.append((number, String(decoding: text, as: UTF8.self)))
+            }
+            return lines
+        }
     }
 }

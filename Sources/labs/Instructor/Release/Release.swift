@@ -19,15 +19,25 @@ func release(_ arguments: inout Arguments) throws {
     defer { try? FileManager.default.removeItem(atPath: unpacked) }
     Interruption.watch()
     do {
-        let source = try ReleaseSource(scope: scope, course: course, unpackingInto: unpacked)
+        let history = try release.history()
+        let source = try ReleaseSource(
+            kit: Kit.root, scope: scope, course: course, earlier: history.map(\.path), unpackingInto: unpacked)
         print("Releasing \(scope.parts.joined(separator: ", ")). These tracked files and folders are left out:")
         for line in columns(source.leftOutSummary) { print("  " + line) }
+        let leaks = try LeakCheck(
+            source, keeping: keepsSkeleton ? release.releasedLabs : [], needsEveryName: course.format ?? 1 >= 2)
+        let past = try HistoryCheck(history, of: release, leaks: leaks)
+        for line in leaks.listing + past.notes { print(line) }
+        // Nothing is written before these pass, so a leak never reaches the folder.
+        guard pass(leaks.proof, past.proof) else {
+            throw CommandError("a check failed, so nothing was written to \(folder).")
+        }
         for lab in try release.write(source, keepsSkeleton: keepsSkeleton) {
             print("note: \(lab) stays as it was released, although yours has changed. --update-skeleton updates it.")
         }
         let pages = StudentPages(source: source, release: release, course: course)
         try pages.write()
-        guard try isProven(release, from: source, pages: pages) else {
+        guard try isProven(release, pages: pages) else {
             throw CommandError("a check failed, so \(folder) is not committed. Do not hand it out.")
         }
         try release.commit("Release the labs through \(scope.parts[scope.parts.count - 1])")
@@ -37,22 +47,21 @@ func release(_ arguments: inout Arguments) throws {
     }
 }
 
-/// Runs the checks and prints their results. It builds only if the quick ones pass.
-private func isProven(_ release: ReleaseFolder, from source: ReleaseSource, pages: StudentPages) throws -> Bool {
-    func report(_ proofs: ReleaseProof...) -> Bool {
-        for proof in proofs { print(proof.text) }
-        fflush(nil)
-        return proofs.allSatisfy(\.holds)
-    }
-    guard
-        report(
-            try .holdsNoPrivateFile(release, from: source), .showsNoSolution(release, from: source),
-            .linksResolve(release)), report(try .builds(release))
-    else { return false }
+/// Prints the results of checks.
+/// - Returns: whether all passed.
+private func pass(_ proofs: ReleaseProof...) -> Bool {
+    for proof in proofs { print(proof.text) }
+    fflush(nil)
+    return proofs.allSatisfy(\.holds)
+}
+
+/// Checks the written release. It builds only if the links work.
+private func isProven(_ release: ReleaseFolder, pages: StudentPages) throws -> Bool {
+    guard pass(.linksResolve(release)), pass(try .builds(release)) else { return false }
     let graders = ReleasedGraders(release: release)
     let survey = try graders.survey()
     try pages.writeTables(from: survey)
-    return report(try .skeletonHasNoPoints(graders, survey: survey))
+    return pass(try .skeletonHasNoPoints(graders, survey: survey))
 }
 
 /// Joins names into lines of at most 100 characters.

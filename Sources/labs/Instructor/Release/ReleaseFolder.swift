@@ -27,6 +27,14 @@ struct ReleaseFolder {
     /// The files of the previous release.
     private var released: [String] { git.isRepository ? git.files(of: "HEAD") : [] }
 
+    /// Every version of every file that was ever committed here, oldest first.
+    func history() throws -> [Git.Version] { git.isRepository ? try git.versions(in: "--all") : [] }
+
+    /// The folders of `Labs` that were released before, such as `Labs/Lab2Raft/`.
+    var releasedLabs: Set<String> {
+        Set(released.filter { $0.hasPrefix("Labs/") }.compactMap { ReleaseSource.folders(above: $0).dropFirst().first })
+    }
+
     /// The files that the folder holds now.
     var files: [String] {
         let manager = FileManager.default
@@ -61,7 +69,7 @@ struct ReleaseFolder {
         try manager.createDirectory(atPath: "\(path)/.build", withIntermediateDirectories: true)
         try Data().write(to: URL(fileURLWithPath: unproven))
         let kept = Set(keepsSkeleton ? released.filter { $0.hasPrefix("Labs/") } : [])
-        let keptLabs = Set(kept.compactMap { ReleaseSource.folders(above: $0).dropFirst().first })
+        let keptLabs = keepsSkeleton ? releasedLabs : []
         if !kept.isEmpty { try git.run("checkout", "--quiet", "HEAD", "--", "Labs") }
         let wanted = kept.union(source.files.filter { file in !keptLabs.contains(where: file.hasPrefix) })
         for file in files where !wanted.contains(file) { try remove(file) }

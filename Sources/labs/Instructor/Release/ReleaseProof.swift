@@ -4,60 +4,18 @@ import GradePolicy
 /// One check of a release, and its result.
 struct ReleaseProof {
     /// What is true if there are no problems.
-    private let claim: String
+    let claim: String
     let problems: [String]
+    /// What to do about the problems, line by line.
+    var advice: [String] = []
 
     var holds: Bool { problems.isEmpty }
 
     var text: String {
         guard !holds else { return "ok: \(claim)" }
         let more = problems.count > 10 ? ["and \(problems.count - 10) more"] : []
-        return (["FAILED: it is not true that \(claim)"] + problems.prefix(10) + more).joined(separator: "\n    ")
-    }
-
-    /// No earlier commit of the release holds a solution, a hidden test or a file of the instructor's own.
-    static func holdsNoPrivateFile(_ release: ReleaseFolder, from source: ReleaseSource) throws -> ReleaseProof {
-        // Earlier releases may hold more of the kit, which does no harm.
-        let harmless = [
-            "Sources/*.swift", "Sources/*.md", "Sources/*.json", "Sources/*.svg", "Sources/Scripts/*",
-            "Sources/Kit/Grading/Examples/*", "Labs/Lab*.swift", "Tests/Kit/*.swift", "Tests/Lab*/[0-9]*.swift",
-            "Tests/Lab*/Grading/*.swift", "README.md", Course.fileName, ".eslintrc.json",
-        ]
-        let secret = source.leftOut.filter { file in
-            AllowList.isSolution(file) || !harmless.contains { fnmatch($0, file, 0) == 0 }
-        }
-        let history = release.git.isRepository ? try release.git.run("log", "--all", "--format=", "--name-only") : ""
-        let leaked = Set(history.split(separator: "\n").map(String.init)).intersection(secret)
-        return ReleaseProof(
-            claim: "its \(release.files.count) files are on the allow-list, and its history holds no private file",
-            problems: leaked.sorted().map { "its history holds \($0). Start again with a new folder." })
-    }
-
-    /// No passage of a solution appears in the release, unless a skeleton or a lab's page shows it.
-    static func showsNoSolution(_ release: ReleaseFolder, from source: ReleaseSource) -> ReleaseProof {
-        func passages(_ path: String) -> [Passage] {
-            let data = FileManager.default.contents(atPath: path) ?? Data()
-            return Passage.all(
-                in: String(decoding: data, as: UTF8.self), isPatch: path.hasSuffix(".patch") || path.hasSuffix(".edit"))
-        }
-        func isShown(_ file: String) -> Bool { file.hasPrefix("Labs/") || file.hasSuffix("HANDOUT.md") }
-        // The unit tests of a reference share idioms with the kit.
-        let solutions = source.leftOut.filter { AllowList.isSolution($0) && fnmatch("Tests/*/Reference/*", $0, 0) != 0 }
-        var origins: [String: String] = [:]
-        for file in solutions { for passage in passages(Kit.path(file)) { origins[passage.text] = file } }
-        for file in (source.files + source.leftOut).filter(isShown) {
-            for passage in passages(Kit.path(file)) { origins[passage.text] = nil }
-        }
-        let problems = release.files.filter { !isShown($0) }.flatMap { file in
-            passages("\(release.path)/\(file)").compactMap { passage in
-                origins[passage.text].map {
-                    "\(file):\(passage.line) repeats \($0): \(passage.text.prefix { $0 != "\n" })"
-                }
-            }
-        }
-        return ReleaseProof(
-            claim: "only the skeleton and the hand-out share code with the \(solutions.count) files of solutions",
-            problems: problems)
+        let failure = ["FAILED: it is not true that \(claim)"] + problems.prefix(10) + more
+        return ([failure.joined(separator: "\n    ")] + advice).joined(separator: "\n")
     }
 
     static func linksResolve(_ release: ReleaseFolder) -> ReleaseProof {

@@ -4,30 +4,41 @@ import GradePolicy
 /// The course's tracked files as they are now, sorted into those that students get and those that they don't.
 struct ReleaseSource {
     let scope: ReleaseScope
+    /// The course's clone.
+    let git: Git
     /// Relative to the kit.
     let files, leftOut: [String]
+    /// The blob ID of each tracked file.
+    let blobs: [String: String]
+    let uncommitted: Set<String>
+    let allowList: AllowList
     /// A temporary folder that holds the files.
     let folder: String
 
+    /// - Parameter earlier: the files of earlier releases, which `release-also` may name too.
     /// - Throws: `CommandError` if the kit is not in a repository, or is itself a release.
-    init(scope: ReleaseScope, course: Course, unpackingInto folder: String) throws {
+    init(kit: String, scope: ReleaseScope, course: Course, earlier: [String], unpackingInto folder: String) throws {
         (self.scope, self.folder) = (scope, folder)
-        let git = Git(folder: Kit.root)
+        let git = Git(folder: kit)
+        self.git = git
         guard (try? git.run("rev-parse", "--verify", "HEAD:./Package.swift")) != nil else {
             throw CommandError(
-                "a release is made from git's files, but the kit in \(Kit.root) is not committed to a repository. Use "
+                "a release is made from git's files, but the kit in \(kit) is not committed to a repository. Use "
                     + "a clone of the course.", status: 2)
         }
         // Uncommitted changes count, but untracked files don't.
         let changed = try git.runAsAuthor("stash", "create")
         let tree = changed.isEmpty ? "HEAD" : changed
-        let tracked = git.files(of: tree)
+        let (blobs, committed) = (try git.blobs(of: tree), try git.blobs(of: "HEAD"))
+        let tracked = blobs.keys.sorted()
+        (self.blobs, uncommitted) = (blobs, Set(tracked.filter { blobs[$0] != committed[$0] }))
         guard tracked.contains(where: AllowList.isSolution) else {
             throw CommandError("this kit is already a release. Run labs release in the course's repository.", status: 2)
         }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let archive = "\(folder)/.archive.tar"
-        try git.run(["archive", "--worktree-attributes", "--output", archive, tree, "--", "."] + Self.exclusions)
+        try git.run(
+            ["archive", "--worktree-attributes", "--output", archive, tree, "--", "."] + Self.exclusions(of: kit))
         let tar = try Shell.run(["tar", "--extract", "--file", archive, "--directory", folder])
         guard tar.status == 0 else { throw CommandError("the course's files cannot be unpacked: \(tar.output)") }
 
@@ -36,7 +47,8 @@ struct ReleaseSource {
         let list = AllowList(
             scope: scope, manifest: try String(contentsOfFile: "\(folder)/Package.swift", encoding: .utf8),
             folders: Set(modules).sorted(), extraFiles: course.extraFiles)
-        try list.checkExtraFiles(among: tracked)
+        try list.checkExtraFiles(among: tracked + earlier)
+        allowList = list
         let shipped = Set(
             tracked.filter { file in
                 // A symbolic link could lead to anything.
@@ -47,18 +59,19 @@ struct ReleaseSource {
     }
 
     /// The paths in `.releaseignore`, as git's pathspecs. They are left out even if the allow-list has them.
-    private static var exclusions: [String] {
-        get throws {
-            let data = FileManager.default.contents(atPath: Kit.path(".releaseignore")) ?? Data()
-            let lines: [String]
-            do { lines = try UserText.lines(of: data) } catch {
-                throw CommandError(".releaseignore \(error.reason)", status: 2)
-            }
-            return lines.map { $0.trimmingCharacters(in: .whitespaces.union(["/"])) }
-                .filter { !$0.isEmpty && !$0.hasPrefix("#") }
-                .flatMap { [":(exclude,glob)\($0)", ":(exclude,glob)\($0)/**"] }
+    private static func exclusions(of kit: String) throws -> [String] {
+        let data = FileManager.default.contents(atPath: "\(kit)/.releaseignore") ?? Data()
+        let lines: [String]
+        do { lines = try UserText.lines(of: data) } catch {
+            throw CommandError(".releaseignore \(error.reason)", status: 2)
         }
+        return lines.map { $0.trimmingCharacters(in: .whitespaces.union(["/"])) }
+            .filter { !$0.isEmpty && !$0.hasPrefix("#") }
+            .flatMap { [":(exclude,glob)\($0)", ":(exclude,glob)\($0)/**"] }
     }
+
+    /// A file as it is in the course's clone; empty if it cannot be read.
+    func contents(of file: String) -> Data { FileManager.default.contents(atPath: "\(git.folder)/\(file)") ?? Data() }
 
     /// What is left out, in as few paths as possible: a folder stands for its files if none of them ships.
     var leftOutSummary: [String] {

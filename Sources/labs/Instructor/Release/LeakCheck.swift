@@ -1,0 +1,93 @@
+import Foundation
+import GradePolicy
+
+/// Compares the files of a release with the kit's own, and decides which of the others the course file must name.
+struct LeakCheck {
+    /// A file that ships and is not as the kit published it.
+    struct Difference {
+        let path: String
+        let isAdded: Bool
+        /// How it resembles a solution or a hidden test.
+        let resemblance: String?
+    }
+
+    let source: ReleaseSource
+    let published: PublishedFiles
+    let privateCode: PrivateCode
+    /// The folders of `Labs` that stay as they were released, so that the course's copies do not ship.
+    let kept: Set<String>
+    private let differences: [Difference]
+    /// The kit's files that would ship if the course had them.
+    private let removed: [String]
+    private let needsEveryName: Bool
+
+    /// - Parameter needsEveryName: whether any added file stops the release unless the course file names it.
+    init(_ source: ReleaseSource, keeping kept: Set<String>, needsEveryName: Bool) throws {
+        let published = try PublishedFiles(in: source.git)
+        let code = try PrivateCode(source, published: published)
+        (self.source, self.published, privateCode, self.needsEveryName) = (source, published, code, needsEveryName)
+        self.kept = kept
+        func ships(_ file: String) -> Bool { !kept.contains(where: file.hasPrefix) }
+        differences = try source.files.filter { ships($0) && source.blobs[$0] != published.current[$0] }.map { file in
+            Difference(
+                path: file, isAdded: published.current[file] == nil,
+                resemblance: try code.resemblance(of: source.contents(of: file), at: file))
+        }
+        removed = Set(published.current.keys).subtracting(source.files)
+            .filter { ships($0) && source.allowList.allows($0) }.sorted()
+    }
+
+    /// A line for each file that is added, changed or removed.
+    var listing: [String] {
+        let lines = differences.map { file in
+            let state = source.uncommitted.contains(file.path) ? " (not committed)" : ""
+            return "  \(file.isAdded ? "added  " : "changed")  \(file.path)\(state)"
+                + (file.resemblance.map { ": \($0)" } ?? "")
+        }
+        let all = lines + removed.map { "  removed  \($0)" }
+        return all.isEmpty ? [] : ["These files differ from the kit's own:"] + all
+    }
+
+    var proof: ReleaseProof {
+        let own = differences.compactMap { file -> (path: String, reason: String)? in
+            guard !isNamed(file.path, resembles: file.resemblance != nil) else { return nil }
+            let reason =
+                Self.suspicion(of: file.path, resemblance: file.resemblance)
+                ?? (needsEveryName && file.isAdded ? "it is not a file of the kit" : nil)
+            return reason.map { (file.path, $0) }
+        }
+        let kits = privateCode.faultsOfKit.filter { !isNamed($0.key, resembles: true) }.sorted { $0.key < $1.key }
+        let stopped = own + kits.map { (path: $0.key, reason: $0.value) }
+        return ReleaseProof(
+            claim:
+                "the course file names \(needsEveryName ? "every added file, " : "")every change to the skeleton and "
+                + "every copy from the \(privateCode.count) private files",
+            problems: stopped.map { "\($0.path): \($0.reason)" },
+            advice: ["Restore or remove each file that students must not see."]
+                + naming(stopped.map(\.path), if: "If students are meant to get all of these files"))
+    }
+
+    /// Why a file that is not the kit's own needs a name in any course file; nil if it does not.
+    static func suspicion(of path: String, resemblance: String?) -> String? {
+        resemblance ?? (path.hasPrefix("Labs/") ? "it changes the skeleton" : nil)
+    }
+
+    /// A folder's name does not cover private code, which may have been put there long after the folder was named.
+    func isNamed(_ path: String, resembles: Bool) -> Bool {
+        resembles ? source.allowList.extraFiles.contains(path) : source.allowList.isExtra(path)
+    }
+
+    /// Advice with the line of the course file that names these files too.
+    func naming(_ paths: [String], if condition: String) -> [String] {
+        let named = source.allowList.extraFiles
+        let odd = paths.filter { $0.contains(where: ",#;\"".contains) }
+        let new = Set(paths).subtracting(odd).sorted()
+        let place = named.isEmpty ? "above [points]" : "in place of its release-also"
+        let line = [
+            "\(condition), put this line into \(Course.fileName), \(place):",
+            "    release-also = \((named + new).joined(separator: ", "))",
+        ]
+        return (new.isEmpty ? [] : line)
+            + odd.map { "The course file cannot name \($0). Give it a name without , # ; and \"." }
+    }
+}

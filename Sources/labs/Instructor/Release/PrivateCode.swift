@@ -1,0 +1,65 @@
+import Foundation
+
+/// The code of solutions and hidden tests, apart from the passages that the kit itself shows to students.
+struct PrivateCode {
+    private let git: Git
+    private let published: PublishedFiles
+    /// The private file that each passage comes from.
+    private var origins: [String: String] = [:]
+    private var files: [Data: String] = [:]
+
+    /// The number of private files.
+    private(set) var count: Int = 0
+    /// For each of the kit's own files that repeats a solution although it is no skeleton or hand-out, where it does.
+    private(set) var faultsOfKit: [String: String] = [:]
+
+    init(_ source: ReleaseSource, published: PublishedFiles) throws {
+        (git, self.published) = (source.git, published)
+        // The unit tests of a reference share idioms with the kit.
+        let solutions = source.leftOut.filter { AllowList.isSolution($0) && fnmatch("Tests/*/Reference/*", $0, 0) != 0 }
+        // Git ignores hidden tests.
+        let hidden = (FileManager.default.subpaths(atPath: "\(git.folder)/Tests/Hidden") ?? []).sorted()
+            .map { "Tests/Hidden/\($0)" }.filter { $0.hasSuffix(".swift") && AllowList.isHiddenTest($0) }
+        let samples = source.leftOut.filter { fnmatch("Tests/Project/Calibration/*.swift", $0, 0) == 0 }
+        // A later file wins, so that a passage is traced to the plainest reference that has it.
+        for file in hidden + samples + solutions.filter({ !$0.hasPrefix("Sources/Lab") })
+            + solutions.filter({ $0.hasPrefix("Sources/Lab") }).reversed()
+        {
+            let data = source.contents(of: file)
+            if !data.isEmpty { files[data] = file }
+            for passage in Passage.all(in: data, named: file) { origins[passage.text] = file }
+            count += 1
+        }
+
+        // The clone's own skeleton is not trusted here: it may be the leak.
+        let shown = published.current.filter { Self.isShown($0.key) }
+        let contents = try git.contents(of: Set(shown.values))
+        for (file, blob) in shown {
+            for passage in Passage.all(in: contents[blob] ?? Data(), named: file) { origins[passage.text] = nil }
+        }
+        // Hidden tests borrow from public ones, which is no leak.
+        for file in source.files where shown[file] == nil && source.blobs[file] == published.current[file] {
+            for passage in Passage.all(in: source.contents(of: file), named: file) {
+                guard let origin = origins[passage.text] else { continue }
+                if !AllowList.isSolution(origin) {
+                    origins[passage.text] = nil
+                } else if faultsOfKit[file] == nil {
+                    faultsOfKit[file] = "line \(passage.line) repeats \(origin)"
+                }
+            }
+        }
+    }
+
+    private static func isShown(_ file: String) -> Bool { file.hasPrefix("Labs/") || file.hasSuffix("HANDOUT.md") }
+
+    /// How a file that is not the kit's own resembles private code, such as `line 7 repeats X`; nil if it does not.
+    func resemblance(of data: Data, at path: String) throws -> String? {
+        if let original = files[data] { return "it equals \(original)" }
+        let shared = Passage.all(in: data, named: path).filter { origins[$0.text] != nil }
+        guard !shared.isEmpty else { return nil }
+        // An earlier version of the kit may have shown more in this file than the present one does.
+        let earlier = try git.contents(of: published.versions[path] ?? []).values
+        let known = Set(earlier.flatMap { Passage.all(in: $0, named: path) }.map(\.text))
+        return shared.first { !known.contains($0.text) }.map { "line \($0.line) repeats \(origins[$0.text] ?? "")" }
+    }
+}

@@ -3,6 +3,6 @@
 /// The bodies of the commands in this module, by name.
 package let instructorCommands: [String: Command.Body] = [
     "grade": grade, "merge": Command.succeeding(merge), "init": Command.succeeding(initialise),
-    "release": Command.succeeding(release),
+    "release": Command.succeeding(release), "report": Command.succeeding(report), "jplag": Command.succeeding(jplag),
     "cheats": Command.succeeding(cheats), "pack": pack,
 ]

@@ -1,0 +1,118 @@
+import GradePolicy
+
+/// What a class got right and wrong in one assignment. Its figures count only the submissions that were graded to the
+/// end, because the others have not earned their zeros.
+package struct ClassSummary {
+    /// One submission.
+    package struct Entry {
+        let sheet: ScoreSheet
+        /// Equal for submissions with the same source files; nil if it is unknown.
+        let sources: String?
+
+        package init(_ sheet: ScoreSheet, sources: String?) { (self.sheet, self.sources) = (sheet, sources) }
+    }
+
+    /// A requirement, or a kind of failure that belongs to none.
+    struct Finding {
+        let title: String
+        var sentence: String?
+        /// Nil in grades that were stored without one.
+        var severity: Severity?
+        /// The entries that failed a test because of it.
+        var failed: [Int] = []
+        /// The entries that only got a warning.
+        var warned: [Int] = []
+    }
+
+    struct Test {
+        let test: Exam.Test
+        var passed: Int = 0
+        /// The number of submissions that failed it, by the title of the finding.
+        var failures: [String: Int] = [:]
+
+        var failed: Int { failures.values.reduce(0, +) }
+        var ran: Int { passed + failed }
+        var isFailedByNearlyAll: Bool { ran >= ClassSummary.smallestClass && failed * 10 >= ran * 9 }
+        var commonestFailure: (key: String, value: Int)? { failures.min { ($1.value, $0.key) < ($0.value, $1.key) } }
+    }
+
+    /// With fewer submissions, a test that all of them fail says little about the test.
+    static let smallestClass: Int = 5
+
+    /// Sorted by name. Other properties refer to them by index.
+    let entries: [Entry]
+    /// Those of the graded submissions, lowest first, in percent.
+    let scores: [Double]
+    /// The most common first.
+    let findings: [Finding]
+    /// The lowest pass rate first.
+    let tests: [Test]
+    /// Groups of entries with the same source files, the largest first.
+    let identical: [[Int]]
+    let parts: [String]
+
+    package init(_ unsorted: [Entry]) {
+        let entries = unsorted.sorted { $0.sheet.name < $1.sheet.name }
+        self.entries = entries
+        let graded = entries.map(\.sheet).enumerated().filter { $0.element.status == .graded }
+        scores = graded.compactMap(\.element.percentage).sorted()
+        parts = Set(entries.flatMap { $0.sheet.lines.map(\.test.part) }).sorted()
+
+        var (findings, tests): ([String: Finding], [String: Test]) = ([:], [:])
+        for (index, sheet) in graded {
+            for line in sheet.lines {
+                var test = tests[line.test.name] ?? Test(test: line.test)
+                defer { tests[line.test.name] = test }
+                guard let failure = line.verdict?.failure else {
+                    if line.isPassed { test.passed += 1 }
+                    continue
+                }
+                let title = failure.requirement ?? failure.kind
+                test.failures[title, default: 0] += 1
+                findings[title, default: Finding(title: title)]
+                    .add(index, isWarning: false, failure.requirementText, failure.severity)
+            }
+            for citation in sheet.warnings.map(\.citation) {
+                let title = citation.requirement ?? citation.kind
+                findings[title, default: Finding(title: title)]
+                    .add(index, isWarning: true, citation.sentence, citation.severity)
+            }
+        }
+        self.findings = findings.values.sorted {
+            ($1.failed.count, $1.warned.count, $0.title) < ($0.failed.count, $0.warned.count, $1.title)
+        }
+        self.tests = tests.values.filter { $0.ran > 0 }.sorted {
+            ($0.passed * $1.ran, $0.test.name) < ($1.passed * $0.ran, $1.test.name)
+        }
+        identical = Dictionary(grouping: entries.indices.filter { entries[$0].sources != nil }) { entries[$0].sources }
+            .values.filter { $0.count > 1 }.sorted { ($1.count, $0[0]) < ($0.count, $1[0]) }
+    }
+
+    var gradedCount: Int { entries.count { $0.sheet.status == .graded } }
+
+    var median: Double? { scores.isEmpty ? nil : (scores[(scores.count - 1) / 2] + scores[scores.count / 2]) / 2 }
+    var mean: Double? { scores.isEmpty ? nil : scores.reduce(0, +) / Double(scores.count) }
+
+    /// How many scores lie in each tenth of the range, and then how many are full.
+    var histogram: [Int] {
+        scores.reduce(into: Array(repeating: 0, count: 11)) { $0[max(0, min(10, Int($1 / 10)))] += 1 }
+    }
+}
+
+extension ClassSummary.Finding {
+    /// An entry counts once, however many of its tests found this. Its failures are added before its warnings.
+    fileprivate mutating func add(_ entry: Int, isWarning: Bool, _ sentence: String?, _ severity: Severity?) {
+        self.sentence = self.sentence ?? sentence
+        self.severity = [self.severity, severity].compactMap(\.self).min()
+        guard failed.last != entry, warned.last != entry else { return }
+        if isWarning { warned.append(entry) } else { failed.append(entry) }
+    }
+}
+
+extension ScoreSheet {
+    /// Nil if its tests are worth nothing.
+    var percentage: Double? {
+        let total = totals.total
+        return total.worth > 0 ? Double(total.earned) * 100 / Double(total.worth) : nil
+    }
+}

@@ -1,0 +1,31 @@
+/// A piece of HTML. Only literals are markup: an interpolated string is always escaped, so students' text stays text.
+struct Markup: ExpressibleByStringInterpolation {
+    struct StringInterpolation: StringInterpolationProtocol {
+        var html: String = ""
+
+        init(literalCapacity: Int, interpolationCount: Int) {}
+
+        mutating func appendLiteral(_ literal: StaticString) { html += literal.description }
+        mutating func appendInterpolation(_ number: Int) { html += String(number) }
+        mutating func appendInterpolation(_ markup: Markup) { html += markup.html }
+        mutating func appendInterpolation(_ pieces: [Markup]) { for piece in pieces { html += piece.html } }
+
+        /// By scalars, because a combining mark would hide a `<` from a comparison of characters.
+        mutating func appendInterpolation(_ text: String) {
+            for scalar in text.unicodeScalars {
+                switch scalar {
+                case "&": html += "&amp;"
+                case "<": html += "&lt;"
+                case ">": html += "&gt;"
+                case "\"": html += "&quot;"
+                default: html.unicodeScalars.append(scalar)
+                }
+            }
+        }
+    }
+
+    let html: String
+
+    init(stringLiteral literal: StaticString) { html = literal.description }
+    init(stringInterpolation: StringInterpolation) { html = stringInterpolation.html }
+}

@@ -1,0 +1,21 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// `labs report`: writes the class page from a folder of grades.
+func report(_ arguments: inout Arguments) throws {
+    let out = try arguments.option("--out")
+    let folders = try arguments.rest()
+    guard folders.count == 1, let folder = folders.first else {
+        throw CommandError("name one folder of grades. labs merge combines several.", status: 2)
+    }
+    let sheets = ClassRecords.sheets(in: folder)
+    guard !sheets.isEmpty else { throw CommandError("\(folder) holds no records of labs grade --class.", status: 2) }
+    let page = ClassPage.html(
+        title: Course.current.name ?? "The class", assignments: [ClassSummary(sheets.map { .init($0, sources: nil) })])
+    let file = out ?? "\(folder)/class.html"
+    do { try Data(page.utf8).write(to: URL(fileURLWithPath: file), options: .atomic) } catch {
+        throw CommandError("\(file) cannot be written. Name another file with --out.", status: 2)
+    }
+    print("Wrote \(file). It shows every grade and the hidden tests, so keep it from students.")
+}

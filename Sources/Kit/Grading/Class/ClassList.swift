@@ -56,6 +56,11 @@ package struct ClassList {
                 items.append(Item(name: name, path: path, parsed: UploadName(name), isFolder: Disk.isFolder(path)))
             }
         }
+        if items.contains(where: { $0.parsed.author.system == .brightspace }),
+            let index = items.firstIndex(where: { $0.name == "index.html" })
+        {
+            skipped.append("\(items.remove(at: index).name.debugDescription) is Brightspace's list of submissions.")
+        }
         guard !items.isEmpty else {
             throw Refusal(directory, "holds no submission: name the folder with the students' folders or archives.")
         }
@@ -88,13 +93,31 @@ package struct ClassList {
             let uploads = group.filter { !$0.parsed.isReceipt }.map { item in
                 Upload(name: item.isFolder && group.count == 1 ? "" : item.parsed.own, path: item.path)
             }
-            entries.append(
-                Entry(name: name, author: authors[group[0].name] ?? group[0].parsed.author, uploads: uploads))
+            entries.append(Entry(name: name, author: authors[group[0].name] ?? Self.author(of: group), uploads: uploads))
         }
         entries.sort { $0.name < $1.name }
         if let (twice, _) = zip(entries, entries.dropFirst()).first(where: { $0.name == $1.name }) {
             throw Refusal(nil, "two submissions are called \(twice.name.debugDescription): rename one of them.")
         }
+    }
+
+    private static func author(of group: [Item]) -> Author {
+        var author = group[0].parsed.author
+        author.upload = group.compactMap(\.parsed.author.upload).min()
+        guard let receipt = group.first(where: \.parsed.isReceipt), let stem = author.students.first?.first?.text,
+            Disk.status(of: receipt.path).map({ $0.st_mode & S_IFMT == S_IFREG }) == true,
+            let data = try? FileHandle(forReadingAtPath: Disk.name(receipt.path))?.read(upToCount: 1000)
+        else { return author }
+        // It begins with "Name: Jo Doe (j_doe)" and "Assignment: Lab 2". The student's own words come later.
+        for line in String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline).prefix(2) {
+            let value = line.drop { $0 != ":" }.dropFirst().trimmed
+            if value.hasSuffix(")"), let user = value.dropLast().split(separator: "(").last, stem.hasSuffix("_\(user)") {
+                author.assignment = String(stem.dropLast(user.count + 1))
+            } else if author.assignment == nil, stem.hasPrefix("\(value)_") {
+                author.assignment = value
+            }
+        }
+        return author
     }
 
     /// The name of the only folder or archive, or else what all files' names begin with.

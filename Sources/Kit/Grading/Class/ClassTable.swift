@@ -1,33 +1,46 @@
 import Foundation
+import GradePolicy
 
 /// The scores of a class.
 package struct ClassTable {
-    private let sheets: [ScoreSheet]
+    /// The records of each row: those of one submission's name, as long as they have no part in common.
+    private var rows: [[GradeRecord]] = []
     private let parts: [String]
+    private let hasSeveralAssignments: Bool
+    private let hasAdjustments: Bool
 
-    /// - Parameter sheets: one for each submission.
-    package init(_ sheets: [ScoreSheet]) {
-        self.sheets = sheets.sorted { $0.name < $1.name }
-        parts = Set(sheets.flatMap { $0.totals.parts.map(\.name) }).sorted()
+    package init(_ records: [GradeRecord]) {
+        parts = Set(records.flatMap { $0.sheet.lines.map(\.test.part) }).sorted()
+        hasSeveralAssignments = Set(records.map(\.assignment.key)).count > 1
+        hasAdjustments = records.contains { $0.sheet.adjustedResult != nil }
+        for record in records.sorted(by: { $0.sheet.name < $1.sheet.name }) {
+            if let last = rows.last, last[0].sheet.name == record.sheet.name,
+                Set(last.flatMap { $0.sheet.lines.map(\.test.part) }).isDisjoint(with: record.sheet.lines.map(\.test.part))
+            {
+                rows[rows.count - 1].append(record)
+            } else {
+                rows.append([record])
+            }
+        }
     }
 
     /// A line for each submission. One that did not run has dashes, because it has not earned a zero.
     package var text: String {
+        let sheets = rows.joined().filter { !$0.isRemoved }.map(\.sheet)
         let width = max(10, sheets.map(\.name.count).max() ?? 0)
         func row(_ name: String, _ values: [String]) -> String {
-            let columns = values.map { String(repeating: " ", count: max(0, 7 - $0.count)) + $0 }
+            let columns = values.map { String(repeating: " ", count: max(1, 7 - $0.count)) + $0 }
             return name + String(repeating: " ", count: width - name.count) + columns.joined()
         }
-        var lines = [row("", parts + ["all"])]
+        var lines = [row("", parts + ["all"] + (hasAdjustments ? ["result"] : []))]
         for sheet in sheets {
-            let values = values(sheet).map { sheet.obstacle == nil ? $0 : "-" }
+            let values = values([sheet]).map { sheet.obstacle == nil ? $0 : "-" }
+            let result = hasAdjustments ? [sheet.adjustedResult ?? values[parts.count]] : []
             let remark = sheet.obstacle?.sentences.first ?? (sheet.isComplete ? worst(of: sheet) : "incomplete")
-            lines.append(row(sheet.name, values) + (remark.isEmpty ? "" : "  \(remark)"))
+            lines.append(row(sheet.name, values + result) + (remark.isEmpty ? "" : "  \(remark)"))
             lines += (sheet.intakeNotes ?? []).map { "    note: \($0)" }
         }
-        if !sheets.isEmpty {
-            lines.append("profile " + Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and "))
-        }
+        if !sheets.isEmpty { lines.append("profile " + Self.profiles(of: sheets)) }
         return lines.map { $0.split(separator: "\n").joined(separator: " ") + "\n" }.joined()
     }
 
@@ -35,23 +48,38 @@ package struct ClassTable {
         sheet.worstSeverity.map { "\($0.rawValue)\(sheet.totals.caps.isEmpty ? "" : ", capped")" } ?? ""
     }
 
-    /// `scores.csv`. New columns go at the end, because scripts read the others by position.
-    package var csv: String {
-        let header = ["points", "maximum", "complete", "remark", "profile", "severity", "status", "notes"]
-        let rows = sheets.map { sheet in
-            [sheet.name] + values(sheet)
-                + [
-                    "\(sheet.maximum)", sheet.isComplete ? "yes" : "no",
-                    sheet.obstacle?.sentences.first ?? sheet.totals.caps.joined(separator: " "), sheet.profileLabel,
-                    sheet.worstSeverity?.rawValue ?? "", sheet.status.rawValue,
-                    (sheet.intakeNotes ?? []).joined(separator: " "),
-                ]
-        }
-        return CSV.text(of: [["submission"] + parts + header] + rows)
+    private static func profiles(of sheets: [ScoreSheet]) -> String {
+        Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and ")
     }
 
-    private func values(_ sheet: ScoreSheet) -> [String] {
-        let points = Dictionary(uniqueKeysWithValues: sheet.totals.parts.map { ($0.name, $0.earned) })
-        return parts.map { points[$0].map(String.init) ?? "" } + ["\(sheet.points)"]
+    /// `scores.csv`. New columns go at the end, because scripts read the others by position.
+    package var csv: String {
+        let header =
+            ["points", "maximum", "complete", "remark", "profile", "severity", "status", "notes"]
+            + (hasSeveralAssignments || hasAdjustments ? ["assignment", "adjustments", "result"] : [])
+        let lines = rows.map { records in
+            let sheets = records.map(\.sheet)
+            let remarks = sheets.flatMap { $0.obstacle.map { Array($0.sentences.prefix(1)) } ?? $0.totals.caps }
+            let removals = records.filter(\.isRemoved).map { "\($0.assignment.title) is no longer in the class folder." }
+            let cells: [String] = [
+                "\(sheets.map(\.maximum).reduce(0, +))", sheets.allSatisfy(\.isComplete) ? "yes" : "no",
+                remarks.joined(separator: " "), Self.profiles(of: sheets),
+                sheets.compactMap(\.worstSeverity).min()?.rawValue ?? "",
+                (sheets.map(\.status).first { $0 != .graded } ?? .graded).rawValue,
+                (sheets.flatMap { $0.intakeNotes ?? [] } + removals).joined(separator: " "),
+                records.map(\.assignment.title).joined(separator: " and "),
+                sheets.flatMap { $0.adjustmentLines(withAllReasons: true) }.joined(separator: " "),
+                sheets.map { $0.adjustedResult ?? ($0.status == .graded ? "\($0.points)" : "no grade") }
+                    .joined(separator: " and "),
+            ]
+            return [sheets[0].name] + values(sheets) + cells.prefix(header.count - 1)
+        }
+        return CSV.text(of: [["submission"] + parts + header] + lines)
+    }
+
+    private func values(_ sheets: [ScoreSheet]) -> [String] {
+        let totals = sheets.map(\.totals)
+        let points = Dictionary(totals.flatMap(\.parts).map { ($0.name, $0.earned) }) { first, _ in first }
+        return parts.map { points[$0].map(String.init) ?? "" } + ["\(totals.map(\.total.earned).reduce(0, +))"]
     }
 }

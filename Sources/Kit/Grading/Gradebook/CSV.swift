@@ -1,3 +1,6 @@
+import Foundation
+import GradePolicy
+
 /// Reads and writes CSV (RFC 4180). It works on Unicode scalars, because a quote and a combining mark after it are one
 /// `Character`, but a spreadsheet still sees the quote.
 enum CSV {
@@ -7,6 +10,20 @@ enum CSV {
         var cells: [String]
         /// False if the file ends inside a quoted cell.
         var isClosed: Bool = true
+    }
+
+    static let separators: [Unicode.Scalar] = [",", ";", "\t", "|"]
+
+    /// The cells of a file that `text(of:)` wrote, and that a spreadsheet may have saved since.
+    static func rows(in data: Data) -> [[String]] {
+        let text = (try? UserText.text(of: data, fallback: .always)) ?? ""
+        let tables = separators.map { rows(of: text, separator: $0).map(\.cells).filter { $0 != [""] } }
+        return tables.max { $0.first?.count ?? 0 < $1.first?.count ?? 0 } ?? []
+    }
+
+    /// A cell without the apostrophe that keeps a spreadsheet from computing it.
+    static func unguarded(_ cell: String) -> String {
+        cell.contains("'") ? cell.replacing(/(^|[;\t\n])'(?=[-=+@])/) { $0.output.1 } : cell
     }
 
     /// - Parameter text: with LF as its line ending.
@@ -43,7 +60,7 @@ enum CSV {
     /// An apostrophe keeps a spreadsheet from computing the text. Where Excel splits at semicolons, a cell can also
     /// begin after one of those, or after a line break.
     private static func cell(_ text: String) -> String {
-        if text.wholeMatch(of: /-[0-9.]*/) != nil { return text }
+        if text.hasPrefix("-"), text.wholeMatch(of: /-[0-9.]*/) != nil { return text }
         var (safe, couldBeginCell) = (String.UnicodeScalarView(), true)
         for scalar in text.unicodeScalars {
             if couldBeginCell, "=+-@\t\r".unicodeScalars.contains(scalar) { safe.append("'") }

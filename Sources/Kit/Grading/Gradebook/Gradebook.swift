@@ -1,112 +1,111 @@
 import Foundation
+import GradePolicy
 
 /// Writes grades in the form that the roster's own system imports.
-package struct Gradebook {
-    package let roster: Roster
-    /// The title of the column that gets the grades.
-    private let title: String
-    /// Its index in the roster; nil if it is a new column.
-    private let column: Int?
-    /// What the assignment is worth in the gradebook; nil if the roster does not say.
-    private let worth: Double?
+struct Gradebook {
+    private struct Filled {
+        let column: GradeColumn
+        let maximum: Int
+        /// By the index on the roster.
+        var cells: [Int: String] = [:]
+    }
 
+    private let roster: Roster
+    private var columns: [Filled] = []
+
+    /// What the systems put into a cell that has no grade, as `letters` gives it.
+    private static let placeholders: [String] = ["", "needsgrading", "needsmarking", "inprogress"]
+
+    init(_ roster: Roster) {
+        self.roster = roster
+    }
+
+    /// Adds an assignment's grades. A cell that somebody else has filled keeps its value.
     /// - Parameters:
-    ///   - roster: the students.
-    ///   - name: the title of the assignment's column, or how it begins; nil for the default.
-    ///   - labs: what was graded, such as `Lab2A`, which is the default title.
-    /// - Throws: `Roster.Problem` if the column is not clear.
-    package init(_ roster: Roster, column name: String?, labs: String) throws {
-        let wanted = name ?? (roster.system == .moodle ? "Grade" : labs)
-        // Canvas appends " (ID)" to an assignment's name, and Blackboard " [Total Pts: 10 Score] |ID".
-        let exact = roster.header.indices.filter { roster.header[$0] == wanted }
-        let similar = roster.header.indices.filter { index in
-            let title = roster.header[index].precomposedStringWithCompatibilityMapping
-            return Roster.letters(title.replacing(/\ \([0-9]+\)$|\ \[Total Pts.*/, with: ""))
-                == Roster.letters(wanted)
-        }
-        let matches = exact.isEmpty ? similar : exact
-        guard matches.count == 1 || matches.isEmpty && roster.system != .moodle else {
-            throw Roster.Problem(
-                sentence: "\(roster.path) has \(matches.count) columns called \(wanted.debugDescription): pass "
-                    + "--roster-column with one of \(roster.header.map(\.debugDescription).joined(separator: ", ")).")
-        }
-        (self.roster, column) = (roster, matches.first)
-        title = matches.first.map { roster.header[$0] } ?? wanted
-        worth = try Self.worth(of: column, in: roster)
-    }
-
-    /// The file to import, and a line for each thing that the instructor should check.
-    ///
-    /// Only a submission that was graded to the end gives a grade. Every other student keeps the grade that the
-    /// gradebook has, so that a refusal never becomes a zero by itself.
-    package func export(_ sheets: [ScoreSheet]) -> (csv: String, report: [String]) {
-        let match = RosterMatch(roster, sheets.map { ($0.name, $0.author ?? UploadName($0.name).author) })
-        let sheetsByName = Dictionary(sheets.map { ($0.name, $0) }) { first, _ in first }
-        var (report, scales, grades) = (match.report, Set<String>(), [Int: String]())
+    ///   - outcomes: by the index on the roster.
+    ///   - maximum: what the assignment is worth here.
+    ///   - overwrites: whether numbers that somebody else entered are replaced. Words such as EX never are.
+    /// - Returns: a line for each thing that the instructor should check, and a summary.
+    mutating func fill(
+        _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
+    ) -> [String] {
+        var (filled, report) = (Filled(column: column, maximum: maximum), [String]())
+        let (scale, name) = (maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1, GradeColumn.name(column.title))
         for (index, student) in roster.students.enumerated() {
-            let own = (match.submissions[index] ?? []).compactMap { sheetsByName[$0] }
-            guard let sheet = own.first else { continue }
-            if let ungraded = own.first(where: { $0.status != .graded }) {
-                report.append("no grade: \(student.shown): \(ungraded.status.rawValue)")
-            } else if own.contains(where: { $0.points != sheet.points }) {
-                report.append("no grade: \(student.shown): the duplicates have different scores, so remove all but one")
-            } else if let maximum = worth, maximum != Double(sheet.maximum), sheet.maximum > 0 {
-                grades[index] = Self.text(Double(sheet.points) * maximum / Double(sheet.maximum))
-                scales.insert("scaled: \(sheet.maximum) points here are \(Self.text(maximum)) in the gradebook")
-            } else {
-                grades[index] = "\(sheet.points)"
+            let cell = column.index.map { student.cells[$0] } ?? ""
+            let isEmpty = Self.placeholders.contains(cell.letters)
+            let number = isEmpty ? nil : GradeColumn.number(cell)
+            let old = number.map(decimalText) ?? cell
+            let isOwn = !isEmpty && log.recognises(old, of: student.shown, in: name)
+            guard let outcome = outcomes[index] else {
+                if isOwn { report.append("stale: \(student.shown) has \(old) from an earlier import, but no grade now") }
+                continue
             }
+            guard !outcome.isExcused || [.canvas, .plain].contains(roster.system) else {
+                report.append("excused: \(student.shown); \(roster.system.name) cannot import that, so enter it there")
+                continue
+            }
+            let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
+            if !isEmpty, old != new {
+                guard isOwn || overwrites && number != nil else {
+                    let remedy = number == nil ? "clear the cell" : "pass --overwrite"
+                    report.append(
+                        "kept: \(student.shown) has \(old) in the gradebook, which labs did not write; to enter "
+                            + "\(new), \(remedy)")
+                    continue
+                }
+                report.append("replaced: \(student.shown): \(old) will become \(new)")
+            }
+            filled.cells[index] = new
+            log.add(new, of: student.shown, in: name)
         }
-        let summary =
-            "\(grades.count) of \(roster.students.count) students have a grade in the "
-            + "\(column == nil ? "new " : "")column \(title.debugDescription)"
-        let rows = rows(grades, maximum: sheets.map(\.maximum).max() ?? 0)
+        if let worth = column.worth, scale != 1, !filled.cells.isEmpty {
+            report.append("scaled: \(maximum) points here are \(decimalText(worth)) in the gradebook")
+        }
+        columns.append(filled)
+        return report + [
+            "\(filled.cells.count) of \(roster.students.count) students have a grade in the "
+                + "\(column.index == nil ? "new " : "")column \(column.title.debugDescription)"
+        ]
+    }
+
+    /// The file to import. A course system gets only the students with a grade, and only the columns that identify
+    /// them, so that importing it changes nothing else. The instructor's own table stays whole.
+    var csv: String {
+        let targets = columns.compactMap(\.column.index)
+        let kept = roster.header.indices.filter { targets.contains($0) || identifies($0) }
+        let added = columns.filter { $0.column.index == nil }
+        // Brightspace's End-of-Line Indicator stays last.
+        let last = roster.system == .brightspace ? roster.index(of: "endoflineindicator") : nil
+        func row(_ cells: [String], _ value: (Filled) -> String?) -> [String] {
+            let own = kept.filter { $0 != last }.map { index in
+                columns.first { $0.column.index == index }.flatMap(value) ?? cells[index]
+            }
+            return own + added.map { value($0) ?? "" } + (last.map { [cells[$0]] } ?? [])
+        }
+        var rows = [row(roster.header, \.column.title)]
+        if roster.system == .canvas {
+            let start = ["Points Possible"] + roster.header.dropFirst().map { _ in "" }
+            rows.append(row(start) { decimalText($0.column.worth ?? Double($0.maximum)) })
+        }
+        for (index, student) in roster.students.enumerated()
+        where roster.system == .plain || columns.contains(where: { $0.cells[index] != nil }) {
+            rows.append(row(student.cells) { $0.cells[index] })
+        }
         // Excel needs a byte order mark to recognise UTF-8.
-        return ((roster.system == .plain ? "\u{feff}" : "") + CSV.text(of: rows), report + scales.sorted() + [summary])
+        return ([.plain, .blackboard].contains(roster.system) ? "\u{feff}" : "") + CSV.text(of: rows)
     }
 
-    private func rows(_ grades: [Int: String], maximum: Int) -> [[String]] {
-        if roster.system == .canvas, let section = roster.index(of: "section") {
-            // Canvas leaves students and assignments alone that are not in the file, but a blank cell clears a grade.
-            let possible = worth ?? Double(maximum)
-            return [
-                roster.header[...section] + [title],
-                ["Points Possible"] + Array(repeating: "", count: section) + [Self.text(possible)],
-            ] + grades.sorted { $0.key < $1.key }.map { roster.students[$0.key].cells[...section] + [$0.value] }
+    /// Whether a column goes into the file although it gets no grades.
+    private func identifies(_ index: Int) -> Bool {
+        let title = roster.titles[index]
+        return switch roster.system {
+        case .canvas: index <= roster.index(of: "section") ?? 0 && !["team", "notes"].contains(title)
+        case .moodle: ["identifier", "fullname", "maximumgrade", "lastmodifiedgrade"].contains(title)
+        case .blackboard: ["lastname", "firstname", "username", "studentid", "lastaccess", "availability"].contains(title)
+        case .brightspace:
+            ["orgdefinedid", "username", "lastname", "firstname", "email", "endoflineindicator"].contains(title)
+        case .plain, .gradescope, .autolab: true
         }
-        func row(_ cells: [String], _ value: String?) -> [String] {
-            guard let column else { return cells + [value ?? ""] }
-            return cells.indices.map { $0 == column ? value ?? cells[$0] : cells[$0] }
-        }
-        return [row(roster.header, title)] + roster.students.enumerated().map { row($1.cells, grades[$0]) }
-    }
-
-    private static func worth(of column: Int?, in roster: Roster) throws -> Double? {
-        guard let column else { return nil }
-        let texts: [String?] =
-            switch roster.system {
-            case .canvas: [roster.pointsPossible?[column]]
-            case .moodle:
-                roster.index(of: "maximumgrade").map { index in roster.students.map { $0.cells[index] } } ?? []
-            case .plain: [roster.header[column].firstMatch(of: /\[Total Pts: ([0-9.,]+)/).map { String($0.1) }]
-            }
-        guard let text = texts.compactMap(\.self).first(where: { !$0.isEmpty }) else { return nil }
-        guard let worth = number(text.precomposedStringWithCompatibilityMapping) else {
-            throw Roster.Problem(
-                sentence: "\(roster.path): the maximum of \(roster.header[column].debugDescription) is "
-                    + "\(text.debugDescription), which is not a number of points: export the roster again, or choose "
-                    + "another column with --roster-column.")
-        }
-        return worth > 0 ? worth : nil
-    }
-
-    /// Reads `100`, `100.00`, `100,00` and `1,000.00`. Gradebooks write at most two decimals.
-    private static func number(_ text: String) -> Double? {
-        guard let match = text.wholeMatch(of: /([0-9][0-9.,' ]{0,11}?)(?:[.,]([0-9]{1,2}))?/) else { return nil }
-        return Double("\(match.1.filter(\.isNumber)).\(match.2 ?? "0")")
-    }
-
-    private static func text(_ number: Double) -> String {
-        String(format: "%.2f", number).replacing(/\.00$/, with: "")
     }
 }

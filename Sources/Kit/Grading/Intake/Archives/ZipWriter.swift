@@ -1,18 +1,27 @@
 import Foundation
 
 extension Submission {
-    /// The files as a zip archive, without compression. The same files always give the same bytes.
+    /// The files as a zip archive.
     package var zipArchive: Data {
+        ZipWriter.archive(of: Dictionary(uniqueKeysWithValues: files.map { ("Labs/\($0)", $1) }))
+    }
+}
+
+enum ZipWriter {
+    /// An archive without compression. The same files always give the same bytes.
+    /// - Parameter files: their contents, by their paths.
+    static func archive(of files: [String: Data]) -> Data {
         func bytes(_ number: Int, _ width: Int) -> [UInt8] {
             (0..<width).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
         }
         func record(_ fields: [UInt8]...) -> [UInt8] { Array(fields.joined()) }
         var (body, directory): ([UInt8], [UInt8]) = ([], [])
         for (path, data) in files.sorted(by: { $0.key < $1.key }) {
-            let name = Array("Labs/\(path)".utf8)
+            let name = Array(path.utf8)
+            let flags = path.allSatisfy(\.isASCII) ? 0 : 0x800  // The name is in UTF-8.
             // Version, flags, method, time, date (1 January 1980), checksum, both sizes, lengths of name and extra.
             let common = record(
-                bytes(10, 2), bytes(0, 6), bytes(0x21, 2), bytes(crc32(data), 4), bytes(data.count, 4),
+                bytes(10, 2), bytes(flags, 6), bytes(0x21, 2), bytes(crc32(data), 4), bytes(data.count, 4),
                 bytes(data.count, 4), bytes(name.count, 2), bytes(0, 2))
             directory += record(bytes(0x0201_4b50, 4), bytes(10, 2), common, bytes(0, 10), bytes(body.count, 4), name)
             body += record(bytes(0x0403_4b50, 4), common, name, Array(data))

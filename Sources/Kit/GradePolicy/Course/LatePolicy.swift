@@ -1,0 +1,86 @@
+import Foundation
+
+/// When an assignment is due, and what it costs to be late. Lengths of time are in minutes.
+package struct LatePolicy: Equatable, Sendable {
+    /// What late work loses.
+    package struct Penalty: Equatable, Sendable, CustomStringConvertible {
+        private let amount: Double
+        /// Whether the amount is a percentage of the assignment's maximum, and not a number of points.
+        private let isPercentage: Bool
+        /// The amount is lost for each of these that has begun: `day` or `hour`. Nil if it is lost once.
+        private let period: String?
+
+        /// Reads `10% per day`, `2 points per hour` or `20%`.
+        package init?(_ text: String) {
+            let form = /-?([0-9.,]+) *(%|percent|points?|pts?) *(?:(?:per|a|an|each|\/) *(day|hour))?/
+            guard let match = text.lowercased().wholeMatch(of: form), let amount = decimal(String(match.1))
+            else { return nil }
+            (self.amount, isPercentage) = (amount, ["%", "percent"].contains(match.2))
+            period = match.3.map(String.init)
+            if isPercentage, amount > 100 { return nil }
+        }
+
+        package var description: String {
+            decimalText(amount) + (isPercentage ? "%" : " points") + (period.map { " per \($0)" } ?? "")
+        }
+
+        package func points(minutesLate: Int, maximum: Int) -> Double {
+            let periods = period.flatMap { LatePolicy.minutes("1 \($0)") }.map { (minutesLate + $0 - 1) / $0 } ?? 1
+            return Double(periods) * (isPercentage ? amount * Double(maximum) / 100 : amount)
+        }
+    }
+
+    package var deadline: Timestamp?
+    package var penalty: Penalty?
+    /// Work that is no later than this is on time.
+    package var grace: Int?
+    /// Work that is later than this earns nothing.
+    package var limit: Int?
+
+    package init() {}
+
+    /// The same, with what it does not set taken from another.
+    package func completed(by other: LatePolicy?) -> LatePolicy {
+        var policy = self
+        policy.deadline = deadline ?? other?.deadline
+        policy.penalty = penalty ?? other?.penalty
+        (policy.grace, policy.limit) = (grace ?? other?.grace, limit ?? other?.limit)
+        return policy
+    }
+
+    private static let units: [(name: String, minutes: Int)] = [
+        ("week", 7 * 24 * 60), ("day", 24 * 60), ("hour", 60), ("minute", 1),
+    ]
+
+    /// Reads a length of time, such as `2 days`, `48h` or `1 day 12 hours`.
+    package static func minutes(_ text: String) -> Int? {
+        var (rest, total) = (text.lowercased().trimmingPrefix("+"), 0.0)
+        if rest == "0" { return 0 }
+        repeat {
+            guard let match = rest.prefixMatch(of: /([0-9.,]+)\s*([a-z]+?)s?(?:[\s,]+|$|(?=[0-9]))/),
+                let count = decimal(String(match.1)),
+                let unit = units.first(where: { $0.name.hasPrefix(match.2 == "hr" ? "h" : match.2) })
+            else { return nil }
+            (rest, total) = (rest[match.range.upperBound...], total + count * Double(unit.minutes))
+        } while !rest.isEmpty
+        return total <= 1000 * 24 * 60 ? Int(total.rounded()) : nil
+    }
+
+    /// Such as `1 day 2 hours`.
+    package static func text(minutes: Int) -> String {
+        let counts = [(minutes / (24 * 60), "day"), (minutes / 60 % 24, "hour"), (minutes % 60, "minute")]
+        return minutes == 0 ? "0" : counts.filter { $0.0 > 0 }.map { counted($0.0, $0.1) }.joined(separator: " ")
+    }
+}
+
+/// Reads `2`, `2.5` or `2,5`. It refuses three decimals, because `1,000` may be a thousand.
+package func decimal(_ text: String) -> Double? {
+    guard let match = text.wholeMatch(of: /([0-9]{1,6})(?:[.,]([0-9]{1,2}))?/) else { return nil }
+    return Double("\(match.1).\(match.2 ?? "0")")
+}
+
+/// A number with two decimals, or with none if it is whole.
+package func decimalText(_ number: Double) -> String {
+    let text = String(format: "%.2f", number)
+    return text.hasSuffix(".00") ? String(text.dropLast(3)) : text
+}

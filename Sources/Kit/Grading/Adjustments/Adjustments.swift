@@ -1,0 +1,136 @@
+import Foundation
+import GradePolicy
+
+/// The instructor's file of extensions, excuses and changes of points. `labs` never writes it.
+struct Adjustments {
+    enum Change: Equatable {
+        /// By some minutes.
+        case extended(Int)
+        case extendedTo(Timestamp)
+        case submitted(Timestamp)
+        case excused
+        /// Added to the result.
+        case points(Double)
+        /// Replaces the earned score and the late penalty.
+        case score(Double)
+
+        /// A student can have only one change of each such name; nil if there may be several.
+        var uniqueName: String? {
+            switch self {
+            case .extended, .extendedTo: "an extension"
+            case .submitted: "a submission time"
+            case .score: "a score"
+            case .excused, .points: nil
+            }
+        }
+    }
+
+    struct Row {
+        let line: Int
+        let student: String
+        /// Nil for all.
+        let assignment: String?
+        let change: Change
+        let reason: String
+    }
+
+    static let fileName: String = "adjustments.csv"
+    private static let titles: [[String]] = [
+        ["student"], ["assignment", "lab"], ["kind", "type", "adjustment"], ["value"], ["reason"],
+    ]
+
+    private let path: String
+    private var rows: [Row] = []
+
+    /// - Parameter names: the labs and parts that the kit has.
+    /// - Throws: `ClassProblem` with every mistake in the file.
+    init(_ path: String, names: [String]) throws {
+        self.path = path
+        let advice = "with the columns student, assignment, kind, value and reason: add one."
+        let table = try CSVTable(
+            path, kind: "the adjustments file", withoutHeader: advice, isKnown: Self.titles.joined().contains)
+        let columns = try Self.titles.compactMap(table.column)
+        guard columns.count == Self.titles.count else { throw ClassProblem(sentence: "\(path) has no header \(advice)") }
+        var mistakes: [String] = []
+        for row in table.rows {
+            let cells = columns.map { CSV.unguarded(row.cells[$0]) }
+            do {
+                let (assignment, change) = (try Self.assignment(cells[1], names), try Self.change(cells[2], cells[3]))
+                if cells[0].isEmpty { throw ClassProblem(sentence: "the student is missing. Write an ID or a name.") }
+                if cells[4].isEmpty { throw ClassProblem(sentence: "the reason is missing. The student will see it.") }
+                rows.append(
+                    Row(line: row.line, student: cells[0], assignment: assignment, change: change, reason: cells[4]))
+            } catch let problem as ClassProblem {
+                mistakes.append("\(path):\(row.line): \(problem.sentence)")
+            }
+        }
+        try CSVTable.check(mistakes)
+    }
+
+    private static func assignment(_ text: String, _ names: [String]) throws -> String? {
+        if text.letters == "all" { return nil }
+        if let name = (names + ["Labs"]).first(where: { [text.letters, "lab" + text.letters].contains($0.letters) }) {
+            return name
+        }
+        throw ClassProblem(sentence: "\(text.debugDescription) is not an assignment. Write a lab or part, or all.")
+    }
+
+    private static func change(_ kind: String, _ value: String) throws -> Change {
+        func mistake(_ advice: String) -> ClassProblem {
+            ClassProblem(sentence: "\(value.debugDescription) is not a value for \(kind). \(advice)")
+        }
+        let isNegative = value.hasPrefix("-") || value.hasPrefix("\u{2212}") || value.hasPrefix("\u{2013}")
+        let number = decimal((isNegative ? value.dropFirst() : value.trimmingPrefix("+")).trimmed)
+        switch kind.letters {
+        case "extension":
+            if let minutes = LatePolicy.minutes(value) { return .extended(minutes) }
+            guard let time = Timestamp(value) else { throw mistake("\(Timestamp.advice) Or write 2 days.") }
+            return .extendedTo(time)
+        case "submitted":
+            guard let time = Timestamp(value) else { throw mistake(Timestamp.advice) }
+            return .submitted(time)
+        case "excused", "excuse":
+            guard ["", "yes", "ex", "true"].contains(value.letters) else { throw mistake("Leave it empty.") }
+            return .excused
+        case "points":
+            guard let number else { throw mistake("Write the points to add, such as 2 or -1.5.") }
+            return .points(isNegative ? -number : number)
+        case "score":
+            guard let number, !isNegative else { throw mistake("Write the points that the student gets, such as 24.") }
+            return .score(number)
+        default:
+            throw ClassProblem(
+                sentence: "\(kind.debugDescription) is not a kind of adjustment. Write extension, submitted, excused, "
+                    + "points or score.")
+        }
+    }
+
+    /// Each student's rows for an assignment, and a line for each row that may be meant for it, but does not apply.
+    /// - Throws: `ClassProblem` with every row whose student is not clear.
+    func rows(of assignment: Assignment, in roster: Roster) throws -> (rows: [Int: [Row]], report: [String]) {
+        var (found, report, mistakes): ([Int: [Row]], [String], [String]) = ([:], [], [])
+        for row in rows {
+            let place = "\(path):\(row.line): "
+            if let name = row.assignment, !assignment.isCalled(name) {
+                guard assignment.overlaps(name) else { continue }
+                report.append("unused: \(place)it is for \(name), but \(assignment.title) is graded")
+                continue
+            }
+            do {
+                for student in try roster.students(called: row.student) {
+                    if let name = row.change.uniqueName,
+                        let other = found[student]?.first(where: { $0.change.uniqueName == name })
+                    {
+                        mistakes.append(
+                            place + "line \(other.line) already gives \(roster.shown([student])) \(name). Keep one.")
+                    }
+                    found[student, default: []].append(row)
+                }
+            } catch {
+                mistakes.append(place + error.sentence)
+            }
+        }
+        try CSVTable.check(mistakes)
+        return (found, report)
+    }
+}

@@ -1,0 +1,36 @@
+import GradePolicy
+
+/// The parts that one `labs grade --class` grades together. They have one deadline and one column in the gradebook.
+package struct Assignment: Equatable, Sendable {
+    /// Such as `Lab2A`; `Lab2` for several parts of it; or `Labs`.
+    package let title: String
+    /// In order.
+    package let parts: [String]
+
+    /// - Parameters:
+    ///   - parts: those whose tests run.
+    ///   - named: the labs and parts on the command line, which give the title. By default, the parts do.
+    package init(parts: some Sequence<String>, named: [String]? = nil) {
+        let all = Set(parts).sorted()
+        // Hidden tests of no lab may come and go.
+        let ofLabs = all.filter { TestName.lab(of: $0) != nil }
+        self.parts = ofLabs.isEmpty ? all : ofLabs
+        let names = named ?? self.parts
+        let labs = Set(names.map { TestName.lab(of: $0) ?? $0 })
+        title = names.count == 1 ? names[0] : labs.count == 1 ? labs.joined() : "Labs"
+    }
+
+    /// Tells it from the other assignments of a folder.
+    package var key: String { parts.joined(separator: "+") }
+
+    /// Whether a course file or an adjustment means it by this name.
+    package func isCalled(_ name: String) -> Bool { name == title || name == key }
+
+    /// Whether a lab or part, such as `Lab2`, has a part in common with it.
+    func overlaps(_ name: String) -> Bool { parts.contains { $0 == name || TestName.lab(of: $0) == name } }
+}
+
+/// A mistake in one of the instructor's files, or a folder of grades that cannot be used.
+package struct ClassProblem: Error {
+    package let sentence: String
+}

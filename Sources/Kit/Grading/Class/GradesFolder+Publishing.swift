@@ -1,0 +1,120 @@
+import Foundation
+import GradePolicy
+
+extension ClassReview {
+    /// Checks what can be checked about the gradebook and the feedback before there are scores.
+    /// - Throws: `ClassProblem` if one of them could not be written.
+    package func checkOutputs(of all: [Submitted], options: ClassOptions, folder: GradesFolder?) throws {
+        if let roster = options.roster {
+            let name = options.column ?? folder?.state.columns[assignment.key]
+            _ = try GradeColumn(in: roster, named: name, assignment: assignment)
+        }
+        if options.writesFeedbackArchive { _ = try FeedbackArchive.system(of: all.map(\.author), roster: options.roster) }
+    }
+}
+
+extension GradesFolder {
+    /// Matches and adjusts the scores of some assignments, and writes the reports, the tables and the feedback.
+    /// - Returns: the table of scores, and a line for each change and each thing that the instructor should check.
+    /// - Throws: `ClassProblem` if one of the instructor's files has a mistake.
+    package func publish(_ chosen: [Assignment], options: ClassOptions) throws -> [String] {
+        try checkThatOneIsChosen(chosen, options)
+        if let path = options.adjustments { state.adjustments = Self.absolute(path) }
+        if let column = options.column, let key = chosen.first?.key { state.columns[key] = column }
+        var (gradebook, changes, report) = (options.roster.map(Gradebook.init), [String](), [String]())
+        // The instructor's own table keeps the columns of earlier assignments. An import changes no other column.
+        let earlier = assignments.filter { other in
+            options.roster?.system == .plain && !chosen.contains { $0.key == other.key || $0.title == other.title }
+        }
+        for assignment in earlier + chosen {
+            let all = records(of: assignment).map { Submitted($0.sheet) }
+            let review = try ClassReview(assignment, of: all, options: options, folder: self)
+            let grades = review.grades(from: records(of: assignment).map(\.sheet))
+            try review.matchingFile?.write()
+            try store(grades, of: assignment)
+            changes += try listChanges(of: assignment, absent: grades.absent)
+            let sheets = records(of: assignment).map(\.sheet)
+            var lines = mixture(in: assignment) + review.report + grades.report
+            if options.writesFeedbackArchive, chosen.contains(assignment) {
+                lines += try writeFeedback(sheets, review: review, roster: options.roster)
+            }
+            if let roster = options.roster {
+                let maxima = Set(sheets.map(\.maximum)).sorted()
+                guard maxima.count < 2 else {
+                    throw ClassProblem(
+                        sentence: "the sheets of \(assignment.title) have different maxima, \(maxima), so they cannot "
+                            + "share a column: grade all of them with the same course file and tests.")
+                }
+                lines +=
+                    gradebook?.fill(
+                        try GradeColumn(in: roster, named: state.columns[assignment.key], assignment: assignment),
+                        with: grades.students, maximum: maxima.first ?? 0, log: &state.exports,
+                        overwrites: options.overwrites && chosen.contains(assignment)) ?? []
+            }
+            if chosen.contains(assignment) { report += (chosen.count > 1 ? ["\(assignment.title):"] : []) + lines }
+        }
+        try writeScores()
+        if let gradebook, !report.isEmpty {
+            try writeTable(gradebook.csv, as: "gradebook")
+            if chosen.count == 1, assignments.count > 1 {
+                try Self.write(Data(gradebook.csv.utf8), to: "\(path)/gradebook-\(chosen[0].key).csv")
+            }
+            report[report.count - 1] += "; import \(path)/gradebook.csv"
+        }
+        try saveState()
+        let table = table(of: chosen).text.split(separator: "\n").map(String.init)
+        return table + (takeNotices() + changes + report).map { $0.capped.replacing("\n", with: " ") }
+    }
+
+    /// A Moodle worksheet, a named column and an archive of feedback each belong to one assignment.
+    private func checkThatOneIsChosen(_ chosen: [Assignment], _ options: ClassOptions) throws {
+        let sharesColumn = options.roster != nil && Set(chosen.map(\.title)).count < chosen.count
+        guard chosen.count > 1,
+            sharesColumn || options.roster?.system == .moodle || options.column != nil || options.writesFeedbackArchive
+        else { return }
+        throw ClassProblem(
+            sentence: "the grades are of several assignments: pass --assignment with "
+                + "\(chosen.map(\.key).joined(separator: " or ")).")
+    }
+
+    private func store(_ grades: ClassReview.Grades, of assignment: Assignment) throws {
+        for var record in records(of: assignment) where record.sheet.outcomes != grades.submissions[record.sheet.name] {
+            let before = record.sheet.adjustmentLines()
+            record.sheet.outcomes = grades.submissions[record.sheet.name]
+            if record.sheet.adjustmentLines() != before { record.format = record.format ?? .text }
+            try keep(record, archiving: false)
+        }
+    }
+
+    /// A warning if the submissions of an assignment were not all graded alike, as shards may not be.
+    private func mixture(in assignment: Assignment) -> [String] {
+        let bases = records(of: assignment).compactMap(\.basis)
+        guard let first = bases.first else { return [] }
+        let differences = bases.flatMap { basis in
+            var basis = basis
+            basis.submission = first.submission
+            return basis.differences(from: first)
+        }
+        guard !differences.isEmpty else { return [] }
+        let list = Set(differences).sorted().joined(separator: " and ")
+        return ["mixed: the submissions were not graded alike; they differ in \(list)"]
+    }
+
+    private func writeFeedback(_ sheets: [ScoreSheet], review: ClassReview, roster: Roster?) throws -> [String] {
+        let system = try FeedbackArchive.system(of: sheets.map(Author.of), roster: roster)
+        let (archive, count, report) = try FeedbackArchive.make(for: system, sheets: sheets, match: review.match)
+        try Self.write(archive, to: "\(path)/feedback.zip")
+        return report + ["feedback: \(path)/feedback.zip has \(counted(count, "sheet")); upload it to \(system.name)"]
+    }
+
+    /// The notices so far. Equal ones are counted.
+    private func takeNotices() -> [String] {
+        defer { notices = [] }
+        var counts = Dictionary(notices.map { ($0, 1) }, uniquingKeysWith: +)
+        return notices.compactMap { notice in
+            counts.removeValue(forKey: notice).map {
+                notice.hasPrefix("graded again, ") ? "\(counted($0, "submission")) \(notice)" : notice
+            }
+        }
+    }
+}

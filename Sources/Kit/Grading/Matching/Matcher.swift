@@ -1,0 +1,249 @@
+/// Finds the authors of submissions in a roster. It uses only the identifiers of the system that named a submission,
+/// and finds nobody if the evidence is ambiguous or contradictory.
+struct Matcher {
+    /// What the evidence says about one author.
+    struct Finding {
+        /// Each is the first word of a line in the report.
+        enum Status: String {
+            case matched, team, corrected, ambiguous, conflict
+            case byName = "matched by name only"
+            case unknown = "not on the roster"
+        }
+
+        var status: Status
+        /// Those who get the grade or, if there is a doubt, who might have.
+        var candidates: [Int] = []
+        var evidence: String
+
+        var students: [Int] { [.ambiguous, .conflict].contains(status) ? [] : candidates }
+    }
+
+    private let roster: Roster
+    private let title: String
+    private let systems: Set<CourseSystem>
+    private let blackboard: PrefixedNames
+    private let github: PrefixedNames
+    /// The titles of the roster's columns for assignments, as `letters` gives them.
+    private let assignments: Set<String>
+
+    static let teamAdvice: String = "If it is a team's, add a column Team with that name to the roster."
+
+    /// - Parameter title: the assignment's, such as `Lab2A`.
+    init(_ roster: Roster, authors: [Author], title: String) {
+        (self.roster, self.title, systems) = (roster, title, Set(authors.compactMap(\.system)))
+        func names(_ system: CourseSystem, _ separator: Character, _ kinds: [Roster.Kind]) -> PrefixedNames {
+            let names = authors.filter { $0.system == system }.compactMap { $0.students.first?.first?.text }
+            return PrefixedNames(names, separator: separator) { !roster.find($0, as: kinds + [.team]).isEmpty }
+        }
+        blackboard = names(.blackboard, "_", Self.userKinds(of: roster))
+        github = names(.plain, "-", [.github])
+        assignments = Set(roster.header.filter { $0.contains("[Total Pts") }.map(GradeColumn.name))
+    }
+
+    /// One finding, or one for each member of a team in Gradescope.
+    func findings(for author: Author, named name: String) -> [Finding] {
+        // A folder that the instructor named after an ID or a team may look like a course system's by chance.
+        if author.system != .plain, author.system != .gradescope {
+            let finding = student(name, as: Roster.Kind.ids, "the ID")
+            if finding.status != .unknown { return [finding] }
+        }
+        return author.students.map { keys in
+            guard let first = keys.first?.text, let last = keys.last?.text else {
+                return Finding(status: .unknown, evidence: "the download does not name its author")
+            }
+            return switch author.system ?? .plain {
+            case .canvas: numbered(first, as: .canvas, label: last, by: "Canvas")
+            case .moodle: numbered(first, as: .moodle, label: last, by: "Moodle")
+            case .brightspace: named(last)
+            case .blackboard: fromBlackboard(first, assignment: author.assignment)
+            case .autolab: addressed(first)
+            case .gradescope: fromGradescope(keys)
+            case .plain: plain(first)
+            }
+        }
+    }
+
+    // MARK: - Course systems
+
+    /// Canvas and Moodle give a name and a number. For a team, Canvas gives one member's number, and Moodle the team's.
+    private func numbered(_ number: String, as kind: Roster.Kind, label: String, by system: String) -> Finding {
+        guard roster.kinds.contains(kind) else { return named(label) }
+        let (owners, team) = (roster.find(number, as: [kind]), roster.team(label))
+        let evidence = "\(system)'s number \(number)"
+        guard owners.count < 2 else { return ambiguous(owners, evidence) }
+        let namesakes = roster.find(label, as: [.name])
+        if !team.members.isEmpty {
+            if let owner = owners.first, !team.members.contains(owner), kind == .canvas || namesakes.contains(owner) {
+                return conflict(evidence, owner, "who is not in the team \(label.debugDescription)", team.members)
+            }
+            return self.team(label)
+        }
+        guard let owner = owners.first else {
+            // The system's own roster has all of its numbers, so a student with the same name is another person.
+            return Finding(status: .unknown, evidence: "no student has \(evidence), and no team has its name")
+        }
+        let isAnonymous = kind == .moodle && ["participant", "participant\(number)"].contains(label.letters)
+        let agrees =
+            namesakes.isEmpty ? PersonName(roster.students[owner].name).agrees(with: label) : namesakes.contains(owner)
+        guard isAnonymous || agrees else {
+            let advice = namesakes.isEmpty ? ". \(Self.teamAdvice)" : ""
+            return conflict(evidence, owner, "but the name is \(label.debugDescription)\(advice)", namesakes)
+        }
+        return Finding(status: .matched, candidates: [owner], evidence: evidence + (isAnonymous ? "" : " and the name"))
+    }
+
+    private func fromBlackboard(_ stem: String, assignment: String?) -> Finding {
+        let splits = blackboard.splits(of: stem)
+        let stated =
+            splits.last { $0.prefix.letters == assignment?.letters }
+            ?? splits.last { assignments.contains($0.prefix.letters) }
+        let found = stated.map { (String($0.suffix), true) } ?? blackboard.user(in: stem, title: title)
+        return prefixed(found, as: Self.userKinds(of: roster), "Blackboard's user name")
+    }
+
+    private func prefixed(_ found: (user: String, isCertain: Bool)?, as kinds: [Roster.Kind], _ what: String) -> Finding
+    {
+        guard let found else { return Finding(status: .unknown, evidence: "no student or team has \(what)") }
+        var finding = student(found.user, as: kinds, what)
+        if !found.isCertain, !finding.students.isEmpty {
+            finding.status = .ambiguous
+            finding.evidence =
+                "it ends in \(found.user.debugDescription), which fits \(roster.shown(finding.candidates)), but "
+                + "nothing shows where the assignment's name ends"
+        }
+        return finding
+    }
+
+    /// The columns that hold user names: the dedicated ones if there are any.
+    private static func userKinds(of roster: Roster) -> [Roster.Kind] {
+        roster.kinds.contains(.user) ? [.user] : [.number, .mailbox]
+    }
+
+    private func addressed(_ email: String) -> Finding {
+        roster.kinds.contains(.email)
+            ? student(email, as: [.email], "the email address")
+            : student(String(email.prefix { $0 != "@" }), as: [.user], "the user name")
+    }
+
+    private func fromGradescope(_ keys: [Author.Key]) -> Finding {
+        var (name, sid, findings): (String, String?, [Finding]) = ("", nil, [])
+        for key in keys {
+            guard case .id(let id) = key else {
+                name = key.text
+                continue
+            }
+            if !id.contains("@") { sid = id }
+            findings.append(id.contains("@") ? addressed(id) : student(id, as: [.number, .user], "the student ID"))
+        }
+        findings.removeAll { $0.status == .unknown || $0.status == .team }
+        if let doubt = findings.first(where: \.students.isEmpty) { return doubt }
+        guard let first = findings.first, let owner = first.students.first else {
+            let finding = named(name)
+            guard finding.status == .byName, let sid,
+                let other = roster.students[finding.candidates[0]].value(.number), !other.contains("@")
+            else { return finding }
+            return conflict("the name", finding.candidates[0], "but the student ID is \(sid.debugDescription)", [])
+        }
+        if let other = findings.first(where: { $0.students != [owner] }) {
+            let words = "but \(other.evidence) is that of \(roster.shown(other.students))"
+            return conflict(first.evidence, owner, words, other.students)
+        }
+        guard findings.count > 1 || PersonName(roster.students[owner].name).agrees(with: name) else {
+            return conflict(first.evidence, owner, "but the name is \(name.debugDescription)", [])
+        }
+        return Finding(status: .matched, candidates: [owner], evidence: findings.map(\.evidence).joined(separator: ", "))
+    }
+
+    // MARK: - Names that people chose
+
+    private func plain(_ name: String) -> Finding {
+        let owners = roster.find(name, as: [.repository])
+        if !owners.isEmpty {
+            return Finding(status: owners.count > 1 ? .team : .matched, candidates: owners, evidence: "the repository")
+        }
+        let direct = student(name, as: Roster.Kind.ids, "the ID")
+        if direct.status != .unknown {
+            // Among Canvas's own files, a renamed one may bear Canvas's number.
+            let others = systems.contains(.canvas) ? roster.find(name, as: [.canvas]) : []
+            let all = Set(others + direct.candidates + roster.find(name, as: [.name])).sorted()
+            return all == direct.candidates ? direct : ambiguous(all, name.debugDescription)
+        }
+        let members = name.split { "+&,".contains($0) }.map { student($0.trimmed, as: Roster.Kind.ids, "the ID") }
+        if members.count > 1, members.contains(where: { $0.status == .matched }) {
+            let students = Set(members.flatMap(\.candidates)).sorted()
+            if members.allSatisfy({ $0.status == .matched }) {
+                return Finding(status: .team, candidates: students, evidence: "the IDs in the name")
+            }
+            let byName = named(name)
+            let doubts = members.filter { $0.status != .matched }.map(\.evidence).joined(separator: ", ")
+            return byName.status == .byName ? byName : Finding(status: .ambiguous, candidates: students, evidence: doubts)
+        }
+        if roster.kinds.contains(.github), let found = github.user(in: name, title: title) {
+            return prefixed(found, as: [.github], "the GitHub user name")
+        }
+        return named(name)
+    }
+
+    /// The one student with an ID, or the members of the team of that name.
+    private func student(_ id: String, as kinds: [Roster.Kind], _ what: String) -> Finding {
+        let (owners, members) = (roster.find(id, as: kinds), roster.team(id).members)
+        let evidence = "\(what) \(id.debugDescription)"
+        if owners.isEmpty {
+            return members.isEmpty ? Finding(status: .unknown, evidence: "no student has \(evidence)") : team(id)
+        }
+        let all = Set(owners + members).sorted()
+        return all.count == 1 ? Finding(status: .matched, candidates: all, evidence: evidence) : ambiguous(all, evidence)
+    }
+
+    private func named(_ name: String) -> Finding {
+        var finding = student(name, as: [.name], "the name")
+        if finding.status == .matched { finding.status = .byName }
+        return finding
+    }
+
+    private func team(_ name: String) -> Finding {
+        let (team, evidence) = (roster.team(name), "the team name \(name.debugDescription)")
+        return team.isUnique
+            ? Finding(status: .team, candidates: team.members, evidence: evidence) : ambiguous(team.members, evidence)
+    }
+
+    private func ambiguous(_ students: [Int], _ evidence: String) -> Finding {
+        Finding(status: .ambiguous, candidates: students, evidence: "\(evidence) fits \(roster.shown(students))")
+    }
+
+    private func conflict(_ evidence: String, _ owner: Int, _ objection: String, _ others: [Int]) -> Finding {
+        Finding(
+            status: .conflict, candidates: [owner] + others,
+            evidence: "\(evidence) is that of \(roster.shown([owner])), \(objection)")
+    }
+
+    // MARK: - When nobody matches
+
+    /// The likely reason why no submission has an author on the roster.
+    func likelyCause(authors: [Author]) -> String {
+        let counts = Dictionary(grouping: authors) { $0.system ?? .plain }.mapValues(\.count)
+        let system = counts.max { ($0.value, $0.key.rawValue) < ($1.value, $1.key.rawValue) }?.key ?? .plain
+        if authors.allSatisfy({ $0.identity == nil }) {
+            return "Canvas hides the authors, because the assignment uses anonymous grading. Turn that off, and "
+                + "download the submissions again."
+        }
+        switch (system, roster.system) {
+        case (.moodle, .moodle):
+            return "Moodle numbers the participants anew for each assignment. Export this assignment's worksheet."
+        case (.moodle, _): return "the download is Moodle's, but the roster is not its worksheet. \(Roster.moodleAdvice)"
+        case (.canvas, _) where !roster.kinds.contains(.canvas):
+            return "the download is Canvas's, but the roster lacks Canvas's numbers. Export Canvas's gradebook, or "
+                + "give the column that holds them the title Canvas ID."
+        case _ where roster.kinds.isDisjoint(with: Roster.Kind.ids + [.canvas, .moodle]):
+            return "no ID column was recognised among \(roster.header.map(\.debugDescription).joined(separator: ", ")). "
+                + "Give it one of the titles \(Roster.idTitles)."
+        case (.plain, _):
+            return "no submission is named after an ID, a name or a team on the roster. Teams need a column Team, and "
+                + "GitHub Classroom's repositories a column github_username. If the submissions are one folder further "
+                + "down, name that folder."
+        default:
+            return "\(system.name) names teams or students that the roster lacks. For teams, add a column Team with "
+                + "their names to the roster. Otherwise, check that both are from the same course."
+        }
+    }
+}

@@ -1,0 +1,152 @@
+import GradePolicy
+
+/// Which submissions count for which student.
+struct RosterMatch {
+    let roster: Roster
+    /// For each student's index in the roster, the submissions that count. Several count if their order is unknown.
+    private(set) var submissions: [Int: [Submitted]] = [:]
+    /// The evidence for each submission, before the instructor's corrections.
+    private(set) var findings: [String: [Matcher.Finding]] = [:]
+    /// A line for each thing that the instructor should check.
+    private(set) var report: [String] = []
+
+    var summary: String { "\(submissions.count) of \(roster.students.count) students on the roster have a submission" }
+
+    /// - Parameters:
+    ///   - corrections: the students that the instructor named for some submissions.
+    ///   - sharesWithTeams: whether a student's submission also counts for the rest of the team.
+    init(_ roster: Roster, _ all: [Submitted], title: String, corrections: [String: [Int]], sharesWithTeams: Bool) {
+        self.roster = roster
+        let matcher = Matcher(roster, authors: all.map(\.author), title: title)
+        for submission in all {
+            findings[submission.name] = matcher.findings(for: submission.author, named: submission.name)
+        }
+        doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
+        var (found, doubted): ([Int: [Submitted]], Set<Int>) = ([:], [])
+        var lines: [Matcher.Finding.Status: [String]] = [:]
+        for submission in all {
+            let corrected = corrections[submission.name].map {
+                [Matcher.Finding(status: .corrected, candidates: $0, evidence: "")]
+            }
+            let own = corrected ?? findings[submission.name] ?? []
+            var students = own.flatMap(\.students)
+            if sharesWithTeams, corrected == nil { students += students.flatMap(teammates) }
+            for student in Set(students) { found[student, default: []].append(submission) }
+            for finding in own where finding.status != .matched {
+                lines[finding.status, default: []].append(line(for: finding, of: submission.name, isOneOf: own.count))
+                if finding.students.isEmpty { doubted.formUnion(finding.candidates) }
+            }
+        }
+        for (status, own) in lines {
+            // In some systems these are the rule, and would bury the lines that need attention.
+            let isRoutine = [.byName, .team].contains(status) && own.count > 10
+            report += isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
+        }
+        choose(among: found)
+        for index in roster.students.indices where found[index] == nil {
+            report.append(absence(of: index, isDoubted: doubted.contains(index)))
+        }
+        report.sort()
+        if found.isEmpty, !all.isEmpty, corrections.isEmpty {
+            report.append("nobody matches: \(matcher.likelyCause(authors: all.map(\.author)))")
+        }
+    }
+
+    /// Without a roster, each author that the download names is a student.
+    init(withoutRoster all: [Submitted]) {
+        var (students, indices, found): ([Roster.Student], [String: Int], [Int: [Submitted]]) = ([], [:], [:])
+        for submission in all {
+            for keys in submission.author.students {
+                let identity = keys.first.map { "\($0)" } ?? submission.name
+                let index = indices[identity] ?? students.count
+                if index == students.count {
+                    let shown = submission.author.students.count > 1 ? keys.last?.text : nil
+                    var values: [(kind: Roster.Kind, text: String)] = keys.map { (.user, $0.text) }
+                    if submission.author.system == .blackboard, let stem = keys.first?.text {
+                        let length = submission.author.assignment?.count ?? stem.prefix { $0 != "_" }.count
+                        values.append((.user, String(stem.dropFirst(length + 1))))
+                    }
+                    students.append(Roster.Student(shown: (shown ?? submission.name).capped, values: values))
+                }
+                indices[identity] = index
+                let isShared = submission.author.students.count > 1
+                students[index].values.append((isShared ? .team : .user, submission.name))
+                found[index, default: []].append(submission)
+            }
+        }
+        roster = Roster(students)
+        choose(among: found)
+        report = []
+    }
+
+    /// Two accounts or teams of a course system may have the same name, while the roster has only one of them.
+    private mutating func doubtNamesakes(among all: [Submitted]) {
+        var accounts: [[Int]: [(name: String, key: Author.Key)]] = [:]
+        for submission in all {
+            guard let key = submission.author.students.first?.first, let own = findings[submission.name],
+                own.count == 1, let system = submission.author.system, system != .plain,
+                own[0].status == .byName || own[0].status == .team && [.moodle, .brightspace].contains(system)
+            else { continue }
+            accounts[own[0].students, default: []].append((submission.name, key))
+        }
+        for (students, own) in accounts where Set(own.map(\.key)).count > 1 {
+            let evidence = "several accounts in the download have the name of \(roster.shown(students))"
+            for (name, _) in own {
+                findings[name] = [Matcher.Finding(status: .ambiguous, candidates: students, evidence: evidence)]
+            }
+        }
+    }
+
+    private func teammates(of student: Int) -> [Int] {
+        roster.students[student].value(.team).map { roster.team($0).members } ?? []
+    }
+
+    private func line(for finding: Matcher.Finding, of submission: String, isOneOf count: Int) -> String {
+        let start = "\(finding.status.rawValue): \(submission.debugDescription)"
+        let students = finding.candidates.isEmpty ? "nobody" : roster.shown(finding.candidates)
+        return switch finding.status {
+        case .matched, .byName: "\(start) is \(students)"
+        case .team, .corrected: "\(start) counts for \(students)"
+        case .ambiguous, .conflict: "\(start) gives no grade: \(finding.evidence)"
+        case .unknown: count == 1 ? start : "\(start), for one member: \(finding.evidence)"
+        }
+    }
+
+    private func absence(of student: Int, isDoubted: Bool) -> String {
+        let shown = roster.students[student].shown
+        if isDoubted { return "unclear: \(shown) may have a submission; settle it in \(MatchingFile.name)" }
+        guard let mate = teammates(of: student).first(where: { submissions[$0] != nil }) else {
+            return "no submission: \(shown)"
+        }
+        return "no submission: \(shown); with --teams, that of \(roster.shown([mate])) would count"
+    }
+
+    /// Chooses each student's last attempt, or all submissions if their order is unknown.
+    private mutating func choose(among found: [Int: [Submitted]]) {
+        for (student, own) in found {
+            let attempts = own.compactMap(\.author.attempt)
+            let isOrdered = attempts.count == own.count && Set(own.map(\.author.system)).count == 1
+            let last = attempts.max()
+            submissions[student] = isOrdered ? own.filter { $0.author.attempt == last } : own
+            guard own.count > 1 else { continue }
+            let names = own.map(\.name.debugDescription).joined(separator: " and ")
+            report.append(
+                "duplicate: \(roster.shown([student])) submitted \(names)"
+                    + (submissions[student]?.count == 1 ? "; the last attempt counts" : ""))
+        }
+    }
+}
+
+/// A submission's name, and what is known about its author.
+package struct Submitted {
+    let name: String
+    let author: Author
+
+    package init(_ entry: ClassList.Entry) {
+        (name, author) = (entry.name.capped, entry.author)
+    }
+
+    init(_ sheet: ScoreSheet) {
+        (name, author) = (sheet.name, Author.of(sheet))
+    }
+}

@@ -75,9 +75,11 @@ package enum UserText {
                 decoded.append(text)
                 continue
             }
-            guard fallback == .always || looksWestern(line) else {
-                throw Problem(
-                    reason: "has characters in an unknown encoding in line \(index + 1): save it in UTF-8.")
+            guard fallback == .always || looksWestern(line) && !looksLikeMacRoman(line) else {
+                // Where lines end in CR alone, the whole file is one piece.
+                let pieces = line.split(separator: 0x0d, omittingEmptySubsequences: false)
+                let number = index + 1 + pieces.prefix { String(validating: $0, as: UTF8.self) != nil }.count
+                throw Problem(reason: "has characters in an unknown encoding in line \(number): save it in UTF-8.")
             }
             decoded.append(String(String.UnicodeScalarView(line.map(scalar(ofWindows1252:)))))
         }
@@ -99,6 +101,24 @@ package enum UserText {
     private static func looksWestern(_ line: ArraySlice<UInt8>) -> Bool {
         let unassigned: [UInt8] = [0x81, 0x8d, 0x8f, 0x90, 0x9d]
         return !line.contains(where: unassigned.contains) && line.split { $0 < 0x80 }.allSatisfy { $0.count <= 3 }
+    }
+
+    /// Old Macintosh programs put accented letters where Windows-1252 has punctuation and capitals, so that Müller
+    /// would become MŸller and Zoë would become Zo‘.
+    private static func looksLikeMacRoman(_ line: ArraySlice<UInt8>) -> Bool {
+        func isLetter(_ index: Int, _ ranges: ClosedRange<UInt8>...) -> Bool {
+            line.indices.contains(index) && ranges.contains { $0.contains(line[index]) }
+        }
+        let (lower, upper): (ClosedRange<UInt8>, ClosedRange<UInt8>) = (0x61...0x7a, 0x41...0x5a)
+        let neverInWords: [UInt8] = [
+            0x82, 0x83, 0x84, 0x86, 0x87, 0x88, 0x89, 0x8a, 0x8b, 0x8c, 0x8e, 0x95, 0x98, 0x9f,
+        ]
+        return line.indices.contains { index in
+            // Hawaiʻi is often typed with an opening quotation mark.
+            if line[index] == 0x91 { return isLetter(index - 1, lower) && !isLetter(index + 1, lower, upper) }
+            return neverInWords.contains(line[index])
+                && (isLetter(index - 1, lower) || isLetter(index - 1, upper) && isLetter(index + 1, lower))
+        }
     }
 
     /// Windows-1252 differs from Latin-1 only in these 32 characters, from 0x80 on.

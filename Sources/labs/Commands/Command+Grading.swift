@@ -6,15 +6,18 @@ extension Command {
         forms: ["[LAB...] --solution DIR", "[LAB...] --class DIR --to OUT"],
         details: """
             Grades one submission or a whole class. Without LAB, it grades all labs of the course. Submitted code runs \
-            in a sandbox, and a separate process computes the score. Grading a class resumes where it stopped, and \
-            writes OUT/scores.csv and a report for each student in OUT/reports. See Sources/Docs/grading.md.
+            in a sandbox, and a separate process computes the score. Grading a class runs only what may have changed, \
+            lists the grades that did, and writes OUT/scores.csv and a report for each student in OUT/reports. See \
+            Sources/Docs/grading.md.
             """,
         options: [
             Option("--solution DIR", "Grade this submission: a folder, or a zip or tar archive."),
             Option("--class DIR", "Grade each submission in this folder."),
             Option("--to OUT", "Write the class's grades into this folder."),
-            Option("--dry-run", "Only read the submissions and match the roster. Builds and writes nothing."),
-            roster, rosterColumn,
+            Option("--dry-run", "Only read and match the submissions. Builds nothing, and writes only --matching."),
+            Option("--regrade", "Run the tests again, even if nothing has changed."),
+            roster, rosterColumn, matching, teams, overwrite, adjustments, feedbackArchive,
+            Option("--replay-commands", "Show students how to replay each failed public test. This reveals seeds."),
             Option("--out FILE", "Write one submission's report here, again after each test."),
             Option(
                 "--format FORMAT",
@@ -58,15 +61,28 @@ extension Command {
         name: "merge", tool: .instructor, summary: "Combine the grades from several machines",
         forms: ["FOLDER... --to OUT"],
         details: """
-            Combines the folders that labs grade --shard wrote on several machines.
+            Combines the folders that labs grade --shard wrote on several machines. With one folder, it applies a \
+            roster and adjustments to stored grades without running a test.
             """,
         options: [
-            Option("--to OUT", "Write the combined grades into this folder."), roster, rosterColumn,
+            Option("--to OUT", "Write the combined grades into this folder."),
+            Option("--assignment PARTS", "Write the gradebook for this assignment only, such as Lab2A or Lab3A+Lab3B."),
+            roster, rosterColumn, matching, teams, overwrite, adjustments, feedbackArchive,
         ])
 
     private static let roster: Option = Option(
         "--roster FILE",
-        "Match submissions to this Canvas export, Moodle worksheet or CSV, and write OUT/gradebook.csv for import.")
+        "Match submissions to this export of a course system, or any CSV, and write OUT/gradebook.csv for import.")
     private static let rosterColumn: Option = Option(
         "--roster-column TITLE", "The column that gets the grades (default: the lab's name, or Grade for Moodle).")
+    private static let matching: Option = Option(
+        "--matching FILE", "Keep the matching and your corrections to it in this file (default OUT/matching.csv).")
+    private static let teams: Option = Option(
+        "--teams", "Count a student's submission for everybody with the same Team on the roster.")
+    private static let overwrite: Option = Option(
+        "--overwrite", "Also replace the numbers in the gradebook that labs did not write.")
+    private static let adjustments: Option = Option(
+        "--adjustments FILE", "Apply these extensions, excuses and changes of points (default OUT/adjustments.csv).")
+    private static let feedbackArchive: Option = Option(
+        "--feedback-archive", "Write the score sheets as OUT/feedback.zip, for a bulk upload to Canvas or Moodle.")
 }

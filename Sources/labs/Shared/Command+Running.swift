@@ -12,7 +12,8 @@ extension Command {
         }
         // What tests the kit itself, or real servers, must not depend on a course.
         if try !named(name).followsCourse { setenv(Course.variable, "none", 1) }
-        try Course.load()
+        try Course.load(
+            hidden: zip(arguments.words, arguments.words.dropFirst()).filter { $0.0 == "--hidden" }.map(\.1))
         return try body(&arguments)
     }
 

@@ -6,10 +6,11 @@ extension Course {
     package nonisolated(unsafe) private(set) static var current: Course = Course()
 
     /// Reads the kit's course file, never a submission's.
+    /// - Parameter hidden: folders of hidden tests outside the kit, to which it may give points.
     /// - Throws: `CommandError` if it has a mistake.
-    static func load() throws {
+    static func load(hidden: [String]) throws {
         let override = ProcessInfo.processInfo.environment[variable]
-        do { current = try Course(ofKit: Kit.root, override: override) } catch {
+        do { current = try Course(ofKit: Kit.root, override: override, hidden: hidden) } catch {
             throw CommandError(error.description, status: 2)
         }
         // The graders may run in another folder.

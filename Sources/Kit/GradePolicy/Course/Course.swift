@@ -19,6 +19,15 @@ package struct Course: Equatable, Sendable {
     /// The instructor's own files and folders that a release includes.
     package var extraFiles: [String] = []
 
+    /// The names below `[hidden points]` that are not among the tests at hand.
+    package var absentTests: [String] = []
+    /// That of the deadlines, and of the local times in downloads.
+    package var timeZone: TimeZone?
+    /// What applies unless an assignment's own policy says otherwise.
+    package var latePolicy: LatePolicy = LatePolicy()
+    /// By lab or part.
+    package var latePolicies: [String: LatePolicy] = [:]
+
     /// A course that changes nothing.
     package init() {}
 
@@ -39,8 +48,10 @@ package struct Course: Equatable, Sendable {
     }
 
     /// Reads the course of a kit. Without a course file, the course changes nothing.
-    /// - Parameter override: the value of `LAB_COURSE`.
-    package init(ofKit kit: String, override: String?) throws(Problem) {
+    /// - Parameters:
+    ///   - override: the value of `LAB_COURSE`.
+    ///   - hidden: folders of hidden tests outside the kit.
+    package init(ofKit kit: String, override: String?, hidden: [String] = []) throws(Problem) {
         let named = override.flatMap { $0.isEmpty ? nil : $0 }
         let path = named ?? "\(kit)/\(Self.fileName)"
         // `attributesOfItem` also sees a dangling link, which must not pass for a missing file.
@@ -54,7 +65,8 @@ package struct Course: Equatable, Sendable {
         guard data.count <= limit else {
             throw Problem(description: "\(path) is over 1 MB, the limit for a course file. labs init writes one.")
         }
-        self = try CourseReader.read(data, named: named ?? Self.fileName, against: TestCatalogue(kit: kit))
+        let catalogue = TestCatalogue(kit: kit, hidden: hidden)
+        self = try CourseReader.read(data, named: named ?? Self.fileName, against: catalogue)
     }
 
     /// Whether the course has a part, such as `Lab2A`. Hidden tests that belong to no lab are always included.

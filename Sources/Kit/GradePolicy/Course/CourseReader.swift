@@ -2,25 +2,37 @@ import Foundation
 
 /// Reads a course file. Sources/Docs/teaching.md describes the format.
 package struct CourseReader {
+    private enum Section: Equatable {
+        case top, points
+        /// The points of tests that only `labs grade --hidden` sees.
+        case hiddenPoints
+        /// The deadline of a lab or part.
+        case assignment(String)
+        /// After a heading with a mistake, whose lines would only add more.
+        case unknown
+    }
+
     /// The version of the format that `labs init` writes.
     package static let format: Int = 2
-    private static let settings: [String] = [
-        "format", "name", "labs", "profile", "safety-cap", "seeds", "release-also",
-    ]
+    private static let lateSettings: [String] = ["deadline", "late-penalty", "late-limit", "grace"]
+    private static let settings: [String] =
+        ["format", "name", "labs", "profile", "safety-cap", "seeds", "release-also", "time-zone"] + lateSettings
+    private static let mostMistakes: Int = 20
 
     private let file: String
     private let catalogue: TestCatalogue
     private lazy var tests: [TestCatalogue.Test] = catalogue.tests()
     private var course: Course = Course()
     private var lineNumber: Int = 0
-    private var isInPoints: Bool = false
+    private var section: Section = .top
     /// As it was written. Its version can depend on a later line, the format.
     private var profile: String?
     /// The line on which each setting, part and test was set.
     private var lines: [String: Int] = [:]
+    private var mistakes: [Course.Problem] = []
 
     /// - Parameter file: what errors call the file.
-    /// - Throws: the first mistake, with its line and the nearest valid name.
+    /// - Throws: all mistakes, each with its line and the nearest valid name.
     package static func read(_ data: Data, named file: String, against catalogue: TestCatalogue)
         throws(Course.Problem) -> Course
     {
@@ -29,7 +41,15 @@ package struct CourseReader {
             throw Course.Problem(description: "\(file) \(error.reason)")
         }
         var reader = CourseReader(file: file, catalogue: catalogue)
-        for line in lines { try reader.read(line.trimmed) }
+        // What a later format means is not known, so its other lines are not called mistakes.
+        for line in lines where reader.mistakes.count <= mostMistakes && reader.course.format ?? 1 <= format {
+            do { try reader.read(line.trimmed) } catch { reader.mistakes.append(error) }
+        }
+        guard reader.mistakes.isEmpty else {
+            let more = reader.mistakes.count > mostMistakes ? ["\(file) has more mistakes."] : []
+            let all = reader.mistakes.prefix(mostMistakes).map(\.description) + more
+            throw Course.Problem(description: all.joined(separator: "\n"))
+        }
         // A failed save must not pass for a course with all labs.
         guard !reader.lines.isEmpty else {
             throw Course.Problem(description: "\(file) has no settings. Restore it, or delete it to use the defaults.")
@@ -47,88 +67,180 @@ package struct CourseReader {
     private mutating func read(_ line: String) throws(Course.Problem) {
         lineNumber += 1
         if line.isEmpty || line.hasPrefix("#") || line.hasPrefix(";") { return }
-        if line.hasPrefix("[") {
-            guard line.withoutComment == "[points]" else { throw unknown(line, "a section", among: ["[points]"]) }
-            isInPoints = true
-            return
-        }
+        if line.hasPrefix("[") { return try begin(CourseValue(line, isProse: false).text) }
+        guard section != .unknown else { return }
         let sides = line.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map { $0.trimmed }
         guard sides.count == 2 else { throw problem("'\(line.prefix(60))' has no '='. Write NAME = VALUE.") }
-        // A course's name may contain any character.
-        var value = sides[0] == "name" ? sides[1] : sides[1].withoutComment
-        if value.count > 1, value.hasPrefix("\""), value.hasSuffix("\"") {
-            value = value.dropFirst().dropLast().trimmed
+        let name = CourseValue.unquoted(sides[0])
+        let setting = Self.settings.first { Self.folded($0) == Self.folded(name) }
+        let value = CourseValue(sides[1], isProse: setting == "name" || setting == "release-also")
+        guard !value.text.isEmpty else {
+            throw problem("'\(name.prefix(60))' has no value. Add one, or delete the line.")
         }
-        guard !value.isEmpty else { throw problem("'\(sides[0])' has no value. Add one, or delete the line.") }
-        try isInPoints ? setPoints(of: sides[0], to: value) : set(sides[0], to: value)
+        switch (section, setting) {
+        case (.top, "deadline"), (.points, "deadline"), (.hiddenPoints, "deadline"):
+            throw problem("a deadline belongs to an assignment. Move this line below a line such as [Lab2A].")
+        case (.top, let setting?):
+            try noteOnce(setting)
+            try set(setting, to: value)
+        case (.assignment(let lab), let setting?) where Self.lateSettings.contains(setting):
+            try noteOnce("\(setting) of \(lab)")
+            course.latePolicies[lab] = try changing(course.latePolicies[lab] ?? LatePolicy(), setting, to: value.text)
+        case (_, let setting?):
+            throw problem("'\(setting)' is a setting. Move this line above [points] and every other section.")
+        case (.points, nil), (.hiddenPoints, nil): try setPoints(of: name, to: value.text)
+        case (_, nil) where name.lowercased().hasPrefix("test") || name.contains("/") || lab(name) != nil:
+            throw problem("'\(name.prefix(60))' sets points. Move this line below a line [points].")
+        case (_, nil): throw unknown(name, "a setting", among: section == .top ? Self.settings : Self.lateSettings)
+        }
+    }
+
+    private mutating func begin(_ heading: String) throws(Course.Problem) {
+        section = .unknown
+        let name = heading.hasSuffix("]") ? CourseValue.unquoted(heading.dropFirst().dropLast().trimmed) : ""
+        if let known = ["points": Section.points, "hiddenpoints": .hiddenPoints][Self.folded(name)] {
+            section = known
+        } else if let lab = lab(name) {
+            let parts = catalogue.parts.filter { $0 == lab || TestName.lab(of: $0) == lab }
+            if !parts.contains(where: course.includes) { try require(part: lab) }
+            section = .assignment(lab)
+        } else {
+            let names = ["points", "hidden points"] + catalogue.names
+            throw unknown(heading, "a section", among: names.map { "[\($0)]" })
+        }
+    }
+
+    /// A name without what people vary: case, spaces, hyphens and underscores.
+    private static func folded(_ name: some StringProtocol) -> String {
+        name.lowercased().filter { !$0.isWhitespace && !"-_–".contains($0) }
+    }
+
+    /// The lab or part that `Lab2A`, `lab 2a` or `2A` means.
+    private func lab(_ text: some StringProtocol) -> String? {
+        let folded = Self.folded(text)
+        return catalogue.names.first { [folded, "lab" + folded].contains($0.lowercased()) }
     }
 
     // MARK: - Settings
 
-    private mutating func set(_ key: String, to value: String) throws(Course.Problem) {
-        let list = value.split(separator: ",").map(\.trimmed).filter { !$0.isEmpty }
+    private mutating func set(_ key: String, to value: CourseValue) throws(Course.Problem) {
+        let text = value.text
         switch key {
         case "format":
-            guard let format = Int(value), (1...Self.format).contains(format) else {
-                throw problem("this version of Quorum reads formats 1 to \(Self.format), not \(value). Update the kit.")
-            }
+            let format = try number(text, in: 1...1000, for: key)
             course.format = format
-        case "name": course.name = value
-        case "labs": course.labs = try labs(value.split { $0 == "," || $0.isWhitespace }.map(String.init))
-        case "profile":
-            guard Profile(value) != nil else {
-                let hasVersion = value.contains(where: \.isNumber)
-                throw unknown(value, "a profile", among: Profile.all.map { hasVersion ? $0.label : $0.name.rawValue })
+            guard format <= Self.format else {
+                throw problem("this version of Quorum reads formats 1 to \(Self.format), not \(text). Update the kit.")
             }
-            profile = value
-        case "safety-cap": course.safetyCap = try number(value.replacing("%", with: "").trimmed, in: 0...100, for: key)
-        case "seeds": course.seeds = try number(value, in: 1...10_000, for: key)
-        case "release-also": course.extraFiles = list
-        case _ where key.hasPrefix("test") || key.hasPrefix("Lab") && key.dropFirst(3).first?.isNumber == true:
-            throw problem("'\(key)' sets points. Move this line below a line [points].")
-        default: throw unknown(key, "a setting", among: Self.settings)
+        case "name": course.name = text
+        case "labs": course.labs = try labs(value)
+        case "profile":
+            profile = text.lowercased().replacing(/([a-z])_?([0-9])/) { "\($0.1) \($0.2)" }
+            guard profile.flatMap({ Profile($0) }) != nil else {
+                let hasVersion = text.contains(where: \.isNumber)
+                throw unknown(text, "a profile", among: Profile.all.map { hasVersion ? $0.label : $0.name.rawValue })
+            }
+        case "safety-cap": course.safetyCap = try number(text.replacing("%", with: "").trimmed, in: 0...100, for: key)
+        case "seeds": course.seeds = try number(text, in: 1...10_000, for: key)
+        case "release-also": course.extraFiles = value.items
+        case "time-zone":
+            let names = TimeZone.knownTimeZoneIdentifiers + ["UTC"]
+            let name = names.first { Self.folded($0) == Self.folded(text) }
+            // An abbreviation such as EST would ignore summer time.
+            guard let zone = (name ?? (text.contains("/") ? text : nil)).flatMap(TimeZone.init(identifier:)) else {
+                throw problem("'\(text.prefix(60))' is not a time zone. Write one such as America/New_York, or UTC.")
+            }
+            course.timeZone = zone
+        default: course.latePolicy = try changing(course.latePolicy, key, to: text)
         }
-        try noteOnce(key)
     }
 
-    private func labs(_ names: [String]) throws(Course.Problem) -> [String] {
-        guard !names.isEmpty else { throw problem("'labs' names no lab. Add one, or delete the line.") }
-        for (index, name) in names.enumerated() {
-            guard catalogue.names.contains(name) else { throw unknown(name, "a lab or part", among: catalogue.names) }
-            let overlapping = names[..<index].first { earlier in
-                [name, TestName.lab(of: name)].contains(earlier) || TestName.lab(of: earlier) == name
-            }
-            if let overlapping { throw problem("'\(name)' repeats '\(overlapping)'. List each part once.") }
+    /// - Returns: nil for all labs.
+    private mutating func labs(_ value: CourseValue) throws(Course.Problem) -> [String]? {
+        func words(_ text: String) -> [String] {
+            text.replacing(/\b(?i:labs?)\s+(?=[0-9])/, with: "Lab").split { ",;".contains($0) || $0.isWhitespace }
+                .map { $0.trimmingCharacters(in: CharacterSet(charactersIn: "\"'“”‘’[]")) }
+                .filter { !["", "and"].contains($0.lowercased()) }
         }
-        return names
+        if let rest = value.afterSemicolon.map(words), !rest.isEmpty, rest.allSatisfy({ lab($0) != nil }) {
+            throw problem("';' begins a comment. Separate the labs with commas, or begin the comment with '#'.")
+        }
+        let words = words(value.text)
+        guard !words.isEmpty else { throw problem("'labs' names no lab. Add one, or delete the line.") }
+        if [["all"], ["all", "labs"]].contains(words.map { $0.lowercased() }) { return nil }
+        var (names, count): ([String], Int) = ([], mistakes.count)
+        for word in words.prefix(100) {
+            guard let name = lab(word) else {
+                let nearest = catalogue.names.nearest(to: word.first?.isNumber == true ? "Lab" + word : word)
+                mistakes.append(unknown(word, "a lab or part", among: nearest.map { [$0] } ?? []))
+                continue
+            }
+            let overlapping = names.first {
+                [name, TestName.lab(of: name)].contains($0) || TestName.lab(of: $0) == name
+            }
+            if let overlapping { mistakes.append(problem("'\(name)' repeats '\(overlapping)'. List each part once.")) }
+            names.append(name)
+        }
+        return mistakes.count == count ? names : nil
+    }
+
+    private func changing(_ policy: LatePolicy, _ key: String, to text: String) throws(Course.Problem) -> LatePolicy {
+        func checked<Value>(_ value: Value?, _ advice: String) throws(Course.Problem) -> Value {
+            guard let value else { throw problem("'\(text.prefix(60))' is not valid for \(key). \(advice)") }
+            return value
+        }
+        var policy = policy
+        switch key {
+        case "deadline": policy.deadline = try checked(Timestamp(text), Timestamp.advice)
+        case "late-penalty":
+            policy.penalty = try checked(LatePolicy.Penalty(text), "Write 10% per day, 2 points per hour or 20%.")
+        case "late-limit": policy.limit = try checked(LatePolicy.minutes(text), "Write a time such as 3 days.")
+        default: policy.grace = try checked(LatePolicy.minutes(text), "Write a time such as 15 minutes.")
+        }
+        return policy
     }
 
     // MARK: - Points
 
     private mutating func setPoints(of name: String, to value: String) throws(Course.Problem) {
-        if Self.settings.contains(name) { throw problem("'\(name)' is a setting. Move this line above [points].") }
-        if catalogue.parts.contains(name) || tests.contains(where: { $0.part == name }) {
-            try require(part: name)
-            guard value != "off" else { throw problem("to leave out \(name), remove it from the setting 'labs'.") }
-            course.partPoints[name] = try number(value, in: 0...100_000, for: name)
-            return try noteOnce(name)
+        let isOff = value.lowercased() == "off"
+        let value = value.replacing(/\s*(?i:points?|pts?)$/, with: "")
+        let lab = lab(name)
+        if let part = catalogue.parts.first(where: { $0 == lab }) ?? tests.first(where: { $0.part == name })?.part {
+            try noteOnce(part)
+            try require(part: part)
+            guard !isOff else { throw problem("to leave out \(part), remove it from the setting 'labs'.") }
+            course.partPoints[part] = try number(value, in: 0...100_000, for: part)
+            return
+        }
+        if let lab {
+            let parts = catalogue.parts.filter { TestName.lab(of: $0) == lab }
+            throw problem("points are scaled for each part. Write \(parts.or).")
         }
         let test = try test(named: name)
-        if value == "off" {
-            course.testsOff.insert(test.key)
-        } else {
-            course.testPoints[test.key] = try number(value, in: 0...100_000, for: name, or: ", or off")
-        }
-        try noteOnce(test.key)
+        try noteOnce(test?.key ?? name)
+        let points = isOff ? nil : try number(value, in: 0...100_000, for: name, or: ", or off")
+        guard let test else { return course.absentTests.append(name) }
+        if let points { course.testPoints[test.key] = points } else { course.testsOff.insert(test.key) }
     }
 
-    private mutating func test(named name: String) throws(Course.Problem) -> TestCatalogue.Test {
-        let parts = catalogue.parts.filter { TestName.lab(of: $0) == name }
-        guard parts.isEmpty else { throw problem("points are scaled for each part. Write \(parts.or).") }
-        let matches = tests.filter { $0.method == name || $0.key == name }
+    /// - Returns: nil for a hidden test that is kept elsewhere.
+    private mutating func test(named name: String) throws(Course.Problem) -> TestCatalogue.Test? {
+        let pieces = name.trimmingCharacters(in: CharacterSet(charactersIn: "()")).split(separator: "/").map(\.trimmed)
+        let part = pieces.count == 2 ? lab(pieces[0]) ?? pieces[0] : nil
+        let similar = tests.filter {
+            pieces.count <= 2 && $0.method.lowercased() == pieces.last?.lowercased() && part ?? $0.part == $0.part
+        }
+        let matches =
+            similar.contains { $0.method == pieces.last } ? similar.filter { $0.method == pieces.last } : similar
         guard let first = matches.first else {
+            guard section != .hiddenPoints else { return nil }
             let names = tests.map { name.contains("/") ? $0.key : $0.method }
-            throw unknown(name, "a test or part", among: catalogue.parts + names)
+            let advice =
+                " If it is a hidden test that this clone lacks, pass its folder to labs grade with --hidden, and move "
+                + "the line below [hidden points]."
+            let mistake = unknown(name, "a test or part", among: catalogue.parts + names).description
+            throw Course.Problem(description: mistake + (name.lowercased().contains("test") ? advice : ""))
         }
         let included = matches.filter { course.includes(part: $0.part) }
         let keys = Set(included.map(\.key)).sorted()
@@ -147,10 +259,12 @@ package struct CourseReader {
     private func number(_ text: String, in bounds: ClosedRange<Int>, for name: String, or other: String = "")
         throws(Course.Problem) -> Int
     {
-        if let number = Int(text), bounds.contains(number) { return number }
+        if let number = Int(text) ?? decimal(text).flatMap({ Int(exactly: $0) }), bounds.contains(number) {
+            return number
+        }
         throw problem(
-            "'\(text.prefix(60))' is not valid for \(name). Write a whole number from \(bounds.lowerBound) to "
-                + "\(bounds.upperBound)\(other).")
+            "'\(text.prefix(60))' is not valid for \(name.prefix(60)). Write a whole number from \(bounds.lowerBound) "
+                + "to \(bounds.upperBound)\(other).")
     }
 
     private mutating func noteOnce(_ name: String) throws(Course.Problem) {
@@ -166,11 +280,6 @@ package struct CourseReader {
     private func problem(_ text: String) -> Course.Problem {
         Course.Problem(description: "\(file):\(lineNumber): \(text)")
     }
-}
-
-extension StringProtocol {
-    fileprivate var trimmed: String { trimmingCharacters(in: .whitespaces) }
-    fileprivate var withoutComment: String { prefix { $0 != "#" }.trimmed }
 }
 
 extension [String] {

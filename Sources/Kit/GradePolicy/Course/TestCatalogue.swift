@@ -16,11 +16,13 @@ package struct TestCatalogue {
     }
 
     private let kit: String
+    private let hidden: [String]
     /// The name of the lab's folder for each part: `Tests/Lab2Raft/2A` holds the graders of `Lab2A`.
     package let folders: [String: String]
 
-    package init(kit: String) {
-        self.kit = kit
+    /// - Parameter hidden: folders of hidden tests outside the kit.
+    package init(kit: String, hidden: [String] = []) {
+        (self.kit, self.hidden) = (kit, hidden)
         let pairs = Self.contents("\(kit)/Tests").filter { $0.hasPrefix("Lab") }.flatMap { lab in
             Self.contents("\(kit)/Tests/\(lab)").filter { $0.first?.isNumber == true }.map { ("Lab\($0)", lab) }
         }
@@ -40,6 +42,10 @@ package struct TestCatalogue {
         return visible
             + Self.tests(below: "\(kit)/Tests/Hidden", isHidden: true) { file in
                 file.contains("/") ? String(file.prefix { $0 != "/" }) : "HiddenTests"
+            }
+            + hidden.flatMap { folder in
+                let target = URL(fileURLWithPath: folder).standardizedFileURL.lastPathComponent
+                return Self.tests(below: folder, isHidden: true) { _ in target }
             }
     }
 

@@ -32,7 +32,8 @@ package struct Timestamp: Equatable, Sendable, CustomStringConvertible {
             (minutes, offset) = (midnight + 24 * 60 - 1, nil)
             return
         }
-        let clock = /(?:,? +(?:at )?|t)([0-9]{1,2})[:_.]?([0-9]{2})(?::[0-9]{2}(?:\.[0-9]+)?)? *(?:([ap])\.?m\.?)? *(.*)/
+        let clock =
+            /(?:,? +(?:at )?|t)([0-9]{1,2})[:_.]?([0-9]{2})(?::[0-9]{2}(?:\.[0-9]+)?)? *(?:([ap])\.?m\.?)? *(.*)/
         guard let match = rest.wholeMatch(of: clock), var hour = Int(match.1), let minute = Int(match.2),
             minute < 60, (match.3 == nil ? 0...23 : 1...12).contains(hour)
         else { return nil }
@@ -46,8 +47,9 @@ package struct Timestamp: Equatable, Sendable, CustomStringConvertible {
     }
 
     private static func day(in text: String) -> (DateComponents, rest: Substring)? {
-        func day(_ year: Substring, _ month: Int?, _ day: Substring, _ end: String.Index) -> (DateComponents, Substring)?
-        {
+        func day(_ year: Substring, _ month: Int?, _ day: Substring, _ end: String.Index) -> (
+            DateComponents, Substring
+        )? {
             guard let month, let year = Int(year), let day = Int(day), (1...12).contains(month), year >= 1970
             else { return nil }
             return (DateComponents(year: year, month: month, day: day), text[end...])

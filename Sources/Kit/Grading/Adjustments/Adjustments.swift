@@ -50,7 +50,9 @@ struct Adjustments {
         let table = try CSVTable(
             path, kind: "the adjustments file", withoutHeader: advice, isKnown: Self.titles.joined().contains)
         let columns = try Self.titles.compactMap(table.column)
-        guard columns.count == Self.titles.count else { throw ClassProblem(sentence: "\(path) has no header \(advice)") }
+        guard columns.count == Self.titles.count else {
+            throw ClassProblem(sentence: "\(path) has no header \(advice)")
+        }
         var mistakes: [String] = []
         for row in table.rows {
             let cells = columns.map { CSV.unguarded(row.cells[$0]) }

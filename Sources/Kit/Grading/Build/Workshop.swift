@@ -28,7 +28,8 @@ package final class Workshop {
     /// Held while the workshop is used, so that nobody else builds there.
     private let lock: Int32
 
-    private var package: String { "\(home)/package" }
+    /// The copy of the kit, with the hidden tests and without the solutions.
+    package var package: String { "\(home)/package" }
     private var examFile: String { "\(home)/exams.json" }
     /// Says for which labs, and with which compiler, the exam was made.
     private var settingsFile: String { "\(home)/settings.txt" }

@@ -93,7 +93,8 @@ package struct ClassList {
             let uploads = group.filter { !$0.parsed.isReceipt }.map { item in
                 Upload(name: item.isFolder && group.count == 1 ? "" : item.parsed.own, path: item.path)
             }
-            entries.append(Entry(name: name, author: authors[group[0].name] ?? Self.author(of: group), uploads: uploads))
+            entries.append(
+                Entry(name: name, author: authors[group[0].name] ?? Self.author(of: group), uploads: uploads))
         }
         entries.sort { $0.name < $1.name }
         if let (twice, _) = zip(entries, entries.dropFirst()).first(where: { $0.name == $1.name }) {
@@ -111,7 +112,8 @@ package struct ClassList {
         // It begins with "Name: Jo Doe (j_doe)" and "Assignment: Lab 2". The student's own words come later.
         for line in String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline).prefix(2) {
             let value = line.drop { $0 != ":" }.dropFirst().trimmed
-            if value.hasSuffix(")"), let user = value.dropLast().split(separator: "(").last, stem.hasSuffix("_\(user)") {
+            if value.hasSuffix(")"), let user = value.dropLast().split(separator: "(").last, stem.hasSuffix("_\(user)")
+            {
                 author.assignment = String(stem.dropLast(user.count + 1))
             } else if author.assignment == nil, stem.hasPrefix("\(value)_") {
                 author.assignment = value

@@ -52,7 +52,7 @@ package struct ClassReview {
     package init(_ assignment: Assignment, of all: [Submitted], options: ClassOptions, folder: GradesFolder?) throws {
         (self.assignment, hasRoster) = (assignment, options.roster != nil)
         if let roster = options.roster {
-            let path = options.matching ?? folder.map { "\($0.path)/\(MatchingFile.name)" }
+            let path = options.matching ?? folder?.matchingPath
             matchingFile = try path.map(MatchingFile.init)
             let corrections = try matchingFile?.corrections(of: assignment, among: all, in: roster)
             if options.sharesWithTeams, !roster.kinds.contains(.team) {
@@ -67,7 +67,9 @@ package struct ClassReview {
             match = RosterMatch(withoutRoster: all)
         }
         let path = options.isWholeClass ? options.adjustments ?? folder?.adjustmentsPath : nil
-        let adjustments = try path.map { try Adjustments($0, names: options.names).rows(of: assignment, in: match.roster) }
+        let adjustments = try path.map {
+            try Adjustments($0, names: options.names).rows(of: assignment, in: match.roster)
+        }
         report += adjustments?.report ?? []
         try addStandings(adjustments?.rows ?? [:], course: options.course)
         report += match.report
@@ -97,7 +99,8 @@ package struct ClassReview {
         guard withoutTime > 0 else { return }
         report.append(
             "no time: the download does not say when \(counted(withoutTime, "student")) submitted, so the deadline is "
-                + "not applied to them. Give the time of late work in \(Adjustments.fileName), with the kind submitted.")
+                + "not applied to them. Give the time of late work in \(Adjustments.fileName), with the kind submitted."
+        )
     }
 
     /// The assignment's own policy, or else that of the lab which holds all of its parts.
@@ -139,7 +142,9 @@ package struct ClassReview {
             }
             let ungraded = zip(sheets, outcomes).first { $1.result == nil && !$1.isExcused }
             if let (sheet, _) = ungraded {
-                if let sheet, hasRoster { grades.report.append("no grade: \(outcome.student): \(sheet.status.rawValue)") }
+                if let sheet, hasRoster {
+                    grades.report.append("no grade: \(outcome.student): \(sheet.status.rawValue)")
+                }
             } else if outcomes.contains(where: { $0.result != outcome.result }) {
                 guard hasRoster else { continue }
                 grades.report.append(

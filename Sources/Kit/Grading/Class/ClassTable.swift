@@ -15,7 +15,8 @@ package struct ClassTable {
         hasAdjustments = records.contains { $0.sheet.adjustedResult != nil }
         for record in records.sorted(by: { $0.sheet.name < $1.sheet.name }) {
             if let last = rows.last, last[0].sheet.name == record.sheet.name,
-                Set(last.flatMap { $0.sheet.lines.map(\.test.part) }).isDisjoint(with: record.sheet.lines.map(\.test.part))
+                Set(last.flatMap { $0.sheet.lines.map(\.test.part) }).isDisjoint(
+                    with: record.sheet.lines.map(\.test.part))
             {
                 rows[rows.count - 1].append(record)
             } else {
@@ -60,7 +61,9 @@ package struct ClassTable {
         let lines = rows.map { records in
             let sheets = records.map(\.sheet)
             let remarks = sheets.flatMap { $0.obstacle.map { Array($0.sentences.prefix(1)) } ?? $0.totals.caps }
-            let removals = records.filter(\.isRemoved).map { "\($0.assignment.title) is no longer in the class folder." }
+            let removals = records.filter(\.isRemoved).map {
+                "\($0.assignment.title) is no longer in the class folder."
+            }
             let cells: [String] = [
                 "\(sheets.map(\.maximum).reduce(0, +))", sheets.allSatisfy(\.isComplete) ? "yes" : "no",
                 remarks.joined(separator: " "), Self.profiles(of: sheets),

@@ -45,9 +45,7 @@ extension GradesFolder {
     /// Takes over the records of another folder. Of two records of a submission, the one that was checked later counts.
     /// - Throws: `ClassProblem` if one of them cannot be read.
     package func merge(_ other: GradesFolder) throws {
-        if let sentence = other.unreadable.first {
-            throw ClassProblem(sentence: "\(sentence): grade that submission again, or delete the file.")
-        }
+        try other.checkThatAllWereRead()
         for assignment in other.assignments {
             for record in other.allRecords(of: assignment) {
                 let own = self.record(of: record.sheet.name, in: assignment)
@@ -73,6 +71,12 @@ extension GradesFolder {
         state.exports.merge(other.state.exports)
         state.columns.merge(other.state.columns) { own, _ in own }
         if adjustmentsPath == nil { state.adjustments = other.adjustmentsPath.map(Self.absolute) }
+        if !FileManager.default.fileExists(atPath: matchingPath),
+            FileManager.default.fileExists(atPath: other.matchingPath)
+        {
+            state.matching = Self.absolute(other.matchingPath)
+            notices.append("matching: the corrections in \(other.matchingPath) apply here too")
+        }
     }
 
     /// The adjustments file that was named last, or else the one in this folder; nil if there is none.
@@ -80,6 +84,8 @@ extension GradesFolder {
         let own = "\(path)/\(Adjustments.fileName)"
         return state.adjustments ?? (FileManager.default.fileExists(atPath: own) ? own : nil)
     }
+
+    var matchingPath: String { state.matching ?? "\(path)/\(MatchingFile.name)" }
 
     static func absolute(_ path: String) -> String { URL(fileURLWithPath: path).standardizedFileURL.path }
 

@@ -9,7 +9,9 @@ extension ClassReview {
             let name = options.column ?? folder?.state.columns[assignment.key]
             _ = try GradeColumn(in: roster, named: name, assignment: assignment)
         }
-        if options.writesFeedbackArchive { _ = try FeedbackArchive.system(of: all.map(\.author), roster: options.roster) }
+        if options.writesFeedbackArchive {
+            _ = try FeedbackArchive.system(of: all.map(\.author), roster: options.roster)
+        }
     }
 }
 
@@ -20,6 +22,9 @@ extension GradesFolder {
     package func publish(_ chosen: [Assignment], options: ClassOptions) throws -> [String] {
         try checkThatOneIsChosen(chosen, options)
         if let path = options.adjustments { state.adjustments = Self.absolute(path) }
+        if let path = options.matching { state.matching = Self.absolute(path) }
+        state.withTeams.removeAll { key in chosen.contains { $0.key == key } }
+        if options.sharesWithTeams { state.withTeams += chosen.map(\.key) }
         if let column = options.column, let key = chosen.first?.key { state.columns[key] = column }
         var (gradebook, changes, report) = (options.roster.map(Gradebook.init), [String](), [String]())
         // The instructor's own table keeps the columns of earlier assignments. An import changes no other column.
@@ -27,6 +32,8 @@ extension GradesFolder {
             options.roster?.system == .plain && !chosen.contains { $0.key == other.key || $0.title == other.title }
         }
         for assignment in earlier + chosen {
+            var options = options
+            options.sharesWithTeams = state.withTeams.contains(assignment.key)
             let all = records(of: assignment).map { Submitted($0.sheet) }
             let review = try ClassReview(assignment, of: all, options: options, folder: self)
             let grades = review.grades(from: records(of: assignment).map(\.sheet))

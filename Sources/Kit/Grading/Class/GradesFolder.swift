@@ -13,8 +13,10 @@ package final class GradesFolder {
         var exports: ExportLog = ExportLog()
         /// The title of each assignment's column in the gradebook, if one was named.
         var columns: [String: String] = [:]
-        /// The adjustments file that was named last.
-        var adjustments: String?
+        /// The files that options named last, so that forgetting an option drops no adjustment or correction.
+        var adjustments, matching: String?
+        /// The keys of the assignments that were last graded with `--teams`.
+        var withTeams: [String] = []
     }
 
     private struct Stored {
@@ -82,11 +84,21 @@ package final class GradesFolder {
 
     func record(of name: String, in assignment: Assignment) -> GradeRecord? { stored[assignment.key]?[name]?.record }
 
-    /// The sheet that was checked last among those of some labs or parts, or else among all.
-    /// - Parameter labs: empty for all.
-    package func latestSheet(preferring labs: [String]) -> ScoreSheet? {
-        let own = assignments.filter { labs.contains(where: $0.overlaps) }
-        return (own.isEmpty ? assignments : own).flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
+    /// The sheet that was checked last.
+    /// - Parameter assignment: nil for any.
+    package func latestSheet(of assignment: Assignment?) -> ScoreSheet? {
+        (assignment.map { [$0] } ?? assignments).flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
+    }
+
+    /// The folder with an assignment's reports.
+    package func reportsPath(of assignment: Assignment) -> String {
+        let isAtTop = stored[assignment.key]?.values.allSatisfy { !$0.file.contains("/") } ?? true
+        return "\(path)/reports" + (isAtTop ? "" : "/\(assignment.key)")
+    }
+
+    /// - Throws: `ClassProblem` if a record cannot be decoded.
+    package func checkThatAllWereRead() throws {
+        try CSVTable.check(unreadable.map { "\($0): grade that submission again, or delete the file." })
     }
 
     // MARK: - Writing

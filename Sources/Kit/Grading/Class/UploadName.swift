@@ -46,7 +46,8 @@ struct UploadName {
         {
             (prefix, own) = (String(match.1), String(match.2))
             author = Author(students: [[]], system: .canvas, isLate: name.hasPrefix("LATE_"), upload: name)
-        } else if let match = name.wholeMatch(of: /((.+?)(_LATE|_late)?_([0-9]+))_(?:[0-9]+_(.+)|((?:text|link)\.html))/)
+        } else if let match = name.wholeMatch(
+            of: /((.+?)(_LATE|_late)?_([0-9]+))_(?:[0-9]+_(.+)|((?:text|link)\.html))/)
         {
             // NAME_USER_ATTACHMENT_FILE.
             (prefix, own) = (String(match.1), String(match.5 ?? match.6 ?? ""))

@@ -48,15 +48,26 @@ package enum SeedList {
 
     /// Writes seeds to a new file that only its owner may read.
     package static func write(_ seeds: [UInt64], to path: String) throws {
-        let text =
-            "# Grading seeds. Keep them secret until the deadline.\n"
-            + seeds.map { "0x\(String($0, radix: 16))\n" }.joined()
+        try write(lines: ["# Grading seeds. Keep them secret until the deadline."], seeds, to: path)
+    }
+
+    private static func write(lines: [String], _ seeds: [UInt64], to path: String) throws {
+        let text = (lines + seeds.map { "0x\(String($0, radix: 16))" }).map { $0 + "\n" }.joined()
         guard
             FileManager.default.createFile(
                 atPath: path, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
         else {
             throw Problem(sentence: "the seeds can't be written to \(path).")
         }
+    }
+
+    /// Draws seeds until a file has some number of them. Its earlier lines stay.
+    package static func extend(_ path: String, to count: Int) throws -> [UInt64] {
+        let old = try read(path)
+        let new = drawn(count).filter { !old.contains($0) }.prefix(count - old.count)
+        let lines = (try? UserText.lines(of: FileManager.default.contents(atPath: path) ?? Data())) ?? []
+        try write(lines: lines, Array(new), to: path)
+        return old + new
     }
 
     private static func seed(_ word: String) -> UInt64? {

@@ -68,8 +68,6 @@ struct CSVTable {
 }
 
 extension StringProtocol {
-    var trimmed: String { trimmingCharacters(in: .whitespacesAndNewlines) }
-
     /// The letters and digits, in lower case and without accents.
     var letters: String {
         let scalars = lowercased().decomposedStringWithCompatibilityMapping.unicodeScalars.filter {

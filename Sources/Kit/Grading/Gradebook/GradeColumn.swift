@@ -40,7 +40,8 @@ struct GradeColumn {
             case .canvas: [roster.pointsPossible?[column]]
             case .moodle:
                 roster.index(of: "maximumgrade").map { index in roster.students.map { $0.cells[index] } } ?? []
-            default: [roster.header[column].firstMatch(of: /(?:\[Total Pts|MaxPoints): ?([0-9.,]+)/).map { String($0.1) }]
+            default:
+                [roster.header[column].firstMatch(of: /(?:\[Total Pts|MaxPoints): ?([0-9.,]+)/).map { String($0.1) }]
             }
         guard let text = texts.compactMap(\.self).first(where: { !$0.isEmpty }) else { return nil }
         guard let worth = number(text) else {

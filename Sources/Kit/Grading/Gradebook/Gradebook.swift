@@ -30,7 +30,9 @@ struct Gradebook {
         _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
     ) -> [String] {
         var (filled, report) = (Filled(column: column, maximum: maximum), [String]())
-        let (scale, name) = (maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1, GradeColumn.name(column.title))
+        let (scale, name) = (
+            maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1, GradeColumn.name(column.title)
+        )
         for (index, student) in roster.students.enumerated() {
             let cell = column.index.map { student.cells[$0] } ?? ""
             let isEmpty = Self.placeholders.contains(cell.letters)
@@ -38,7 +40,9 @@ struct Gradebook {
             let old = number.map(decimalText) ?? cell
             let isOwn = !isEmpty && log.recognises(old, of: student.shown, in: name)
             guard let outcome = outcomes[index] else {
-                if isOwn { report.append("stale: \(student.shown) has \(old) from an earlier import, but no grade now") }
+                if isOwn {
+                    report.append("stale: \(student.shown) has \(old) from an earlier import, but no grade now")
+                }
                 continue
             }
             guard !outcome.isExcused || [.canvas, .plain].contains(roster.system) else {
@@ -102,7 +106,8 @@ struct Gradebook {
         return switch roster.system {
         case .canvas: index <= roster.index(of: "section") ?? 0 && !["team", "notes"].contains(title)
         case .moodle: ["identifier", "fullname", "maximumgrade", "lastmodifiedgrade"].contains(title)
-        case .blackboard: ["lastname", "firstname", "username", "studentid", "lastaccess", "availability"].contains(title)
+        case .blackboard:
+            ["lastname", "firstname", "username", "studentid", "lastaccess", "availability"].contains(title)
         case .brightspace:
             ["orgdefinedid", "username", "lastname", "firstname", "email", "endoflineindicator"].contains(title)
         case .plain, .gradescope, .autolab: true

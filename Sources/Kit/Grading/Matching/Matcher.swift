@@ -1,3 +1,5 @@
+import GradePolicy
+
 /// Finds the authors of submissions in a roster. It uses only the identifiers of the system that named a submission,
 /// and finds nobody if the evidence is ambiguous or contradictory.
 struct Matcher {
@@ -151,7 +153,8 @@ struct Matcher {
         guard findings.count > 1 || PersonName(roster.students[owner].name).agrees(with: name) else {
             return conflict(first.evidence, owner, "but the name is \(name.debugDescription)", [])
         }
-        return Finding(status: .matched, candidates: [owner], evidence: findings.map(\.evidence).joined(separator: ", "))
+        return Finding(
+            status: .matched, candidates: [owner], evidence: findings.map(\.evidence).joined(separator: ", "))
     }
 
     // MARK: - Names that people chose
@@ -176,7 +179,8 @@ struct Matcher {
             }
             let byName = named(name)
             let doubts = members.filter { $0.status != .matched }.map(\.evidence).joined(separator: ", ")
-            return byName.status == .byName ? byName : Finding(status: .ambiguous, candidates: students, evidence: doubts)
+            return byName.status == .byName
+                ? byName : Finding(status: .ambiguous, candidates: students, evidence: doubts)
         }
         if roster.kinds.contains(.github), let found = github.user(in: name, title: title) {
             return prefixed(found, as: [.github], "the GitHub user name")
@@ -192,7 +196,8 @@ struct Matcher {
             return members.isEmpty ? Finding(status: .unknown, evidence: "no student has \(evidence)") : team(id)
         }
         let all = Set(owners + members).sorted()
-        return all.count == 1 ? Finding(status: .matched, candidates: all, evidence: evidence) : ambiguous(all, evidence)
+        return all.count == 1
+            ? Finding(status: .matched, candidates: all, evidence: evidence) : ambiguous(all, evidence)
     }
 
     private func named(_ name: String) -> Finding {
@@ -230,12 +235,14 @@ struct Matcher {
         switch (system, roster.system) {
         case (.moodle, .moodle):
             return "Moodle numbers the participants anew for each assignment. Export this assignment's worksheet."
-        case (.moodle, _): return "the download is Moodle's, but the roster is not its worksheet. \(Roster.moodleAdvice)"
+        case (.moodle, _):
+            return "the download is Moodle's, but the roster is not its worksheet. \(Roster.moodleAdvice)"
         case (.canvas, _) where !roster.kinds.contains(.canvas):
             return "the download is Canvas's, but the roster lacks Canvas's numbers. Export Canvas's gradebook, or "
                 + "give the column that holds them the title Canvas ID."
         case _ where roster.kinds.isDisjoint(with: Roster.Kind.ids + [.canvas, .moodle]):
-            return "no ID column was recognised among \(roster.header.map(\.debugDescription).joined(separator: ", ")). "
+            return
+                "no ID column was recognised among \(roster.header.map(\.debugDescription).joined(separator: ", ")). "
                 + "Give it one of the titles \(Roster.idTitles)."
         case (.plain, _):
             return "no submission is named after an ID, a name or a team on the roster. Teams need a column Team, and "

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 
 /// `matching.csv`, which shows whose submission each one is, and why. A row whose `student` differs from what `labs`
 /// has `proposed` is the instructor's correction, and is kept for good.
@@ -29,7 +30,9 @@ struct MatchingFile {
         let advice = "with the columns submission and student: restore it, or delete the file to start again."
         let table = try CSVTable(path, kind: "the matching", withoutHeader: advice, isKnown: Self.header.contains)
         let columns = try Self.header.map { try table.column([$0]) }
-        guard columns[1] != nil, columns[2] != nil else { throw ClassProblem(sentence: "\(path) has no header \(advice)") }
+        guard columns[1] != nil, columns[2] != nil else {
+            throw ClassProblem(sentence: "\(path) has no header \(advice)")
+        }
         let others = table.header.indices.filter { !columns.contains($0) }
         otherTitles = others.map { table.header[$0] }
         rows = table.rows.map { row in
@@ -83,7 +86,8 @@ struct MatchingFile {
             let old = earlier[submission.name]
             return Row(
                 assignment: assignment.title, submission: submission.name,
-                student: old.flatMap { $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil } ?? proposed,
+                student: old.flatMap { $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil }
+                    ?? proposed,
                 proposed: proposed,
                 evidence: findings.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
                 others: old?.others ?? otherTitles.map { _ in "" })

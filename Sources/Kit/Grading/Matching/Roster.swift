@@ -194,7 +194,9 @@ package struct Roster {
     static func normalized(_ id: String) -> String {
         let id = id.precomposedStringWithCompatibilityMapping.lowercased().drop { $0 == "'" || $0 == "#" }
         let digits = id.prefix { $0.isASCII && $0.isNumber }
-        guard !digits.isEmpty, ["", ".0", ".00", ",0", ",00"].contains(id[digits.endIndex...]) else { return String(id) }
+        guard !digits.isEmpty, ["", ".0", ".00", ",0", ",00"].contains(id[digits.endIndex...]) else {
+            return String(id)
+        }
         return String(digits.dropLast().drop { $0 == "0" } + digits.suffix(1))
     }
 }

@@ -36,6 +36,8 @@ enum JSONSheet {
         let buildErrors: [String]?
         let notes: [String]
         let tests: [Test]
+        /// Each student's adjustments and result; nil if there are no adjustments.
+        let adjusted: [Outcome]?
     }
 
     static func render(_ sheet: ScoreSheet) throws -> Data {
@@ -62,7 +64,8 @@ enum JSONSheet {
                 parts: Dictionary(uniqueKeysWithValues: totals.parts.map { ($0.name, $0.earned) }),
                 caps: totals.caps, mitPoints: totals.mit?.earned, mitMaxPoints: totals.mit?.worth,
                 complete: sheet.isComplete, status: sheet.status.rawValue, refused: refused, buildErrors: errors,
-                notes: (sheet.intakeNotes ?? []) + sheet.notes, tests: tests))
+                notes: (sheet.intakeNotes ?? []) + sheet.notes, tests: tests,
+                adjusted: sheet.adjustedResult == nil ? nil : sheet.outcomes))
     }
 
     /// A value as JSON, the same for the same value.

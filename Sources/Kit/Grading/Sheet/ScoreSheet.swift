@@ -53,6 +53,10 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var kit: KitVersion?
     /// The total to which the course scales each of some parts; nil if it scales none.
     package var scales: [String: Int]?
+    /// The students for whom it counts, with their adjustments. Nil if it counts for nobody, or is not of a class.
+    package var outcomes: [Outcome]?
+    /// True if students see the command that replays each failed public test, and with it the seed.
+    package var showsReplay: Bool?
     /// Whether all tests have a verdict.
     package var isComplete = false
 
@@ -141,6 +145,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         if line.scoring == .byRate {
             text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."
         }
-        return text.capped
+        guard showsReplay == true, !line.test.isHidden, let seed = verdict.seed else { return text.capped }
+        // The command comes whole, even after a message that is cut.
+        return String(text.capped.prefix(3000)) + "\nReplay: "
+            + command(running: line.test, with: "LAB_SEED=0x\(String(seed, radix: 16))")
     }
 }

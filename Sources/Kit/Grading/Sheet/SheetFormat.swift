@@ -2,7 +2,7 @@ import GradePolicy
 import Foundation
 
 /// How a score sheet is written.
-package enum SheetFormat: String, CaseIterable, Sendable {
+package enum SheetFormat: String, CaseIterable, Codable, Sendable {
     case text, json, junit, gradescope, classroom50, prairielearn, autolab
 
     /// How the name of such a file ends.
@@ -49,7 +49,23 @@ extension ScoreSheet {
         let totals = totals
         let mit = totals.mit.map { [$0.line + "."] } ?? []
         let details = obstacle?.sentences ?? totals.scalings + totals.caps + mit + warningLines
-        return (["\(headline)."] + details + intakeLines).joined(separator: "\n").capped
+        return (["\(headline)."] + adjustmentLines() + details + intakeLines + seedAdvice).joined(separator: "\n")
+            .capped
+    }
+
+    /// How to find a failure whose seed the sheet does not show; nothing if no public test has one.
+    var seedAdvice: [String] {
+        guard showsReplay != true, let line = failedLines.first(where: { !$0.test.isHidden && $0.verdict?.seed != nil })
+        else { return [] }
+        return [
+            "Grading used other seeds than yours. If a failed test passes for you, try more of them: "
+                + command(running: line.test, with: "LAB_SEEDS=100")
+        ]
+    }
+
+    /// The command that runs one test in a student's clone.
+    func command(running test: Exam.Test, with variable: String) -> String {
+        "LAB_PROFILE='\(profileLabel)' \(variable) swift test --filter '\(test.name)$'"
     }
 }
 

@@ -4,6 +4,7 @@ import GradePolicy
 enum TextSheet {
     static func render(_ sheet: ScoreSheet) -> String {
         var lines = ["\(sheet.name): \(sheet.headline)"]
+        lines += sheet.adjustmentLines().map { "  \(indented($0))" }
         switch sheet.obstacle {
         case .refused(let reasons): lines += ["  refused:"] + reasons.map { "    " + indented($0) }
         case .doesNotBuild(let sentence, let errors):
@@ -27,7 +28,7 @@ enum TextSheet {
         }
         return (totals.scalings + totals.caps + sums.map(\.line)).map { "  \($0)" }
             + (failures.isEmpty ? [] : ["  Failures, most serious first"]) + failures
-            + sheet.warningLines.map { "  \(indented($0))" }
+            + (sheet.warningLines + sheet.seedAdvice).map { "  \(indented($0))" }
     }
 
     private static func indented(_ text: String) -> String {

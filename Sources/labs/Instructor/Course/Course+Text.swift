@@ -16,12 +16,21 @@ extension Course {
             reader == .instructor
             ? "# The course. Sources/Docs/teaching.md describes this file."
             : "# Written by labs release. Grading uses the instructor's copy, so editing this one changes no grade."
+        func lines(of policy: LatePolicy) -> [String] {
+            let values: [(String, String?)] = [
+                ("deadline", policy.deadline?.description), ("late-penalty", policy.penalty?.description),
+                ("late-limit", policy.limit.map(LatePolicy.text)), ("grace", policy.grace.map(LatePolicy.text)),
+            ]
+            return values.flatMap { line($0, $1) }
+        }
+        let deadlines = latePolicies.sorted { $0.key < $1.key }.flatMap { ["", "[\($0)]"] + lines(of: $1) }
         let settings = [
-            line("format", "\(format ?? CourseReader.format)"), line("name", name),
+            line("format", "\(format ?? CourseReader.format)"), line("name", name.map(Self.quoted)),
             line("labs", labs?.joined(separator: ", "), "labs or parts, in teaching order"),
             line("profile", profile?.label, "mit, standard or strict, and the version"),
             line("safety-cap", safetyCap.map(String.init), "the percentage of a lab that an unsafe solution can earn"),
             line("seeds", seeds.map(String.init), "runs of each test"),
+            line("time-zone", timeZone?.identifier), lines(of: latePolicy), deadlines,
         ]
         let points =
             partPoints.merging(testPoints) { $1 }.map { "\($0) = \($1)" } + testsOff.map { "\($0) = off" }
@@ -29,9 +38,14 @@ extension Course {
             line("# Lab2A", "30", "scale a part to 30 points"), line("# testBackup", "12", "set a test's points"),
             line("# testCount", "off", "switch a test off"),
         ]
-        let lines =
+        let all =
             [[heading]] + settings + [["", "[points]"], points.sorted()] + (reader == .instructor ? examples : [])
-        return lines.joined().map { $0 + "\n" }.joined()
+        return all.joined().map { $0 + "\n" }.joined()
+    }
+
+    /// A name in quotation marks, if a part of it would otherwise be read as a comment.
+    private static func quoted(_ name: String) -> String {
+        [name, "\"\(name)\"", "'\(name)'"].first { CourseValue($0, isProse: true).text == name } ?? name
     }
 
     /// What students may know of the course: nothing about later parts, hidden tests or the instructor's files.
@@ -42,7 +56,10 @@ extension Course {
         course.partPoints = partPoints.filter { parts.contains($0.key) }
         course.testPoints = testPoints.filter { visible.contains($0.key) }
         course.testsOff = testsOff.intersection(visible)
-        course.extraFiles = []
+        (course.extraFiles, course.absentTests) = ([], [])
+        course.latePolicies = latePolicies.filter { name, _ in
+            parts.contains { [$0, TestName.lab(of: $0)].contains(name) }
+        }
         return course
     }
 }

@@ -21,14 +21,4 @@ enum DryRun {
         print("\(counted(submissions.count, "submission")): \(submissions.count - refused) ok, \(refused) refused")
         return refused == 0 ? 0 : 5
     }
-
-    /// The same for a class, and then how it matches the roster.
-    static func report(_ entries: [(ClassList.Entry, Submission.Intake)], roster: Roster?) -> Int32 {
-        let status = report(entries.map { ($0.name, $1) })
-        if let roster {
-            let match = RosterMatch(roster, entries.map { ($0.0.name, $0.0.author) })
-            print((match.report + [match.summary]).joined(separator: "\n"))
-        }
-        return status
-    }
 }

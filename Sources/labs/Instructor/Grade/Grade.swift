@@ -9,6 +9,9 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         let options = try GradeOptions(&arguments)
         let labs = try CourseLab.all()
         let folders = LabFolders(grading: options.labs, of: labs)
+        for name in Course.current.absentTests {
+            note("note: \(Course.fileName) names the hidden test \(name), which is not here. Is a --hidden missing?")
+        }
         switch options.subject {
         case .solution(let solution):
             try checkPaths(solution, options)
@@ -22,7 +25,14 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             let list = try ClassList(absolute(directory), besides: options.ownPaths)
             let entries = try list.shard(shard.number, of: shard.count).map { ($0, try $0.read(folders)) }
             for sentence in list.skipped { note("skipped: \(sentence.capped)") }
-            guard !options.isDryRun, let out else { return DryRun.report(entries, roster: options.gradebook?.roster) }
+            let (all, grades) = (list.entries.map(Submitted.init), options.grades)
+            let review = try ClassReview(options.assignment, of: all, options: options.forClass, folder: grades)
+            try review.checkOutputs(of: all, options: options.forClass, folder: grades)
+            guard !options.isDryRun, let out else {
+                let status = DryRun.report(entries.map { ($0.name, $1) })
+                for line in try review.preview(options.forClass) { print(line) }
+                return status
+            }
             let grading = ClassGrading(grading: try prepare(options, labs), list: list, entries: entries, out: out)
             return try grading.grade() || !options.isStrict ? 0 : 1
         }
@@ -35,7 +45,7 @@ func withCommandErrors<Result>(_ body: () throws -> Result) throws -> Result {
         return try body()
     } catch let problem as Workshop.Problem {
         throw CommandError(problem.sentence, status: 2)
-    } catch let problem as Roster.Problem {
+    } catch let problem as ClassProblem {
         throw CommandError(problem.sentence, status: 2)
     } catch let problem as SeedList.Problem {
         throw CommandError(problem.sentence, status: 2)

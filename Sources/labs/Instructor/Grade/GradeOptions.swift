@@ -27,7 +27,15 @@ struct GradeOptions {
     let isDryRun: Bool
     /// Whether the status is 0 whenever there is a score sheet, as autograders expect.
     let exitsWithZero: Bool
-    let gradebook: Gradebook?
+    /// Whether all tests run again, even for submissions whose records still hold.
+    let regrades: Bool
+    /// Whether sheets show the command that replays each failed public test.
+    let showsReplay: Bool
+    let forClass: ClassOptions
+    /// The parts that the course has of `labs`. Only the built graders know whether a profile leaves one of them out.
+    let assignment: Assignment
+    /// The class's folder as it was before this run; nil without `--to`.
+    let grades: GradesFolder?
     /// The instructor's own files, which are not submissions even if they are in the class folder.
     let ownPaths: [String]
     let requiresSandbox: Bool
@@ -45,17 +53,13 @@ struct GradeOptions {
 
     init(_ arguments: inout Arguments) throws {
         var copy = arguments
-        ownPaths = try ["--to", "--roster", "--seeds-file", "--home"].compactMap { try copy.option($0) }
+        ownPaths = try ["--to", "--roster", "--matching", "--adjustments", "--seeds-file", "--home"].compactMap {
+            try copy.option($0)
+        }
         isDryRun = arguments.flag("--dry-run")
         exitsWithZero = arguments.flag("--exit-zero")
         subject = try Self.subject(&arguments, isDryRun: isDryRun)
-        // Grades must not move because a default has changed, or because an option was forgotten the second time.
-        let earlier: ScoreSheet? =
-            if case .all(_, let out?, _) = subject { ClassRecords.sheets(in: out).first } else { nil }
-        profile = try Self.profile(continuing: earlier)
-        safetyCap =
-            try arguments.number("--safety-cap", in: 0...100) ?? Profile.namedSafetyCap() ?? earlier?.safetyCap
-            ?? Profile.defaultSafetyCap
+        let namedCap = try arguments.number("--safety-cap", in: 0...100) ?? Profile.namedSafetyCap()
         var hidden: [String] = []
         while let folder = try arguments.option("--hidden") { hidden.append(folder) }
         self.hidden = hidden
@@ -65,7 +69,8 @@ struct GradeOptions {
         scoring = arguments.flag("--points-by-rate") ? .byRate : .allOrNothing
         let seedCount = try arguments.number("--seeds", in: 1...10_000)
         let seedsFile = try arguments.option("--seeds-file")
-        let roster = try RosterOptions(&arguments)
+        var forClass = try ClassOptions(&arguments)
+        (regrades, showsReplay) = (arguments.flag("--regrade"), arguments.flag("--replay-commands"))
         jobs = try arguments.number("--jobs", in: 1...64) ?? ProcessInfo.processInfo.activeProcessorCount
         format = try arguments.choice("--format") ?? .text
         hiddenTests = try arguments.choice("--hidden-tells") ?? .rule
@@ -87,11 +92,21 @@ struct GradeOptions {
         for folder in hidden where !FileManager.default.fileExists(atPath: folder) {
             throw CommandError("--hidden \(folder): there is no such folder.", status: 2)
         }
-        if roster != nil { try Self.checkForRoster(subject) }
-        gradebook = try roster?.gradebook(for: labs)
+        if case .all(_, _, let shard) = subject { forClass.isWholeClass = shard.count == 1 }
+        try Self.checkForWholeClass(forClass, subject)
+        self.forClass = forClass
+        assignment = try Assignment(grading: labs)
+        grades = if case .all(_, let out?, _) = subject { try GradesFolder(out) } else { nil }
+        // Grades must not move because a default has changed, or because an option was forgotten the second time.
+        let own = grades?.latestSheet(of: assignment)
+        let earlier = own ?? grades?.latestSheet(of: nil)
+        profile = try Self.profile(continuing: earlier)
+        safetyCap = namedCap ?? earlier?.safetyCap ?? Profile.defaultSafetyCap
         // This comes last, because it may write a file. A rate of few runs says little.
-        let usual = scoring == .byRate ? 200 : Course.current.seeds ?? 10
-        seeds = try Self.seeds(seedCount, from: seedsFile, of: subject, usually: usual, isDryRun: isDryRun)
+        let choice = SeedChoice(
+            count: seedCount, file: seedsFile, usual: scoring == .byRate ? 200 : Course.current.seeds,
+            earlier: own?.seeds, isDryRun: isDryRun)
+        seeds = try choice.seeds(for: subject)
     }
 
     /// A class keeps the version of its earlier grades, unless `--profile` or `LAB_PROFILE` names another.
@@ -152,10 +167,14 @@ struct GradeOptions {
         }
     }
 
-    private static func checkForRoster(_ subject: Subject) throws {
-        guard case .all(_, _, let shard) = subject, shard.count == 1 else {
-            throw CommandError("--roster needs a whole class: pass it with --class, or to labs merge.", status: 2)
-        }
+    private static func checkForWholeClass(_ options: ClassOptions, _ subject: Subject) throws {
+        if case .all = subject, options.isWholeClass { return }
+        let given = [
+            ("--roster", options.roster != nil), ("--adjustments", options.adjustments != nil),
+            ("--feedback-archive", options.writesFeedbackArchive),
+        ]
+        guard let option = given.first(where: \.1)?.0 else { return }
+        throw CommandError("\(option) needs a whole class: pass it with --class, or to labs merge.", status: 2)
     }
 
     private static func shard(_ text: String) throws -> (number: Int, count: Int) {
@@ -164,30 +183,5 @@ struct GradeOptions {
             throw CommandError("--shard \(text) is not understood; write 1/4 for the first of four shards.", status: 2)
         }
         return (number, count)
-    }
-
-    /// The seeds of a file, which is created if it does not exist, or new ones.
-    private static func seeds(
-        _ count: Int?, from file: String?, of subject: Subject, usually usual: Int, isDryRun: Bool
-    )
-        throws -> [UInt64]
-    {
-        var file = file
-        // A class keeps its seeds when grading resumes, and all of its shards have the same.
-        if case .all(_, let out?, let shard) = subject, !isDryRun {
-            if shard.count > 1, !(file.map { FileManager.default.fileExists(atPath: $0) } ?? false) {
-                throw CommandError(
-                    "--shard needs --seeds-file FILE, the same for all shards: create it first, one seed per line.",
-                    status: 2)
-            }
-            try FileManager.default.createDirectory(atPath: out, withIntermediateDirectories: true)
-            file = file ?? "\(out)/seeds"
-        }
-        if let file, FileManager.default.fileExists(atPath: file) {
-            return Array(try SeedList.read(file).prefix(count ?? .max))
-        }
-        let seeds = SeedList.drawn(count ?? usual)
-        if let file, !isDryRun { try SeedList.write(seeds, to: file) }
-        return seeds
     }
 }

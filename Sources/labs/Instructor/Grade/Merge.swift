@@ -1,22 +1,28 @@
 import Foundation
 import Grading
 
-/// `labs merge`: combines what several machines graded.
+/// `labs merge`: combines what several machines graded, and applies a roster and adjustments to it.
 func merge(_ arguments: inout Arguments) throws {
-    guard let out = try arguments.option("--to") else {
-        throw CommandError("--to OUT is missing. Run labs help merge.", status: 2)
+    try withCommandErrors {
+        guard let out = try arguments.option("--to") else {
+            throw CommandError("--to OUT is missing. Run labs help merge.", status: 2)
+        }
+        let (name, options) = (try arguments.option("--assignment"), try ClassOptions(&arguments))
+        let folders = try arguments.rest()
+        guard !folders.isEmpty else {
+            throw CommandError("a FOLDER to merge is missing. Run labs help merge.", status: 2)
+        }
+        for folder in folders where !FileManager.default.fileExists(atPath: "\(folder)/records") {
+            throw CommandError("\(folder) holds no records of labs grade --class.", status: 2)
+        }
+        let grades = try GradesFolder(out)
+        try grades.checkThatAllWereRead()
+        for folder in folders where absolute(folder) != absolute(out) { try grades.merge(GradesFolder(folder)) }
+        let chosen = grades.assignments.filter { name.map($0.isCalled) ?? true }
+        if let name, chosen.isEmpty {
+            let known = grades.assignments.map(\.key).joined(separator: " or ")
+            throw CommandError("there are no grades of \(name): pass --assignment with \(known).", status: 2)
+        }
+        for line in try grades.publish(chosen, options: options) { print(line) }
     }
-    let roster = try withCommandErrors { try RosterOptions(&arguments) }
-    let folders = try arguments.rest()
-    guard !folders.isEmpty else { throw CommandError("a FOLDER to merge is missing. Run labs help merge.", status: 2) }
-    for folder in folders where !FileManager.default.fileExists(atPath: "\(folder)/records") {
-        throw CommandError("\(folder) holds no records of labs grade --class.", status: 2)
-    }
-    let records = try ClassRecords(out)
-    for folder in folders where absolute(folder) != absolute(out) { try records.merge(folder) }
-    try records.writeTable()
-    let sheets = records.sheets
-    print(ClassTable(sheets).text, terminator: "")
-    let parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
-    try withCommandErrors { try roster?.gradebook(for: parts).write(sheets, to: out) }
 }

@@ -29,26 +29,16 @@ struct SubmissionGrading {
         return Course.current.partPoints.filter { parts.contains($0.key) }
     }
 
-    /// What scores depend on, besides the submission.
-    var fingerprint: Data {
-        get throws {
-            let encoder = JSONEncoder()
-            encoder.outputFormatting = [.sortedKeys]
-            let rules =
-                options.allowed.sorted() + [options.scoring.rawValue, options.hiddenTests.rawValue]
-                + (options.isolatedLab == nil ? [] : ["isolated"])
-                // Grades that name no profile are those of strict 1.
-                + (options.profile.label == "strict 1" ? [] : [options.profile.label, "\(options.safetyCap)"])
-            let scaled = scales.map { "\($0)=\($1)" }.sorted()
-            return try encoder.encode(exam) + encoder.encode(options.seeds)
-                + Data((rules + scaled).joined(separator: ",").utf8)
-        }
-    }
-
-    private func emptySheet(_ name: String, notes: [String]) -> ScoreSheet {
-        ScoreSheet(
-            name, exam: exam, seeds: options.seeds.count, notes: notes, scoring: options.scoring,
+    /// A submission's sheet before anything has run.
+    func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet {
+        let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
+        var sheet = ScoreSheet(
+            name, exam: exam, seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
             hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
+        (sheet.intakeNotes, sheet.kit) = (intake.notes, .current)
+        sheet.scales = scales.isEmpty ? nil : scales
+        sheet.showsReplay = options.showsReplay ? true : nil
+        return sheet
     }
 
     /// Grades one submission, and writes its sheet again after each test.
@@ -58,10 +48,7 @@ struct SubmissionGrading {
     ///   - file: where its sheet goes; nil for nowhere.
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet {
         let exam = exam
-        let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
-        var start = emptySheet(name, notes: isolation + notes)
-        (start.intakeNotes, start.kit) = (intake.notes, .current)
-        start.scales = scales.isEmpty ? nil : scales
+        let start = blankSheet(name, of: intake)
         let sheet = Mutex(start)
         let progress = ProgressNote()
         do {

@@ -1,0 +1,44 @@
+import Foundation
+import GradePolicy
+import Grading
+
+extension GradeRecord.Basis {
+    /// What the verdicts of a class depend on, without a submission.
+    /// - Parameter kit: the workshop's copy of the kit, which has neither the course file nor the solutions.
+    init(_ options: GradeOptions, kit: String, compiler: String) throws {
+        let rules =
+            [options.profile.label, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])
+        let code =
+            try Self.code(in: kit, ["Sources", "Labs"]) + [
+                Data(contentsOf: URL(fileURLWithPath: "\(kit)/Package.swift"))
+            ]
+        self.init(
+            submission: "", tests: Self.digest(try Self.code(in: kit, ["Tests"])),
+            kit: Self.digest(code + [Data(compiler.utf8)]),
+            seeds: Self.digest(options.seeds.map { Data("\($0)".utf8) }),
+            limits: "\(options.buildSeconds) seconds, \(options.minutes) minutes",
+            rules: (rules + options.allowed.sorted().map { "allow \($0)" }).joined(separator: ", "))
+    }
+
+    static func digest(of intake: Submission.Intake) -> String {
+        ((try? intake.get()) == nil ? GradeRecord.unread : "") + digest(intake.contents)
+    }
+
+    /// The names and contents of the source files in some folders. Pages and editors' backups change no verdict.
+    static func code(in kit: String, _ folders: [String]) throws -> [Data] {
+        try folders.flatMap { folder in
+            try FileManager.default.subpathsOfDirectory(atPath: "\(kit)/\(folder)").sorted().flatMap { name -> [Data] in
+                guard [".swift", ".c", ".h", ".json"].contains(where: name.hasSuffix),
+                    let data = FileManager.default.contents(atPath: "\(kit)/\(folder)/\(name)")
+                else { return [] }
+                return [Data(name.utf8), data]
+            }
+        }
+    }
+
+    private static func digest(_ pieces: [Data]) -> String {
+        var fingerprint = Fingerprint()
+        for piece in pieces { fingerprint.add(piece) }
+        return fingerprint.description
+    }
+}

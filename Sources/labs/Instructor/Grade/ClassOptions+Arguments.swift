@@ -1,0 +1,30 @@
+import GradePolicy
+import Grading
+
+extension ClassOptions {
+    /// Takes the options that `labs grade --class` and `labs merge` share.
+    init(_ arguments: inout Arguments) throws {
+        self.init(course: .current, names: TestCatalogue(kit: Kit.root).names)
+        (column, matching) = (try arguments.option("--roster-column"), try arguments.option("--matching"))
+        adjustments = try arguments.option("--adjustments")
+        (sharesWithTeams, overwrites) = (arguments.flag("--teams"), arguments.flag("--overwrite"))
+        writesFeedbackArchive = arguments.flag("--feedback-archive")
+        roster = try arguments.option("--roster").map(Roster.init)
+        let given = [
+            ("--roster-column", column != nil), ("--matching", matching != nil), ("--teams", sharesWithTeams),
+            ("--overwrite", overwrites),
+        ]
+        if roster == nil, let option = given.first(where: \.1)?.0 {
+            throw CommandError("\(option) needs --roster FILE.", status: 2)
+        }
+    }
+}
+
+extension Assignment {
+    /// - Parameter labs: the labs and parts to grade; empty for all that earn points.
+    init(grading labs: [String]) throws {
+        let names = labs.isEmpty ? try CourseLab.all().filter(Course.current.grades).map(\.number) : labs
+        let parts = Course.current.parts(of: TestCatalogue(kit: Kit.root).parts)
+        self.init(parts: parts.filter { part in names.contains(where: part.hasPrefix) }, named: labs)
+    }
+}

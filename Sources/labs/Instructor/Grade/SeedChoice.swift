@@ -1,0 +1,51 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// Decides with which seeds `labs grade` runs, and says so if they are not as many as were asked for.
+struct SeedChoice {
+    /// `--seeds` and `--seeds-file`.
+    let count: Int?
+    let file: String?
+    /// How many the course or the way of scoring asks for.
+    let usual: Int?
+    /// With how many the assignment was graded before.
+    let earlier: Int?
+    let isDryRun: Bool
+
+    /// The seeds of a file, which is created if it does not exist, or new ones.
+    func seeds(for subject: GradeOptions.Subject) throws -> [UInt64] {
+        var path = file
+        // A class keeps its seeds when grading resumes, and all of its shards have the same.
+        if case .all(_, let out?, let shard) = subject, !isDryRun {
+            if shard.count > 1, !(file.map { FileManager.default.fileExists(atPath: $0) } ?? false) {
+                throw CommandError(
+                    "--shard needs --seeds-file FILE, the same for all shards: create it first, one seed per line.",
+                    status: 2)
+            }
+            try FileManager.default.createDirectory(atPath: out, withIntermediateDirectories: true)
+            path = file ?? "\(out)/seeds"
+        }
+        guard let path, FileManager.default.fileExists(atPath: path) else {
+            let seeds = SeedList.drawn(count ?? usual ?? 10)
+            if let path, !isDryRun { try SeedList.write(seeds, to: path) }
+            return seeds
+        }
+        let stored = try SeedList.read(path)
+        if let count, count > stored.count {
+            guard file == nil else {
+                note("note: \(path) has only \(counted(stored.count, "seed")), not \(count). Add more lines to it.")
+                return stored
+            }
+            note("note: \(path) had \(counted(stored.count, "seed")), so \(count - stored.count) more are drawn.")
+            return try SeedList.extend(path, to: count)
+        }
+        guard file == nil, count == nil else { return Array(stored.prefix(count ?? .max)) }
+        // Another assignment in the same folder may have drawn more seeds since.
+        let seeds = Array(stored.prefix(earlier ?? .max))
+        if let wanted = usual ?? (seeds.count < stored.count ? stored.count : nil), wanted != seeds.count {
+            note("note: the class keeps its \(counted(seeds.count, "seed")). To use \(wanted), pass --seeds \(wanted).")
+        }
+        return seeds
+    }
+}

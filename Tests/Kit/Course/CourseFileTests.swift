@@ -106,7 +106,7 @@ final class CourseFileTests: XCTestCase {
     func testAMistakeNamesItsLineAndTheRemedy() throws {
         let mistakes = [
             "\nprofil = mit": "course.ini:2: 'profil' is not a setting. The nearest valid name is 'profile'.",
-            "profile = strikt": "'strict'", "labs = Lab2, lab3": "The nearest valid name is 'Lab3'",
+            "profile = strikt": "'strict'", "labs = Lab2, 3C": "The nearest valid name is 'Lab3'",
             "labs = Lab3, Lab3B": "'Lab3B' repeats 'Lab3'", "labs = ,": "names no lab", "seeds = 0": "from 1 to 10000",
             "seeds = 99999999999999999999": "from 1 to 10000", "safety-cap = 101": "from 0 to 100",
             "seeds: 3": "Write NAME = VALUE", "seeds =": "has no value",
@@ -119,10 +119,90 @@ final class CourseFileTests: XCTestCase {
             "[points]\ntestElection = 2.5": "whole number", "[points]\nLab2A = off": "remove it from",
             "[points]\ntestElection = 1\nLab2A/testElection = off": "already set on line 2",
             "labs = Lab2\n[points]\nLab3A/testSpeed = 1": "Lab3A is not in this course",
+            "labs = Lab2; Lab3": "Separate the labs with commas", "seeds = 1,000": "whole number",
+            "[points]\ntestMine = 5": "a hidden test that this clone lacks", "deadline = 2027-02-08": "such as [Lab2A]",
+            "[Lab2A]\ndeadline = 2/8/2027": "Write 2027-02-08", "[Lab2A]\ndeadline = 2027-02-30": "Write 2027-02-08",
+            "late-penalty = 10": "10% per day", "grace = 15": "15 minutes", "time-zone = EST": "America/New_York",
+            "labs = Lab2\n[Lab3]": "Lab3 is not in this course", "[Lab2]\ndeadlin = 1": "'deadline'",
         ]
         for (text, message) in mistakes {
             XCTAssertThrowsError(try read(text), text) { XCTAssert("\($0)".contains(message), "\(text): \($0)") }
         }
+    }
+
+    func testItIsReadAsPeopleTypeIt() throws {
+        let forms = [
+            "labs = Lab2A, Lab3B": [
+                "LABS = lab2a LAB3B", "labs = Lab 2A, Lab 3B", "labs = 2A, 3b", "labs = \"Lab2A\", \"Lab3B\"",
+                "labs = 'Lab2A, Lab3B' # so far", "labs = Lab2A, Lab3B ; Lab4 next year", "labs = Lab_2A and Lab-3B",
+            ],
+            "format = 1": ["format = 1.0", "labs = all", "Labs = “All”"],
+            "name = Systems": ["name = Systems   # ask Kim", "Name = \"Systems\" ; later", "name = Systems #todo"],
+            "profile = mit 2": ["Profile = MIT 2", "profile = mit2"],
+            "safety-cap = 50": ["Safety Cap = 50.0%", "safety_cap = '50';half"],
+            "[points]\nLab2A = 30\nLab3B/testSpeed = off": [
+                "[ Points ] ; ours\nlab 2a = 30.0\n3b/TESTSPEED = Off",
+                "[POINTS]\n2A = 30 points\nLab 3B / testSpeed() = off",
+            ],
+        ]
+        for (plain, typed) in forms {
+            for text in typed { XCTAssertEqual(try read(text), try read(plain), text) }
+        }
+        for name in ["C# Systems; Spring", "Systems # 2", "\"Hard\" Systems", "Kim's \"DS\" ; 2"] {
+            var course = try read("seeds = 1")
+            course.name = name
+            XCTAssertEqual(try read(course.text(for: .instructor)).name, name)
+        }
+    }
+
+    func testAllMistakesAreReportedAtOnce() throws {
+        let text = "labs = Lab7, Lab8\nseeds = many\n[ponts]\nLab2A = 3\n[points]\ntestElection = 1\nLab2A = x"
+        XCTAssertThrowsError(try read(text)) { error in
+            XCTAssertEqual(
+                "\(error)".split(separator: "\n").map { $0.split(separator: ":")[1] }, ["1", "1", "2", "3", "7"])
+        }
+    }
+
+    func testHiddenTestsOutsideTheKitCanHavePoints() throws {
+        let exam = try folder(with: ["E.swift": "class Lab2AExam: LabTestCase {\n    func testMine() {}\n}"])
+        let kit = try folder(with: [
+            "Tests/Lab2Raft/2A/A.swift": "", "course.ini": "[hidden points]\ntestMine = 5",
+            "other.ini": "[points]\ntestMine = 5",
+        ])
+        for file in [nil, "\(kit)/other.ini"] {
+            XCTAssertEqual(try Course(ofKit: kit, override: file, hidden: [exam]).testPoints, ["Lab2A/testMine": 5])
+        }
+        XCTAssertEqual(try Course(ofKit: kit, override: nil).absentTests, ["testMine"])
+    }
+
+    func testDeadlinesAreReadAndReleasedWithTheirLabs() throws {
+        let course = try read(
+            """
+            time zone = america/new_york
+            late-penalty = 2.5 % per day
+            [Lab 2A]
+            deadline = Monday, 8 February 2027, 11:59 PM
+            grace = 15min
+            [Lab3]
+            deadline = 2027-03-01
+            late-limit = 1 day 12 hours
+            """)
+        XCTAssertEqual(course.timeZone?.identifier, "America/New_York")
+        XCTAssertEqual(
+            course.latePolicies.mapValues(\.deadline?.description),
+            ["Lab2A": "2027-02-08 23:59", "Lab3": "2027-03-01 23:59"])
+        XCTAssertEqual([course.latePolicies["Lab2A"]?.grace, course.latePolicies["Lab3"]?.limit], [15, 36 * 60])
+        XCTAssertEqual(try read(course.text(for: .instructor)), course)
+        XCTAssertEqual(Array(course.released(parts: ["Lab2A"], tests: []).latePolicies.keys), ["Lab2A"])
+    }
+
+    func testTheFingerprintOfTheKitFollowsItsCodeOnly() throws {
+        func code(_ files: [String: String]) throws -> [Data] {
+            try GradeRecord.Basis.code(in: folder(with: files), ["Tests"])
+        }
+        let original = try code(["Tests/Hidden/E.swift": "last != leader"])
+        XCTAssertNotEqual(try code(["Tests/Hidden/E.swift": "last == leader"]), original)
+        XCTAssertEqual(try code(["Tests/Hidden/E.swift": "last != leader", "Tests/Notes.md": "new"]), original)
     }
 
     func testAKitWithoutACourseFileChangesNothing() throws {

@@ -30,8 +30,8 @@ final class ClassListTests: FolderTestCase {
         let entries = try entries()
         XCTAssertEqual(entries.keys.sorted(), ["doejo_LATE_12", "roeal_13"])
         XCTAssertEqual(try files(of: entries["doejo_LATE_12"]), ["Lab2Raft/Log.swift", "Lab2Raft/Raft-1.swift"])
-        XCTAssertEqual(
-            entries["doejo_LATE_12"]?.author, Author(students: [[.canvas("12"), .name("doejo")]], isLate: true))
+        XCTAssertEqual(entries["doejo_LATE_12"]?.author.students, [[.canvas("12"), .name("doejo")]])
+        XCTAssertEqual(entries["doejo_LATE_12"]?.author.isLate, true)
     }
 
     func testBlackboardAttemptsAndReceipts() throws {
@@ -39,7 +39,7 @@ final class ClassListTests: FolderTestCase {
         for name in [first + ".txt", first + "_Raft.swift", first + "_Log.swift", second + ".txt"] { try put(name) }
         let entries = try entries()
         XCTAssertEqual(try files(of: entries[first]), ["Lab2Raft/Log.swift"] + raft)
-        XCTAssertEqual(entries[first]?.author.students, [[.id("2_j_doe"), .id("j_doe"), .id("doe")]])
+        XCTAssertEqual(entries[first]?.author.students, [[.id("Lab_2_j_doe")]])
         XCTAssertThrowsError(try XCTUnwrap(entries[second]).read(labs).get())
         XCTAssertEqual(try ClassList(folder).skipped.count, 2)
     }

@@ -4,97 +4,75 @@ import XCTest
 @testable import Grading
 
 /// From a roster and score sheets to the file that a course system imports.
-final class GradebookTests: FolderTestCase {
-    private func sheet(_ name: String, passes: Bool = true) -> ScoreSheet {
-        let test = Exam.Test(name: "Lab2ATests.T/test", points: 8)
-        var sheet = ScoreSheet(name, exam: Exam(tests: [test]), seeds: 1, notes: [])
-        sheet.enter([test.name: Verdict(passes: passes ? 1 : 0, seeds: 1, nil)])
-        sheet.isComplete = true
-        return sheet
-    }
+final class GradebookTests: ClassTestCase {
+    private let all = ["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "22", "poeed_14_3_a.zip": "30"]
 
-    private func export(_ roster: String, _ sheets: [ScoreSheet], column: String? = nil) throws
-        -> (rows: [String], report: [String])
-    {
-        try put("roster.csv", roster)
-        let (csv, report) = try Gradebook(Roster("\(folder)/roster.csv"), column: column, labs: "Lab2A").export(sheets)
-        return (csv.replacing("\u{feff}", with: "").components(separatedBy: "\r\n").dropLast(), report)
+    private func export(_ roster: String, _ files: [String: String]) throws -> [String] {
+        try useRoster(roster)
+        try grade(files)
+        return try lines("Grades/gradebook.csv")
     }
-
-    private let canvas = """
-        Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (77),Quiz (78),Current Score
-        ,,,,,Manual Posting,,
-            Points Possible,,,,,100.00,5.00,(read only)
-        "Doe, Jo",12,s13,jdoe,A,,4.00,80
-        "Roe, Al",13,s14,aroe,A,50.00,3.00,60
-        "Poe, Ed",14,s15,epoe,A,,,
-        "Zoe, Bo",15,s16,bzoe,A,,,
-        """
 
     func testCanvas() throws {
-        var refused = sheet("roeal_13_2_lab")
-        refused.obstacle = .refused(["no"])
-        let sheets = [sheet("doejo_LATE_12_1_lab"), refused, sheet("poeed_99_3_lab"), sheet("bzoe", passes: false)]
-        let (rows, report) = try export(canvas, sheets)
+        let files = ["doejo_12_1_a.zip": "22", "roeal_13_2_a.zip": "refused"]
         XCTAssertEqual(
-            rows,
+            try export(canvas().replacing("30.00", with: "100.00"), files),
             [
                 "Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (77)", "Points Possible,,,,,100",
-                "\"Doe, Jo\",12,s13,jdoe,A,100", "\"Zoe, Bo\",15,s16,bzoe,A,0",
+                "\"Doe, Jo\",12,s13,jdoe,A,73.33",
             ])
-        XCTAssertEqual(
-            report,
-            [
-                "late: Doe, Jo (12)", "no submission: Poe, Ed (14)", "not on the roster: \"poeed_99_3_lab\"",
-                "no grade: Roe, Al (13): refused", "scaled: 8 points here are 100 in the gradebook",
-                "2 of 4 students have a grade in the column \"Lab 2A (77)\"",
-            ])
-        XCTAssertEqual(
-            try export(canvas, sheets, column: "Raft").rows.prefix(3).map { $0.split(separator: ",").last },
-            ["Raft", "8", "8"])
+        assertSaid(
+            "no submission: Poe, Ed (14)", "no grade: Roe, Al (13): refused",
+            "scaled: 30 points here are 100 in the gradebook",
+            "1 of 3 students have a grade in the column \"Lab 2A (77)\"; import")
+        options.column = "Raft"
+        XCTAssertEqual(try export(canvas(), files).map { $0.split(separator: ",").last }, ["Raft", "30", "22"])
     }
 
-    func testMoodle() throws {
-        let header = "Identifier,Full name,Status,Grade,Maximum Grade,Last modified (grade),Feedback comments"
-        let (rows, report) = try export(
-            """
-            \u{feff}\(header)
-            "Participant 7","Jo Doe","Submitted for grading - 2 hours late",,10.00,-,"a ""b""
-            c"
-            "Participant 8","Jo Doe","No submission",3.00,10.00,-,
-            """, [sheet("Jo Doe_7_assignsubmission_file_")])
+    func testMoodlesFeedbackIsNotImported() throws {
         XCTAssertEqual(
-            rows,
-            [
-                header, "Participant 7,Jo Doe,Submitted for grading - 2 hours late,10,10.00,-,\"a \"\"b\"\"\nc\"",
-                "Participant 8,Jo Doe,No submission,3.00,10.00,-,",
-            ])
-        XCTAssertEqual(report.prefix(2), ["late: Jo Doe (Participant 7)", "no submission: Jo Doe (Participant 8)"])
+            try export(moodle(), ["Jo Doe_7_assignsubmission_file_/a.zip": "30"]),
+            ["Identifier,Full name,Grade,Maximum grade,Last modified (grade)", "Participant 7,Jo Doe,10,10.00,-"])
     }
 
-    func testBlackboardTakesTheLastAttempt() throws {
-        let (rows, report) = try export(
-            "Last Name,First Name,Username,Lab2A [Total Pts: 4 Score] |1\nDoe,Jo,j_doe,\nDoe,Al,doe,\n",
-            [
-                sheet("L_j_doe_attempt_2026-01-02-03-04-05_a", passes: false),
-                sheet("L_j_doe_attempt_2026-01-03-00-00-00"),
-            ]
-        )
-        XCTAssertEqual(rows.dropFirst(), ["Doe,Jo,j_doe,4", "Doe,Al,doe,"])
-        XCTAssert(report[0].hasPrefix("duplicate: Jo Doe") && report[0].hasSuffix("the last attempt counts"))
+    func testBlackboardsOtherColumnsAreNotImported() throws {
+        let header = "Last Name,Username,Lab2A [Total Pts: 60 Score] |1"
+        XCTAssertEqual(
+            try export("\(header),Quiz [Total Pts: 5 Score] |2\nDoe,jo,Needs Grading,4\nRoe,al,,3\n", ["jo/a": "22"]),
+            [header, "Doe,jo,44"])
     }
 
-    func testTeamsNamesAndDoubts() throws {
-        var team = sheet("submission_1")
-        team.author = Author(students: [[.id("007")], [.id(""), .id("AL@example.edu")]])
-        let (rows, report) = try export(
-            "Name,ID,Email\nJo,7,\nAl,8,al@example.edu\nRenée Müller,9,\n"
-                + "Ed Poe,10,\nEd Poe,11,\nBo,12,bo@example.edu\n",
-            [team, sheet("muller, renee"), sheet("Ed Poe"), sheet("12"), sheet("bo", passes: false)])
-        XCTAssertEqual(rows.map { $0.components(separatedBy: ",")[3] }, ["Lab2A", "8", "8", "8", "", "", ""])
+    func testBrightspace() throws {
+        let title = "Lab 2A Points Grade <Numeric MaxPoints:100 Weight:10>"
         XCTAssertEqual(
-            report.dropLast().map { $0.prefix { $0 != ":" } },
-            ["ambiguous", "duplicate", "matched by name only", "no submission", "no submission", "no grade"])
+            try export("Username,\(title),Quiz Points Grade,End-of-Line Indicator\n#jo,,4,#\n", ["jo/a": "22"]),
+            ["Username,\(title),End-of-Line Indicator", "#jo,73.33,#"])
+        XCTAssertEqual(
+            try export("Username,End-of-Line Indicator\n#jo,#\n", ["jo/a": "22"]),
+            ["Username,Lab2A Points Grade,End-of-Line Indicator", "#jo,22,#"])
+    }
+
+    func testCellsThatSomebodyElseFilledStay() throws {
+        let roster = canvas(["EX", "26.00", "30.00"])
+        XCTAssertEqual(try export(roster, all).dropFirst(2), ["\"Poe, Ed\",14,s15,epoe,A,30"])
+        assertSaid("kept: Doe, Jo (12) has EX", "kept: Roe, Al (13) has 26", "to enter 22, pass --overwrite")
+        options.overwrites = true
+        XCTAssertEqual(try export(roster, all).dropFirst(2).map { $0.suffix(9) }, ["aroe,A,22", "epoe,A,30"])
+        assertSaid("kept: Doe, Jo (12) has EX", "replaced: Roe, Al (13): 26 will become 22")
+    }
+
+    func testAGradeThatLabsWroteIsReplaced() throws {
+        _ = try export(canvas(), ["roeal_13_2_a.zip": "22"])
+        let better = ["roeal_13_5_a.zip": "30"]
+        for _ in 1...2 {
+            XCTAssertEqual(try export(canvas(["", "22.00", ""]), better).last?.suffix(2), "30")
+            assertSaid("22 will become 30")
+        }
+        // After the second import, the instructor types the first grade again.
+        _ = try export(canvas(["", "30.00", ""]), better)
+        XCTAssertEqual(try export(canvas(["", "22.00", ""]), better).count, 2)
+        _ = try export(canvas(["", "30.00", ""]), ["roeal_13_6_a.zip": "refused"])
+        assertSaid("stale: Roe, Al (13) has 30")
     }
 
     func testRostersAsSpreadsheetsSaveThem() throws {
@@ -103,7 +81,7 @@ final class GradebookTests: FolderTestCase {
             "sep=;\nName;Student ID;;\nDoe, Jo;7;;\n;;;", " Name , Student ID\r \"Doe, Jo\" , 7\r",
         ]
         for form in forms {
-            XCTAssertEqual(try export(form, [sheet("7")]).rows, ["Name,Student ID,Lab2A", "\"Doe, Jo\",7,8"], form)
+            XCTAssertEqual(try export(form, ["7/a": "30"]), ["Name,Student ID,Lab2A", "\"Doe, Jo\",7,30"], form)
         }
     }
 
@@ -115,11 +93,7 @@ final class GradebookTests: FolderTestCase {
             "Student,ID,Section,Lab2A (1)\nPoints Possible,,,1E+02\nJo,7,A,": "not a number of points",
             "ID,Student,Section\n,Points Possible,\n7,Jo,A": "Canvas could not import it",
         ]
-        for (roster, text) in expected {
-            XCTAssertThrowsError(try export(roster, []), roster) {
-                XCTAssertEqual(($0 as? Roster.Problem)?.sentence.contains(text), true, "\($0)")
-            }
-        }
+        for (roster, text) in expected { assertProblem(text) { _ = try export(roster, ["7/a": "30"]) } }
     }
 
     func testTextStaysText() {

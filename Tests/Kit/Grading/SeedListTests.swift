@@ -35,6 +35,14 @@ final class SeedListTests: XCTestCase {
         XCTAssertThrowsError(try SeedList.read("/nowhere"))
     }
 
+    func testMoreSeedsAreAddedAfterTheOldOnes() throws {
+        try Data("# ours\n1\n2".utf8).write(to: URL(fileURLWithPath: path))
+        let seeds = try SeedList.extend(path, to: 10)
+        XCTAssertEqual(seeds.prefix(2), [1, 2])
+        XCTAssertEqual(seeds.count, 10)
+        XCTAssertEqual(try SeedList.read(path), seeds)
+    }
+
     func testDrawnSeedsAreNewAndAreReadBack() throws {
         let seeds = SeedList.drawn(50)
         XCTAssertEqual(Set(seeds).count, 50)

@@ -20,7 +20,8 @@ final class UserTextTests: XCTestCase {
     func testARefusalNamesTheCause() throws {
         let cyrillic: [UInt8] = [0x31, 0x0a, 0xc8, 0xe2, 0xe0, 0xed]
         let expected: [[UInt8]: String] = [
-            cyrillic: "unknown encoding in line 2", [0xff, 0xfe, 0x31]: "cut off",
+            cyrillic: "unknown encoding in line 2", "a\rM".utf8 + [0x9f] + "ller".utf8: "unknown encoding in line 2",
+            "Zo".utf8 + [0x91]: "unknown encoding", [0xff, 0xfe, 0x31]: "cut off",
             [1, 2, 3, 0, 4, 5]: "not a text file",
             Array("%PDF-1.4".utf8): "PDF", [0xff, 0xfe, 0, 0, 0x31, 0, 0, 0]: "UTF-32",
         ]
@@ -29,6 +30,7 @@ final class UserTextTests: XCTestCase {
                 XCTAssertEqual(($0 as? UserText.Problem)?.reason.contains(text), true, "\($0)")
             }
         }
+        XCTAssertEqual(try UserText.text(of: Data([0x8a] + "imon O".utf8 + [0x92] + "Neil".utf8)), "Šimon O’Neil")
         XCTAssertNoThrow(try UserText.text(of: Data(cyrillic), fallback: .always))
     }
 }

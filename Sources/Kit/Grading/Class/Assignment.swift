@@ -27,7 +27,7 @@ package struct Assignment: Equatable, Sendable {
     package func isCalled(_ name: String) -> Bool { name == title || name == key }
 
     /// Whether a lab or part, such as `Lab2`, has a part in common with it.
-    func overlaps(_ name: String) -> Bool { parts.contains { $0 == name || TestName.lab(of: $0) == name } }
+    package func overlaps(_ name: String) -> Bool { parts.contains { $0 == name || TestName.lab(of: $0) == name } }
 }
 
 /// A mistake in one of the instructor's files, or a folder of grades that cannot be used.

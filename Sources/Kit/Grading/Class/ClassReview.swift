@@ -40,17 +40,18 @@ package struct ClassReview {
     let assignment: Assignment
     let match: RosterMatch
     /// Nil without a roster, and in a dry run that names no file.
-    private(set) var matchingFile: MatchingFile?
+    private var matchingFile: MatchingFile?
     /// A line for each thing that the instructor should check.
     private(set) var report: [String] = []
     /// For each student, one for each submission that counts, or a single one without a submission.
     private var standings: [Int: [(submission: String?, standing: Standing)]] = [:]
+    private let authors: [Author]
     private let hasRoster: Bool
 
     /// - Parameter folder: where the grades go; nil in a dry run without one.
     /// - Throws: `ClassProblem` if one of the instructor's files has a mistake.
     package init(_ assignment: Assignment, of all: [Submitted], options: ClassOptions, folder: GradesFolder?) throws {
-        (self.assignment, hasRoster) = (assignment, options.roster != nil)
+        (self.assignment, authors, hasRoster) = (assignment, all.map(\.author), options.roster != nil)
         if let roster = options.roster {
             let path = options.matching ?? folder?.matchingPath
             matchingFile = try path.map(MatchingFile.init)
@@ -118,12 +119,29 @@ package struct ClassReview {
         return policy
     }
 
-    /// What a dry run shows. It writes the matching only if the options name a file for it.
-    package func preview(_ options: ClassOptions) throws -> [String] {
-        if options.matching != nil { try matchingFile?.write() }
-        let adjusted = standings.sorted { $0.key < $1.key }.compactMap { $0.value.first?.standing.adjustedLine }
-        return (report + adjusted + (hasRoster ? [match.summary] : [])).map(\.capped)
+    /// Checks what can be checked about the gradebook and the feedback before there are scores.
+    /// - Returns: what a dry run shows.
+    /// - Throws: `ClassProblem` if one of the two could not be written.
+    @discardableResult
+    package func preview(_ options: ClassOptions, folder: GradesFolder?) throws -> [String] {
+        if options.writesFeedbackArchive { _ = try FeedbackArchive.system(of: authors, roster: options.roster) }
+        var lines = report + standings.sorted { $0.key < $1.key }.compactMap { $0.value.first?.standing.adjustedLine }
+        if let roster = options.roster {
+            let name = options.column ?? folder?.state.columns[assignment.key]
+            let column = try GradeColumn(in: roster, named: name, assignment: assignment)
+            var log = folder?.state.exports ?? ExportLog()
+            for index in match.submissions.keys.sorted() {
+                let cell = column.cell(of: roster.students[index], log: &log)
+                guard let text = cell.text, !cell.mayBeReplaced(overwriting: options.overwrites) else { continue }
+                lines.append("kept: \(roster.shown([index])) has \(text) in the gradebook, which labs did not write")
+            }
+            lines.append(match.summary)
+        }
+        return lines.map(\.capped)
     }
+
+    /// Writes the matching, if there is a roster.
+    package func writeMatching() throws { try matchingFile?.write() }
 
     /// Only a submission that was graded to the end gives a grade, so that a refusal never becomes a zero by itself.
     func grades(from sheets: [ScoreSheet]) -> Grades {

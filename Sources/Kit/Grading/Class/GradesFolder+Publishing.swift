@@ -1,20 +1,6 @@
 import Foundation
 import GradePolicy
 
-extension ClassReview {
-    /// Checks what can be checked about the gradebook and the feedback before there are scores.
-    /// - Throws: `ClassProblem` if one of them could not be written.
-    package func checkOutputs(of all: [Submitted], options: ClassOptions, folder: GradesFolder?) throws {
-        if let roster = options.roster {
-            let name = options.column ?? folder?.state.columns[assignment.key]
-            _ = try GradeColumn(in: roster, named: name, assignment: assignment)
-        }
-        if options.writesFeedbackArchive {
-            _ = try FeedbackArchive.system(of: all.map(\.author), roster: options.roster)
-        }
-    }
-}
-
 extension GradesFolder {
     /// Matches and adjusts the scores of some assignments, and writes the reports, the tables and the feedback.
     /// - Returns: the table of scores, and a line for each change and each thing that the instructor should check.
@@ -37,7 +23,7 @@ extension GradesFolder {
             let all = records(of: assignment).map { Submitted($0.sheet) }
             let review = try ClassReview(assignment, of: all, options: options, folder: self)
             let grades = review.grades(from: records(of: assignment).map(\.sheet))
-            try review.matchingFile?.write()
+            try review.writeMatching()
             try store(grades, of: assignment)
             changes += try listChanges(of: assignment, absent: grades.absent)
             let sheets = records(of: assignment).map(\.sheet)
@@ -67,6 +53,12 @@ extension GradesFolder {
                 try Self.write(Data(gradebook.csv.utf8), to: "\(path)/gradebook-\(chosen[0].key).csv")
             }
             report[report.count - 1] += "; import \(path)/gradebook.csv"
+        }
+        let isChanged = changes.contains { $0.hasPrefix("changed") }
+        let outputs = [("gradebook.csv", gradebook != nil), ("feedback.zip", options.writesFeedbackArchive)]
+        for (name, isWritten) in outputs where isChanged && !isWritten {
+            guard FileManager.default.fileExists(atPath: "\(path)/\(name)") else { continue }
+            report.append("stale: \(path)/\(name) is from an earlier run, and lacks these changes")
         }
         try saveState()
         let table = table(of: chosen).text.split(separator: "\n").map(String.init)

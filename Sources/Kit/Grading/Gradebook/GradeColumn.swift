@@ -3,7 +3,24 @@ import GradePolicy
 
 /// The column of a gradebook that gets an assignment's grades.
 struct GradeColumn {
+    /// What a student has in the column.
+    struct Cell {
+        /// Nil if there is no grade.
+        var text: String?
+        var isNumber: Bool = false
+        /// Whether `labs` wrote it.
+        var isOwn: Bool = false
+
+        /// A word that somebody else entered, such as EX, is never replaced.
+        func mayBeReplaced(overwriting: Bool) -> Bool { isOwn || overwriting && isNumber }
+    }
+
+    /// What the systems put into a cell that has no grade, as `letters` gives it.
+    private static let placeholders: [String] = ["", "needsgrading", "needsmarking", "inprogress"]
+
     let title: String
+    /// The title as `name` gives it, which stays when a system adds the column.
+    let name: String
     /// Its index in the roster; nil if it is a new column.
     let index: Int?
     /// What the assignment is worth in the gradebook; nil if the roster does not say.
@@ -24,7 +41,17 @@ struct GradeColumn {
         index = matches.first
         let needsSuffix = roster.system == .brightspace && !wanted.contains(" Points Grade")
         title = index.map { roster.header[$0] } ?? wanted + (needsSuffix ? " Points Grade" : "")
+        self.name = Self.name(title)
         worth = try index.flatMap { try Self.worth(of: $0, in: roster) }
+    }
+
+    func cell(of student: Roster.Student, log: inout ExportLog) -> Cell {
+        guard let raw = index.map({ student.cells[$0] }), !Self.placeholders.contains(raw.letters) else {
+            return Cell()
+        }
+        let number = Self.number(raw).map(decimalText)
+        let text = number ?? raw
+        return Cell(text: text, isNumber: number != nil, isOwn: log.recognises(text, of: student.shown, in: name))
     }
 
     /// The letters of a title, without what a system appends: Canvas " (ID)", Blackboard " [Total Pts: 10 Score] |ID"

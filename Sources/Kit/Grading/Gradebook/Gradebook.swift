@@ -13,9 +13,6 @@ struct Gradebook {
     private let roster: Roster
     private var columns: [Filled] = []
 
-    /// What the systems put into a cell that has no grade, as `letters` gives it.
-    private static let placeholders: [String] = ["", "needsgrading", "needsmarking", "inprogress"]
-
     init(_ roster: Roster) {
         self.roster = roster
     }
@@ -24,23 +21,17 @@ struct Gradebook {
     /// - Parameters:
     ///   - outcomes: by the index on the roster.
     ///   - maximum: what the assignment is worth here.
-    ///   - overwrites: whether numbers that somebody else entered are replaced. Words such as EX never are.
+    ///   - overwrites: whether numbers that somebody else entered are replaced.
     /// - Returns: a line for each thing that the instructor should check, and a summary.
     mutating func fill(
         _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
     ) -> [String] {
         var (filled, report) = (Filled(column: column, maximum: maximum), [String]())
-        let (scale, name) = (
-            maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1, GradeColumn.name(column.title)
-        )
+        let scale = maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1
         for (index, student) in roster.students.enumerated() {
-            let cell = column.index.map { student.cells[$0] } ?? ""
-            let isEmpty = Self.placeholders.contains(cell.letters)
-            let number = isEmpty ? nil : GradeColumn.number(cell)
-            let old = number.map(decimalText) ?? cell
-            let isOwn = !isEmpty && log.recognises(old, of: student.shown, in: name)
+            let cell = column.cell(of: student, log: &log)
             guard let outcome = outcomes[index] else {
-                if isOwn {
+                if let old = cell.text, cell.isOwn {
                     report.append("stale: \(student.shown) has \(old) from an earlier import, but no grade now")
                 }
                 continue
@@ -50,9 +41,9 @@ struct Gradebook {
                 continue
             }
             let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
-            if !isEmpty, old != new {
-                guard isOwn || overwrites && number != nil else {
-                    let remedy = number == nil ? "clear the cell" : "pass --overwrite"
+            if let old = cell.text, old != new {
+                guard cell.mayBeReplaced(overwriting: overwrites) else {
+                    let remedy = cell.isNumber ? "pass --overwrite" : "clear the cell"
                     report.append(
                         "kept: \(student.shown) has \(old) in the gradebook, which labs did not write; to enter "
                             + "\(new), \(remedy)")
@@ -61,7 +52,7 @@ struct Gradebook {
                 report.append("replaced: \(student.shown): \(old) will become \(new)")
             }
             filled.cells[index] = new
-            log.add(new, of: student.shown, in: name)
+            log.add(new, of: student.shown, in: column.name)
         }
         if let worth = column.worth, scale != 1, !filled.cells.isEmpty {
             report.append("scaled: \(maximum) points here are \(decimalText(worth)) in the gradebook")

@@ -85,13 +85,16 @@ struct Matcher {
             return Finding(status: .unknown, evidence: "no student has \(evidence), and no team has its name")
         }
         let isAnonymous = kind == .moodle && ["participant", "participant\(number)"].contains(label.letters)
-        let agrees =
-            namesakes.isEmpty ? PersonName(roster.students[owner].name).agrees(with: label) : namesakes.contains(owner)
-        guard isAnonymous || agrees else {
+        let name = roster.students[owner].name
+        let agrees = namesakes.isEmpty ? PersonName(name).agrees(with: label) : namesakes.contains(owner)
+        // Without a name to compare, Moodle's number might be a group's.
+        guard isAnonymous || agrees && (kind == .canvas || !name.isEmpty) else {
             let advice = namesakes.isEmpty ? ". \(Self.teamAdvice)" : ""
             return conflict(evidence, owner, "but the name is \(label.debugDescription)\(advice)", namesakes)
         }
-        return Finding(status: .matched, candidates: [owner], evidence: evidence + (isAnonymous ? "" : " and the name"))
+        return Finding(
+            status: .matched, candidates: [owner],
+            evidence: evidence + (isAnonymous || name.isEmpty ? "" : " and the name"))
     }
 
     private func fromBlackboard(_ stem: String, assignment: String?) -> Finding {

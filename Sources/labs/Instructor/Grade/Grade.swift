@@ -12,6 +12,7 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         for name in Course.current.absentTests {
             note("note: \(Course.fileName) names the hidden test \(name), which is not here. Is a --hidden missing?")
         }
+        if options.showsReplay { warnIfNotYetDue(options.assignment) }
         switch options.subject {
         case .solution(let solution):
             try checkPaths(solution, options)
@@ -27,10 +28,11 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             for sentence in list.skipped { note("skipped: \(sentence.capped)") }
             let (all, grades) = (list.entries.map(Submitted.init), options.grades)
             let review = try ClassReview(options.assignment, of: all, options: options.forClass, folder: grades)
-            try review.checkOutputs(of: all, options: options.forClass, folder: grades)
+            let preview = try review.preview(options.forClass, folder: grades)
             guard !options.isDryRun, let out else {
                 let status = DryRun.report(entries.map { ($0.name, $1) })
-                for line in try review.preview(options.forClass) { print(line) }
+                if options.forClass.matching != nil { try review.writeMatching() }
+                for line in preview { print(line) }
                 return status
             }
             let grading = ClassGrading(grading: try prepare(options, labs), list: list, entries: entries, out: out)
@@ -76,6 +78,16 @@ private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> Sub
             status: 2)
     }
     return grading
+}
+
+private func warnIfNotYetDue(_ assignment: Assignment) {
+    let course = Course.current
+    for (name, policy) in course.latePolicies.sorted(by: { $0.key < $1.key }) where assignment.overlaps(name) {
+        guard let deadline = policy.deadline,
+            deadline.minutes(after: Timestamp(Date()), in: course.timeZone ?? .current) ?? 0 >= 0
+        else { continue }
+        note("note: \(name) is not due until \(deadline), and --replay-commands shows students the seeds.")
+    }
 }
 
 private func checkPaths(_ solution: String, _ options: GradeOptions) throws {

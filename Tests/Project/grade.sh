@@ -144,6 +144,18 @@ else
     tail -n 20 "$log" "$work/grades/gradebook.csv"
 fi
 
+# --- What makes a record stale. Nothing is built for a submission that intake refuses.
+
+stale=(Lab2A --class "$work/stale" --to "$work/stale-grades")
+mkdir -p "$work/stale"
+echo nothing >"$work/stale/bob.zip"
+graded "a first grading" 0 "1 graded" "${stale[@]}" --seeds 1
+graded "more seeds" 0 "because the seeds changed" "${stale[@]}" --seeds 3
+graded "another limit" 0 "because the limits changed" "${stale[@]}" --build-seconds 900
+graded "a forced run" 0 "because --regrade was passed" "${stale[@]}" --build-seconds 900 --regrade
+printf '[points]\nLab2A = 30\n' >"$work/points.ini"
+LAB_COURSE=$work/points.ini graded "other points" 0 "0 graded, 1 unchanged" "${stale[@]}" --build-seconds 900
+
 # --- The autograders of Sources/Kit/Grading/Examples
 
 if Tests/Project/autograders.sh "$labs"; then

@@ -72,10 +72,12 @@ expect 0 "Lab2A: $((points + 10)) of $((points + 10)) points" "${grade[@]}" --so
 echo 'let mistake: Int = "one"' >>Exam/Lab2AHiddenLeaderTests.swift
 expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --solution alice --hidden Exam
 
-# A class that an earlier release graded is taken over. This also removes the hidden test.
+# A class that an earlier release graded is graded again, with its seeds and its profile, and its records are kept. This also
+# removes the hidden test.
 cp -R "$stored/Grades" "$stored/Class" .
-expect 0 "0 graded, 2 unchanged" labs grade Lab2A --home home --allow-untested-compiler --class Class --to Grades
-holds "its table keeps its grades" extends Grades/scores.csv "$stored/Grades/scores.csv"
+expect 0 "0 of 94 then, 0 of 94 now" labs grade Lab2A --home home --allow-untested-compiler --class Class --to Grades
+holds "its table keeps its grades" cmp <(cut -d , -f 1-5 Grades/scores.csv) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
+holds "its records are kept" cmp Grades/history/Lab2A/carol.1.json "$stored/Grades/records/carol.json"
 holds "hidden tests did not rebuild the kit" test -z "$(
     find "$objects"/{Wire,Simulation,LabKit,SimulatedWorld,Harness,Lab2RaftRules,Lab2RaftGrading}.build \
         -name '*.o' -newer before

@@ -9,7 +9,8 @@ func report(_ arguments: inout Arguments) throws {
     guard folders.count == 1, let folder = folders.first else {
         throw CommandError("name one folder of grades. labs merge combines several.", status: 2)
     }
-    let sheets = ClassRecords.sheets(in: folder)
+    let grades = try withCommandErrors { try GradesFolder(folder) }
+    let sheets = grades.assignments.flatMap(grades.records).map(\.sheet)
     guard !sheets.isEmpty else { throw CommandError("\(folder) holds no records of labs grade --class.", status: 2) }
     let page = ClassPage.html(
         title: Course.current.name ?? "The class", assignments: [ClassSummary(sheets.map { .init($0, sources: nil) })])

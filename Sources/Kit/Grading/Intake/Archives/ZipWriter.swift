@@ -18,12 +18,14 @@ enum ZipWriter {
         var (body, directory): ([UInt8], [UInt8]) = ([], [])
         for (path, data) in files.sorted(by: { $0.key < $1.key }) {
             let name = Array(path.utf8)
-            let flags = path.allSatisfy(\.isASCII) ? 0 : 0x800  // The name is in UTF-8.
+            // Such a name is marked as UTF-8. Info-ZIP believes that only of a file from Unix, which has a mode.
+            let (flags, maker, mode) = path.allSatisfy(\.isASCII) ? (0, 10, 0) : (0x800, 0x314, 0o100644)
             // Version, flags, method, time, date (1 January 1980), checksum, both sizes, lengths of name and extra.
             let common = record(
                 bytes(10, 2), bytes(flags, 6), bytes(0x21, 2), bytes(crc32(data), 4), bytes(data.count, 4),
                 bytes(data.count, 4), bytes(name.count, 2), bytes(0, 2))
-            directory += record(bytes(0x0201_4b50, 4), bytes(10, 2), common, bytes(0, 10), bytes(body.count, 4), name)
+            directory += record(
+                bytes(0x0201_4b50, 4), bytes(maker, 2), common, bytes(0, 8), bytes(mode, 2), bytes(body.count, 4), name)
             body += record(bytes(0x0403_4b50, 4), common, name, Array(data))
         }
         let end = record(

@@ -134,3 +134,10 @@ holds "Bob has earned nothing" grep -q '^"Brown, Bob",102,s2,bob,A,0' "$work/out
 holds "Bob's course file is ignored" grep -q ': 0 of 30 points, with 2 seeds' ../Grades/reports/brownbob*
 holds "the hidden test counts as the course says" grep -q 'testLeaderSurvivesOthersComingAndGoing (5)' ../Grades/reports/brownbob*
 holds "the test that is off does not run" test -z "$(grep -l testManyElections ../Grades/records/*)"
+
+# --- Seeing the class
+
+expect 0 "Wrote ../Grades/class.html" "$labs" report ../Grades
+holds "the page counts both submissions" grep -q '2 of 2 submissions graded' ../Grades/class.html
+expect 0 "Wrote 2 of 2 submissions" "$labs" jplag Lab2A --class ../Submissions --to "$home/similarity"
+holds "JPlag gets the skeleton" diff -r Labs/Lab2Raft "$home/similarity/skeleton/Lab2Raft"

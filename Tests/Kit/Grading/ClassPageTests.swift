@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Grading
 
-final class ClassPageTests: FolderTestCase {
+final class ClassPageTests: ClassTestCase {
     private let tests = ["testEasy", "testHard", "testOdd"].map { Exam.Test(name: "Lab2ATests.T/\($0)", points: 10) }
 
     /// - Parameter failures: the requirement that each test found violated, or nil if it passed.
@@ -23,8 +23,15 @@ final class ClassPageTests: FolderTestCase {
         return sheet
     }
 
-    private func summary(_ sheets: [ScoreSheet], sources: [String: String] = [:]) -> ClassSummary {
-        ClassSummary(sheets.map { ClassSummary.Entry($0, sources: sources[$0.name]) })
+    /// - Parameter old: the fingerprints of records that an earlier version wrote.
+    private func summary(_ sheets: [ScoreSheet], sources: [String: String] = [:], old: [String: String] = [:])
+        -> ClassSummary
+    {
+        let records = sheets.map { sheet in
+            basis.submission = sources[sheet.name] ?? sheet.name
+            return GradeRecord(sheet: sheet, basis: old[sheet.name] == nil ? basis : nil, fingerprint: old[sheet.name])
+        }
+        return ClassSummary(title: "Lab2A", records: records)
     }
 
     private func page(_ summary: ClassSummary) -> String { ClassPage.html(title: "Class", assignments: [summary]) }
@@ -53,10 +60,38 @@ final class ClassPageTests: FolderTestCase {
     }
 
     func testOnlyKnownAndEqualSourcesAreIdentical() {
-        let sheets = ["a", "b", "c", "d", "e"].map { sheet($0, [nil, nil, nil]) }
-        let summary = summary(sheets, sources: ["a": "1", "b": "2", "c": "1"])
-        XCTAssertEqual(summary.identical, [[0, 2]])
-        XCTAssert(page(summary).contains("Not compared: 2 records"))
+        var sheets = ["a", "b", "c", "d", "e"].map { sheet($0, [nil, nil, nil]) }
+        let mixed = summary(sheets, sources: ["a": "1", "c": "1"], old: ["d": "1", "e": "2"])
+        XCTAssertEqual(mixed.identical, [[0, 2]])
+        XCTAssert(page(mixed).contains("Not compared: 2 records") && page(mixed).contains("not all graded alike"))
+        // Two archives that were refused for the same reason have the same fingerprint.
+        for index in [3, 4] { sheets[index].obstacle = .refused(["No."]) }
+        let old = summary(sheets, old: ["a": "1", "b": "1", "c": "2", "d": "3", "e": "3"])
+        XCTAssertEqual(old.identical, [[0, 1]])
+        XCTAssertFalse(old.isMixed)
+    }
+
+    func testAFolderShowsEachAssignmentWithItsCurrentSubmissions() throws {
+        try useRoster(canvas())
+        try grade(["doejo_12_1_a.swift": "22", "roeal_13_2_a.swift": "22", "gone_99_3_a.swift": "0"])
+        try grade(["doejo_12_1_a.swift": "22", "roeal_13_2_a.swift": "22"])
+        part = "Lab2B"
+        try grade(["doejo_12_4_a.swift": "30"])
+        try put("Grades/records/torn.json", "{")
+        let html = ClassPage.html(title: "Class", of: try GradesFolder(grades))
+        let texts = [
+            "<h2>Lab2A", "2 of 2 submissions graded", "2 with 22 of 30 points", "<h2>Lab2B", "1 of 1 submission graded",
+            ">Roe, Al (13)<", "In Exam.Lab2AExam/testSecret.", "torn.json is damaged",
+        ]
+        XCTAssertEqual(texts.filter { !html.contains($0) }, [])
+        XCTAssertFalse(html.contains("gone_99") || html.contains("graded alike"))
+    }
+
+    func testAFolderOfAReleasedVersionIsShown() throws {
+        let stored = URL(fileURLWithPath: "../../Project/Compatibility/Grades", relativeTo: URL(filePath: #filePath))
+        let html = ClassPage.html(title: "Class", of: try GradesFolder(stored.standardizedFileURL.path))
+        let texts = ["1 of 2 submissions graded", "profile strict 1", "<b>noLeader</b>", "carol: 0 of "]
+        XCTAssertEqual(texts.filter { !html.contains($0) }, [])
     }
 
     func testStudentsTextStaysText() {

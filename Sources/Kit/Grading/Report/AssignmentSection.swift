@@ -9,8 +9,8 @@ struct AssignmentSection {
     /// How many findings, tests and flagged tests are shown before the rest is folded away.
     private static let shown: (findings: Int, tests: Int, flags: Int) = (6, 25, 3)
 
-    var title: String { summary.parts.joined(separator: ", ").capped }
-    private var sheets: [ScoreSheet] { summary.entries.map(\.sheet) }
+    var title: String { summary.title.capped }
+    private var sheets: [ScoreSheet] { summary.sheets }
 
     var markup: Markup {
         let profiles = Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and ").capped
@@ -43,6 +43,9 @@ struct AssignmentSection {
                 and that you graded the right part and download.
                 """
             ]
+        }
+        if summary.isMixed {
+            flags.append("<b>The submissions were not all graded alike.</b> Run labs grade on the whole class again.")
         }
         if !summary.identical.isEmpty {
             flags.append(
@@ -142,14 +145,14 @@ struct AssignmentSection {
     // MARK: - Submissions
 
     private var identical: Markup {
-        let unknown = summary.entries.count { $0.sources == nil && $0.sheet.status != .refused }
+        let unknown = summary.uncompared
         guard !summary.identical.isEmpty || unknown > 0 else { return "" }
         let groups: [Markup] = summary.identical.map { group in
-            let score = score(of: summary.entries[group[0]].sheet)
+            let score = score(of: sheets[group[0]])
             return "<p class=\"names\"><b>\(group.count) with \(score)</b>: \(links(to: group))</p>"
         }
         let caveat: Markup =
-            "<p class=\"muted\">Not compared: \(counted(unknown, "record")) without a digest of the sources.</p>"
+            "<p class=\"muted\">Not compared: \(counted(unknown, "record")) of an earlier version of Quorum.</p>"
         return """
             <div class="card" id="a\(number)-identical"><h3>Identical submissions <small>the same Swift files, as with \
             a team, the unchanged skeleton or a copy</small></h3>\(groups)\(unknown > 0 ? [caveat] : [])</div>
@@ -171,6 +174,7 @@ struct AssignmentSection {
             let titles = sheet.failedLines.compactMap { $0.verdict?.failure.map { $0.requirement ?? $0.kind } }
                 .filter { seen.insert($0).inserted }
             let total = sheet.totals.total
+            let adjusted: Markup = sheet.adjustedResult.map { " <span class=\"tag\">adjusted: \($0)</span>" } ?? ""
             let result: Markup =
                 sheet.status == .graded
                 ? """
@@ -178,7 +182,7 @@ struct AssignmentSection {
                 <span>\(tag(sheet.worstSeverity)) \(titles.joined(separator: ", ").capped)</span>
                 """ : "<span class=\"number\">–</span><span></span><span>\(sheet.status.rawValue)</span>"
             return """
-                <details class="student"><summary><span>\(sheet.name.capped)</span>\(result)</summary>\
+                <details class="student"><summary><span>\(name(of: sheet))\(adjusted)</span>\(result)</summary>\
                 <pre id="a\(number)-s\(index)">\(TextSheet.render(sheet))</pre></details>
 
                 """
@@ -192,12 +196,18 @@ struct AssignmentSection {
         ((summary.parts.count > 1 ? "\(test.test.part) " : "") + TestName(test.test.name).method).capped
     }
 
+    /// The students for whom it counts, because a download may call it `submission_4711`.
+    private func name(of sheet: ScoreSheet) -> String {
+        let students = sheet.outcomes?.map(\.student) ?? []
+        return (students.isEmpty ? sheet.name : students.joined(separator: " and ")).capped
+    }
+
     private func score(of sheet: ScoreSheet) -> String {
         sheet.status == .graded ? "\(sheet.points) of \(sheet.maximum) points" : "no grade"
     }
 
-    private func links(to entries: [Int]) -> [Markup] {
-        entries.map { "<a href=\"#a\(number)-s\($0)\">\(summary.entries[$0].sheet.name.capped)</a> " }
+    private func links(to indices: [Int]) -> [Markup] {
+        indices.map { "<a href=\"#a\(number)-s\($0)\">\(name(of: sheets[$0]))</a> " }
     }
 
     /// It says 0% only for none, and 100% only for all.

@@ -2,8 +2,15 @@ import GradePolicy
 
 /// One HTML page about a class, for its instructor. It has no scripts and loads nothing.
 package enum ClassPage {
-    /// - Parameter warnings: what the reader must know about the grades as a whole.
-    package static func html(title: String, assignments: [ClassSummary], warnings: [String] = []) -> String {
+    /// It has a section for each assignment, without the submissions that have left the class folder.
+    package static func html(title: String, of grades: GradesFolder) -> String {
+        let assignments = grades.assignments.map { ClassSummary(title: $0.title, records: grades.records(of: $0)) }
+        return html(
+            title: title, assignments: assignments.filter { !$0.sheets.isEmpty },
+            warnings: grades.unreadable.map { "\($0), so this page leaves it out." })
+    }
+
+    static func html(title: String, assignments: [ClassSummary], warnings: [String] = []) -> String {
         let sections = assignments.enumerated().map { AssignmentSection(summary: $1, number: $0) }
         let links: [Markup] = sections.map { "<a href=\"#a\($0.number)\">\($0.title)</a> " }
         let notices: [Markup] = warnings.map { "<li>\($0.capped)</li>" }

@@ -2,25 +2,16 @@ import GradePolicy
 
 /// What a class got right and wrong in one assignment. Its figures count only the submissions that were graded to the
 /// end, because the others have not earned their zeros.
-package struct ClassSummary {
-    /// One submission.
-    package struct Entry {
-        let sheet: ScoreSheet
-        /// Equal for submissions with the same source files; nil if it is unknown.
-        let sources: String?
-
-        package init(_ sheet: ScoreSheet, sources: String?) { (self.sheet, self.sources) = (sheet, sources) }
-    }
-
+struct ClassSummary {
     /// A requirement, or a kind of failure that belongs to none.
     struct Finding {
         let title: String
         var sentence: String?
         /// Nil in grades that were stored without one.
         var severity: Severity?
-        /// The entries that failed a test because of it.
+        /// The submissions that failed a test because of it.
         var failed: [Int] = []
-        /// The entries that only got a warning.
+        /// The submissions that only got a warning.
         var warned: [Int] = []
     }
 
@@ -39,24 +30,29 @@ package struct ClassSummary {
     /// With fewer submissions, a test that all of them fail says little about the test.
     static let smallestClass: Int = 5
 
+    let title: String
     /// Sorted by name. Other properties refer to them by index.
-    let entries: [Entry]
+    let sheets: [ScoreSheet]
     /// Those of the graded submissions, lowest first, in percent.
     let scores: [Double]
     /// The most common first.
     let findings: [Finding]
     /// The lowest pass rate first.
     let tests: [Test]
-    /// Groups of entries with the same source files, the largest first.
+    /// Groups of submissions with the same source files, the largest first.
     let identical: [[Int]]
+    /// How many submissions have sources that could not be compared.
+    let uncompared: Int
+    /// Whether some submissions were graded with other tests, seeds or options than the rest.
+    let isMixed: Bool
     let parts: [String]
 
-    package init(_ unsorted: [Entry]) {
-        let entries = unsorted.sorted { $0.sheet.name < $1.sheet.name }
-        self.entries = entries
-        let graded = entries.map(\.sheet).enumerated().filter { $0.element.status == .graded }
+    init(title: String, records unsorted: [GradeRecord]) {
+        let records = unsorted.sorted { $0.sheet.name < $1.sheet.name }
+        (self.title, sheets) = (title, records.map(\.sheet))
+        let graded = sheets.enumerated().filter { $0.element.status == .graded }
         scores = graded.compactMap(\.element.percentage).sorted()
-        parts = Set(entries.flatMap { $0.sheet.lines.map(\.test.part) }).sorted()
+        parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
 
         var (findings, tests): ([String: Finding], [String: Test]) = ([:], [:])
         for (index, sheet) in graded {
@@ -84,11 +80,23 @@ package struct ClassSummary {
         self.tests = tests.values.filter { $0.ran > 0 }.sorted {
             ($0.passed * $1.ran, $0.test.name) < ($1.passed * $0.ran, $1.test.name)
         }
-        identical = Dictionary(grouping: entries.indices.filter { entries[$0].sources != nil }) { entries[$0].sources }
-            .values.filter { $0.count > 1 }.sorted { ($1.count, $0[0]) < ($0.count, $1[0]) }
+
+        // An older record has one fingerprint of the sources and the exam, which only another such record can equal.
+        let areAllOld = records.allSatisfy { $0.basis == nil }
+        let read = records.indices.filter { records[$0].sheet.status != .refused || records[$0].sourceDigest != nil }
+        let bySources = Dictionary(grouping: read) { areAllOld ? records[$0].fingerprint : records[$0].sourceDigest }
+        uncompared = bySources[nil]?.count ?? 0
+        identical = bySources.filter { $0.key != nil && $0.value.count > 1 }.values
+            .sorted { ($1.count, $0[0]) < ($0.count, $1[0]) }
+        let bases = records.map { record in
+            var basis = record.basis
+            basis?.submission = ""
+            return basis
+        }
+        isMixed = bases.contains { $0 != bases[0] }
     }
 
-    var gradedCount: Int { entries.count { $0.sheet.status == .graded } }
+    var gradedCount: Int { sheets.count { $0.status == .graded } }
 
     var median: Double? { scores.isEmpty ? nil : (scores[(scores.count - 1) / 2] + scores[scores.count / 2]) / 2 }
     var mean: Double? { scores.isEmpty ? nil : scores.reduce(0, +) / Double(scores.count) }
@@ -100,12 +108,12 @@ package struct ClassSummary {
 }
 
 extension ClassSummary.Finding {
-    /// An entry counts once, however many of its tests found this. Its failures are added before its warnings.
-    fileprivate mutating func add(_ entry: Int, isWarning: Bool, _ sentence: String?, _ severity: Severity?) {
+    /// A submission counts once, however many of its tests found this. Its failures are added before its warnings.
+    fileprivate mutating func add(_ index: Int, isWarning: Bool, _ sentence: String?, _ severity: Severity?) {
         self.sentence = self.sentence ?? sentence
         self.severity = [self.severity, severity].compactMap(\.self).min()
-        guard failed.last != entry, warned.last != entry else { return }
-        if isWarning { warned.append(entry) } else { failed.append(entry) }
+        guard failed.last != index, warned.last != index else { return }
+        if isWarning { warned.append(index) } else { failed.append(index) }
     }
 }
 

@@ -10,10 +10,11 @@ func report(_ arguments: inout Arguments) throws {
         throw CommandError("name one folder of grades. labs merge combines several.", status: 2)
     }
     let grades = try withCommandErrors { try GradesFolder(folder) }
-    let sheets = grades.assignments.flatMap(grades.records).map(\.sheet)
-    guard !sheets.isEmpty else { throw CommandError("\(folder) holds no records of labs grade --class.", status: 2) }
-    let page = ClassPage.html(
-        title: Course.current.name ?? "The class", assignments: [ClassSummary(sheets.map { .init($0, sources: nil) })])
+    for sentence in grades.unreadable { note("note: \(sentence), so the page leaves it out") }
+    guard !grades.assignments.flatMap(grades.records).isEmpty else {
+        throw CommandError("\(folder) holds no grades. Name the --to folder of labs grade --class.", status: 2)
+    }
+    let page = ClassPage.html(title: Course.current.name ?? "The class", of: grades)
     let file = out ?? "\(folder)/class.html"
     do { try Data(page.utf8).write(to: URL(fileURLWithPath: file), options: .atomic) } catch {
         throw CommandError("\(file) cannot be written. Name another file with --out.", status: 2)

@@ -9,6 +9,10 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         let options = try GradeOptions(&arguments)
         let labs = try CourseLab.all()
         let folders = LabFolders(grading: options.labs, of: labs)
+        for name in Course.current.absentTests {
+            note("note: \(Course.fileName) names the hidden test \(name), which is not here. Is a --hidden missing?")
+        }
+        if options.showsReplay { warnIfNotYetDue(options.assignment) }
         switch options.subject {
         case .solution(let solution):
             try checkPaths(solution, options)
@@ -22,7 +26,15 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             let list = try ClassList(absolute(directory), besides: options.ownPaths)
             let entries = try list.shard(shard.number, of: shard.count).map { ($0, try $0.read(folders)) }
             for sentence in list.skipped { note("skipped: \(sentence.capped)") }
-            guard !options.isDryRun, let out else { return DryRun.report(entries, roster: options.gradebook?.roster) }
+            let (all, grades) = (list.entries.map(Submitted.init), options.grades)
+            let review = try ClassReview(options.assignment, of: all, options: options.forClass, folder: grades)
+            let preview = try review.preview(options.forClass, folder: grades)
+            guard !options.isDryRun, let out else {
+                let status = DryRun.report(entries.map { ($0.name, $1) })
+                if options.forClass.matching != nil { try review.writeMatching() }
+                for line in preview { print(line) }
+                return status
+            }
             let grading = ClassGrading(grading: try prepare(options, labs), list: list, entries: entries, out: out)
             return try grading.grade() || !options.isStrict ? 0 : 1
         }
@@ -35,7 +47,7 @@ func withCommandErrors<Result>(_ body: () throws -> Result) throws -> Result {
         return try body()
     } catch let problem as Workshop.Problem {
         throw CommandError(problem.sentence, status: 2)
-    } catch let problem as Roster.Problem {
+    } catch let problem as ClassProblem {
         throw CommandError(problem.sentence, status: 2)
     } catch let problem as SeedList.Problem {
         throw CommandError(problem.sentence, status: 2)
@@ -66,6 +78,16 @@ private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> Sub
             status: 2)
     }
     return grading
+}
+
+private func warnIfNotYetDue(_ assignment: Assignment) {
+    let course = Course.current
+    for (name, policy) in course.latePolicies.sorted(by: { $0.key < $1.key }) where assignment.overlaps(name) {
+        guard let deadline = policy.deadline,
+            deadline.minutes(after: Timestamp(Date()), in: course.timeZone ?? .current) ?? 0 >= 0
+        else { continue }
+        note("note: \(name) is not due until \(deadline), and --replay-commands shows students the seeds.")
+    }
 }
 
 private func checkPaths(_ solution: String, _ options: GradeOptions) throws {

@@ -1,0 +1,23 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// `labs report`: writes the class page from a folder of grades.
+func report(_ arguments: inout Arguments) throws {
+    let out = try arguments.option("--out")
+    let folders = try arguments.rest()
+    guard folders.count == 1, let folder = folders.first else {
+        throw CommandError("name one folder of grades. labs merge combines several.", status: 2)
+    }
+    let grades = try withCommandErrors { try GradesFolder(folder) }
+    for sentence in grades.unreadable { note("note: \(sentence), so the page leaves it out") }
+    guard !grades.assignments.flatMap(grades.records).isEmpty else {
+        throw CommandError("\(folder) holds no grades. Name the --to folder of labs grade --class.", status: 2)
+    }
+    let page = ClassPage.html(title: Course.current.name ?? "The class", of: grades)
+    let file = out ?? "\(folder)/class.html"
+    do { try Data(page.utf8).write(to: URL(fileURLWithPath: file), options: .atomic) } catch {
+        throw CommandError("\(file) cannot be written. Name another file with --out.", status: 2)
+    }
+    print("Wrote \(file). It shows every grade and the hidden tests, so keep it from students.")
+}

@@ -67,7 +67,9 @@ final class JudgeTests: XCTestCase {
 
     func testThePointsOfEachProfile() {
         func points(_ method: String) -> [Int?] {
-            [Profile.mit, .standard, .strict].map { Rubric.sample.points(of: TestName("Lab9ATests.T/\(method)"), declared: 4, in: $0) }
+            [Profile.mit, .standard, .strict].map {
+                Rubric.sample.points(of: TestName("Lab9ATests.T/\(method)"), declared: 4, in: $0)
+            }
         }
         XCTAssertEqual(points("testPlain"), [4, 4, 4])
         XCTAssertEqual(points("testSpeed"), [nil, 1, 4])

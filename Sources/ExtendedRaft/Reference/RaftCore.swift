@@ -333,6 +333,8 @@ struct RaftCore {
     /// Advances `lastApplied`, and returns the next message for the service, or nil if the service is up to date. The
     /// message is the snapshot if the service is behind it, and otherwise the next committed entry.
     mutating func nextToApply() -> ApplyMessage? {
+        // The entry is missing only after a violation of `CommittedPrefix`, when the server is about to stop.
+        guard lastApplied < log.lastIndex else { return nil }
         guard lastApplied < commitIndex else { return nil }
         if lastApplied < log.snapshotIndex {
             lastApplied = log.snapshotIndex

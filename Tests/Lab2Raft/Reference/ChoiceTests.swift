@@ -52,7 +52,7 @@ final class ChoiceTests: XCTestCase {
             return scenario.run(experiment).digest
         }
         let middle = original.steps / 2
-        XCTAssertEqual(digest(from: middle, to: middle), digest(from: nil, to: middle))
+        XCTAssertEqual(digest(from: middle + 1, to: middle), digest(from: nil, to: middle))
         XCTAssertNotEqual(digest(from: middle, to: original.steps), digest(from: nil, to: original.steps))
     }
 

@@ -51,8 +51,11 @@ public actor ReadServer: ReadPeer {
     /// The index of the last entry that this server has executed.
     public var lastApplied: Int { execution.index }
 
-    // 6B: add `transferLeadership(to:)`, which the tests call. Run Raft's transfer in a separate task, and refuse new
-    // commands until it ends. See Sources/Lab6Reads/HANDOUT.md#step-8-transfer-leadership.
+    /// Starts to transfer leadership, if this server is the leader. The tests call it only with this exact signature.
+    public func transferLeadership(to server: Int) {
+        // 6B: Run Raft's transfer in a separate task, and refuse new commands until it ends. See
+        // Sources/Lab6Reads/HANDOUT.md#step-8-transfer-leadership.
+    }
 
     // MARK: - The log
 

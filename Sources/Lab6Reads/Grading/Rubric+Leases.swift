@@ -31,10 +31,7 @@ extension Rubric {
             tests: ["testADeafFollower", "testALateRival", "testAVoterHearsOnce", "testAVoterRefusesEntries"]),
         Requirement(
             "6B.4",
-            """
-            A server that is bound by that promise does not adopt a candidate's term, so a single follower cannot \
-            depose the leader.
-            """,
+            "A follower that is bound by that promise does not adopt a candidate's term.",
             kinds: [.unstableTerm], tests: ["testADeafFollower"], alsoIn: ["testPromisesAfterATransfer"]),
         Requirement(
             "6B.5",

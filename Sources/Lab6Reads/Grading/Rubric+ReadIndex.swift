@@ -98,8 +98,8 @@ extension Rubric {
         Requirement(
             "6A.15",
             """
-            While a minority is down, and after a confirmation was lost, a get takes at most 0.5 round trips more than \
-            the table of modes says.
+            A get takes at most 0.5 round trips more than the table of modes says once a lost confirmation is over, \
+            and in every mode except `clientDriven` also while a minority is down.
             """,
             kinds: [.tooSlow], tests: ["testTwoServersAreDown", "testALostQuestion"]),
         Requirement(

@@ -118,7 +118,7 @@ final class ReadTests: LabTestCase {
         reads(ReadServer.self, Clerk.self, points: 4) { try await $0.loseQuestions(by: modes) }
     }
 
-    /// Two of five servers are down. Gets must be as fast as usual, whichever two they are.
+    /// Two of five servers are down. Gets that the leader confirms must be as fast as usual, whichever two they are.
     func testTwoServersAreDown() {
         reads(ReadServer.self, Clerk.self, points: 4) {
             try await $0.readWithoutTwoServers(by: [.log, .readIndex, .followerReadIndex])

@@ -111,18 +111,22 @@ extension ReadCluster {
         let readers = (0..<count).map { _ in makeClient(mode, nearest: nearest) }
         // After this get, each clerk knows which server to ask.
         try await each(readers) { try await $0.get("x") }
+        let counter = world.revision >= .second ? ReplyCounter() : nil
+        if let counter { messages.add(counter) }
         var costs: [ReadCost] = []
         for _ in 0..<5 {
             try await waitForQuiet()
             let (calls, saves, start) = (world.network.traffic.calls, saves, world.now)
-            let entries = servers.inspect(leader)?.lastIndex ?? 0
+            let (entries, repliesBefore) = (servers.inspect(leader)?.lastIndex ?? 0, counter?.count ?? 0)
             try await each(readers) { try await $0.get("x") }
             let end = world.now
             // Give the slowest server time to save an entry.
             try await sleep(for: latency)
+            let requests = world.network.traffic.calls - calls
+            let replies = counter.map { min($0.count - repliesBefore, requests) } ?? requests
             costs.append(
                 ReadCost(
-                    messages: Double(2 * (world.network.traffic.calls - calls)) / Double(count),
+                    messages: Double(requests + replies) / Double(count),
                     roundTrips: (end - start) / (latency * 2),
                     entries: (servers.inspect(leader)?.lastIndex ?? 0) - entries, saves: self.saves - saves))
         }

@@ -80,43 +80,6 @@ extension ReadCluster {
         return stale.count
     }
 
-    /// Checks that a restarted server starts no election while a lease that it may have confirmed could last.
-    ///
-    /// The scenario measures the lease by cutting off a leader. Then it repeatedly restarts all servers in isolation.
-    /// - Throws: `leasePromiseBroken`.
-    public func expectPatienceAfterStarts() async throws {
-        let leader = try await settle(makeClient(), "1")
-        let reader = try await makeLeaseReader(leader, "1")
-        try await waitForQuiet()
-        servers.partition((0..<size).map { [$0] })
-        setReach(of: reader, to: [leader])
-        let lease = try await lengthOfLease(reader)
-        let shortest = lease * ((1 + clockError) / (1 - clockError))
-        for _ in 0..<6 {
-            let start = world.now
-            for server in 0..<size { servers.restart(server) }
-            let terms = (0..<size).map { servers.inspect($0)?.term ?? 0 }
-            let hasStood = { (0..<self.size).first { self.servers.inspect($0)?.term ?? 0 > terms[$0] } }
-            guard try await wait(within: shortest, until: { hasStood() != nil }), let hasty = hasStood() else {
-                continue
-            }
-            throw LabFailure(
-                .leasePromiseBroken, nodes: [hasty, leader], section: "5.2",
-                message: """
-                    S\(leader) answered gets by lease for \(lease.inMilliseconds) ms after it was cut off. With a \
-                    clock error of \((clockError * 100).formatted()) %, that is safe only if no server that confirmed \
-                    it starts an election within \(shortest.inMilliseconds) ms. S\(hasty) started one \
-                    \((world.now - start).inMilliseconds) ms after a restart, and it may have confirmed a leader just \
-                    before it crashed.
-                    """,
-                question: """
-                    Does a server wait as long after a restart as after a heartbeat? Is the lease short enough if the \
-                    leader's clock is slow and a voter's clock is fast?
-                    """)
-        }
-        heal([reader])
-    }
-
     /// Measures how long a leader keeps answering gets after it is cut off.
     func lengthOfLease(_ reader: ReadClient<Clerk>) async throws -> Duration {
         let start = world.now

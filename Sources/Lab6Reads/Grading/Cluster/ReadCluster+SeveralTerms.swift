@@ -102,10 +102,17 @@ extension ReadCluster {
             else { return }
         }
         roundTrip.reach()
-        messages.drop(.replies(from: Set(others.dropFirst(isAnswered ? 1 : 0)), to: [leader]))
+        let silent = Set(others.dropFirst(isAnswered ? 1 : 0))
+        messages.drop(.replies(from: silent, to: [leader]))
+        // A follower may answer with a request of its own.
+        if world.revision >= .second { messages.drop(.requests(from: silent, to: [leader])) }
         // Make a wrongly held lease last until another leader is elected.
         servers.setClockRate(0.02, of: leader)
         try await sleep(for: latency * 2.2)
+        // If a majority has answered after all, the lease is valid, and a clock this slow would be unfair to it.
+        if let state = servers.inspect(leader), state.lastTerm == state.term, state.commitIndex == state.lastIndex {
+            return servers.setClockRate(1, of: leader)
+        }
         if isAnswered { old.end() }
         let reading = try await beginGets(by: [.lease], atDeposed: leader, writer)[0]
         servers.setClockRate(1, of: leader)

@@ -103,40 +103,6 @@ extension ReadCluster {
         try await sleep(for: latency * 4)
     }
 
-    /// Starts a transfer to one server, and then completes a transfer to another. The first server receives its message
-    /// only after the election, and must ignore it.
-    public func handOverTwice(from leader: Int) async throws {
-        let secondTransfer = world.mark("a second transfer completes while the first is delayed")
-        let (hasty, successor) = (others(than: leader)[0], others(than: leader)[1])
-        try await waitForQuiet()
-        let late = messages.hold(.requests(from: [leader], to: [hasty]))
-        transferLeadership(from: leader, to: hasty)
-        try await sleep(for: .milliseconds(120))
-        transferLeadership(from: leader, to: successor)
-        let isHandedOver = try await wait(within: .milliseconds(200)) {
-            self.servers.status(of: successor)?.isLeader == true
-        }
-        try await sleep(for: latency * 4)
-        late.end()
-        guard isHandedOver else { return }
-        secondTransfer.reach()
-        let term = servers.status(of: successor)?.term ?? 0
-        try await expectToLeadOn(
-            successor, for: .milliseconds(500), despite: hasty,
-            "received a late message from S\(leader), the leader of the previous term")
-        // A lost leadership is only a slip, but a vote of a server that has confirmed a lease is unsafe.
-        guard let state = servers.inspect(hasty), state.term > term, state.votedFor == hasty,
-            servers.status(of: successor)?.term != term
-        else { return }
-        throw LabFailure(
-            .leasePromiseBroken, nodes: [hasty, successor], term: state.term, section: "5.2",
-            message: """
-                S\(hasty) voted for itself while S\(successor), which it had just confirmed, could hold a lease. It \
-                had received a late transfer message from S\(leader), the leader of an earlier term.
-                """,
-            question: "Does a server ignore a transfer message whose term is not its current term?")
-    }
-
     /// Transfers leadership during a write. Only the successor lacks the entry, and cannot win without it, although the
     /// leader does not yet know that the entry is committed.
     public func handOverDuringAWrite() async throws {
@@ -158,16 +124,17 @@ extension ReadCluster {
         try await write
     }
 
-    /// Holds a transfer's messages to the successor, which is elected anyway because the others are released. The
-    /// successor starts its own transfer to a crashed server, and then receives the old messages. They concern the
-    /// lease of another term.
+    /// Holds a transfer's messages to the successor, which is elected anyway. The successor starts its own transfer
+    /// to a crashed server, and then receives the old messages. They concern the lease of another term.
     public func hearLateOfATransfer() async throws {
         let lateMessages = world.mark("messages of an earlier transfer reach a leader during its own transfer")
         let leader = try await settle(makeClient(), "1")
         let (successor, dead) = (others(than: leader)[0], others(than: leader)[1])
         let late = messages.hold(.requests(from: [leader], to: [successor]))
         transferLeadership(from: leader, to: successor)
-        let isElected = try await wait(within: .seconds(2)) { self.servers.status(of: successor)?.isLeader == true }
+        var isElected = try await wait(within: .seconds(2)) { self.servers.status(of: successor)?.isLeader == true }
+        // That happens by itself only if the leader releases the voters with a message to each of them.
+        if !isElected, world.revision >= .second { isElected = try await electWithoutATransfer(successor) }
         guard isElected else { return late.end() }
         servers.crash(dead)
         transferLeadership(from: successor, to: dead)
@@ -177,6 +144,18 @@ extension ReadCluster {
         try await sleep(for: latency * 4)
         try await defyARival(of: successor)
         servers.start(dead)
+    }
+
+    /// Keeps all other servers from reaching each other, so that only this one can be elected.
+    /// - Returns: whether it is the leader afterwards.
+    private func electWithoutATransfer(_ server: Int) async throws -> Bool {
+        let others = Set(others(than: server))
+        let unheard = messages.drop(.requests(from: others, to: others))
+        defer { unheard.end() }
+        guard try await wait(within: .seconds(10), until: { servers.status(of: server)?.isLeader == true }) else {
+            return false
+        }
+        return try await settle(makeClient(), "1") == server
     }
 
     /// Transfers leadership away and straight back. Then the first successor starts another election, which is not part
@@ -208,7 +187,16 @@ extension ReadCluster {
         transferLeadership(from: leader, to: successor)
         try await sleep(for: latency * 1.5)
         candidacy.end()
-        let isDeposed = try await wait(within: .milliseconds(500)) { servers.status(of: leader)?.isLeader == false }
+        let hasSteppedDown = { self.servers.status(of: leader)?.isLeader == false }
+        var isDeposed = try await wait(within: .milliseconds(500), until: hasSteppedDown)
+        if !isDeposed, world.revision >= .second {
+            // This leader ignores the rival. Silence it, and keep it in a transfer until the others have replaced it.
+            messages.drop(.requests(from: [leader], to: Set(0..<size)))
+            for _ in 0..<50 where !isDeposed {
+                transferLeadership(from: leader, to: successor)
+                isDeposed = try await wait(within: .milliseconds(100), until: hasSteppedDown)
+            }
+        }
         interruption.reach(if: isDeposed)
         try await sleep(for: .milliseconds(200))
         messages.endAll()

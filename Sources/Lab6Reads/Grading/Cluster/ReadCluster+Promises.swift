@@ -1,0 +1,141 @@
+import Harness
+import LabKit
+
+// Lab 6B: a follower must start no election during a lease. A scenario that only suspects such an election repeats the
+// situation with a leader that is cut off, where a get shows whether the lease still lasts.
+
+extension ReadCluster {
+    /// Checks that a restarted server starts no election while a lease that it may have confirmed could last.
+    ///
+    /// The scenario measures the lease by cutting off a leader. Then it repeatedly restarts all servers in isolation.
+    /// - Throws: `leasePromiseBroken`.
+    public func expectPatienceAfterStarts() async throws {
+        let leader = try await settle(makeClient(), "1")
+        let reader = try await makeLeaseReader(leader, "1")
+        try await waitForQuiet()
+        servers.partition((0..<size).map { [$0] })
+        setReach(of: reader, to: [leader])
+        let lease = try await lengthOfLease(reader)
+        let shortest = lease * ((1 + clockError) / (1 - clockError))
+        for _ in 0..<6 {
+            for server in 0..<size { servers.restart(server) }
+            let terms = (0..<size).map { servers.inspect($0)?.term ?? 0 }
+            let hasStood = { (0..<self.size).contains { self.servers.inspect($0)?.term ?? 0 > terms[$0] } }
+            guard try await wait(within: shortest, until: hasStood) else { continue }
+            world.hint(
+                """
+                a lease lasted \(lease.inMilliseconds) ms, so a server that may have confirmed it must wait \
+                \(shortest.inMilliseconds) ms after a restart. One started an election sooner.
+                """)
+            heal([reader])
+            for _ in 0..<6 { try await restartFollowersDuringALease() }
+            return
+        }
+        heal([reader])
+    }
+
+    /// Restarts all followers just after they have confirmed the leader, with the worst allowed clocks.
+    private func restartFollowersDuringALease() async throws {
+        let leader = try await settle(makeClient(), "1")
+        let reader = try await makeLeaseReader(leader, "1")
+        try await waitForQuiet()
+        let followers = followers(of: leader)
+        setClockRates(of: leader, 1 - clockError, andOthers: 1 + clockError)
+        servers.partition((0..<size).map { [$0] })
+        for follower in followers { servers.restart(follower) }
+        try await expectNoCandidate(
+            among: followers, duringLeaseOf: leader, reader, after: "it restarted",
+            question: """
+                Does a server wait as long after a restart as after a heartbeat? Is the lease short enough if the \
+                leader's clock is slow and a voter's clock is fast?
+                """)
+        setClockRates(of: leader, 1, andOthers: 1)
+        heal([reader])
+    }
+
+    /// Starts a transfer to one server, and then completes a transfer to another. The first server receives its message
+    /// only after the election, and must ignore it.
+    public func handOverTwice(from leader: Int) async throws {
+        let secondTransfer = world.mark("a second transfer completes while the first is delayed")
+        guard let (hasty, successor, late) = try await overtakeATransfer(from: leader) else { return }
+        late.end()
+        secondTransfer.reach()
+        let term = servers.status(of: successor)?.term ?? 0
+        try await expectToLeadOn(
+            successor, for: .milliseconds(500), despite: hasty,
+            "received a late message from S\(leader), the leader of the previous term")
+        // A lost leadership is only a slip, but a vote of a server that has confirmed a lease is unsafe.
+        guard hasVotedForItself(hasty, after: term), servers.status(of: successor)?.term != term else { return }
+        world.hint("a server started an election soon after it received a transfer message of an earlier term.")
+        try await deliverATransferDuringALease()
+    }
+
+    private func deliverATransferDuringALease() async throws {
+        let first = try await settle(makeClient(), "1")
+        guard let (hasty, leader, late) = try await overtakeATransfer(from: first) else { return }
+        let reader = try await makeLeaseReader(leader, "1")
+        let followers = followers(of: leader).filter { $0 == hasty }
+        servers.partition([[leader], others(than: leader)])
+        late.end()
+        try await expectNoCandidate(
+            among: followers, duringLeaseOf: leader, reader,
+            after: "it received a late transfer message from S\(first), the leader of an earlier term",
+            question: "Does a server ignore a transfer message whose term is not its current term?")
+        heal([reader])
+    }
+
+    /// Holds a transfer's messages to one server, and completes a transfer to another.
+    /// - Returns: the two servers and the rule that holds the messages, or nil if the second transfer did not complete.
+    private func overtakeATransfer(from leader: Int) async throws -> (hasty: Int, successor: Int, late: MessageRule)? {
+        let (hasty, successor) = (others(than: leader)[0], others(than: leader)[1])
+        try await waitForQuiet()
+        let late = messages.hold(.requests(from: [leader], to: [hasty]))
+        transferLeadership(from: leader, to: hasty)
+        try await sleep(for: .milliseconds(120))
+        transferLeadership(from: leader, to: successor)
+        let isHandedOver = try await wait(within: .milliseconds(200)) {
+            self.servers.status(of: successor)?.isLeader == true
+        }
+        try await sleep(for: latency * 4)
+        if isHandedOver { return (hasty, successor, late) }
+        late.end()
+        return nil
+    }
+
+    /// Reads at a leader that is cut off until its lease ends, and checks that no follower starts an election before.
+    /// - Parameter event: what happened to the followers, as a clause that follows "after".
+    /// - Throws: `leasePromiseBroken`.
+    private func expectNoCandidate(
+        among followers: [Int], duringLeaseOf leader: Int, _ reader: ReadClient<Clerk>, after event: String,
+        question: String
+    ) async throws {
+        let (term, start) = (servers.inspect(leader)?.term ?? 0, world.now)
+        setReach(of: reader, to: [leader])
+        while world.now - start < .seconds(2) {
+            let candidate = followers.first { hasVotedForItself($0, after: term) }
+            let reading = reader.begin("x")
+            guard try await wait(within: .milliseconds(50), until: { reading.value != nil }) else { return }
+            guard let candidate else { continue }
+            throw LabFailure(
+                .leasePromiseBroken, nodes: [candidate, leader], term: term, section: "5.2",
+                message: """
+                    S\(candidate) followed S\(leader), and voted for itself in a newer term within \
+                    \((reading.start - start).inMilliseconds) ms after \(event). S\(leader) was cut off, and still \
+                    answered a later get by lease. No clock was wrong by more than \((clockError * 100).formatted()) %.
+                    """,
+                question: question)
+        }
+    }
+
+    /// The servers that are followers in the term of a leader. There are none if it is no longer the leader.
+    private func followers(of leader: Int) -> [Int] {
+        guard let state = servers.inspect(leader), state.role == .leader else { return [] }
+        return others(than: leader).filter { server in
+            servers.inspect(server).map { $0.role == .follower && $0.term == state.term } ?? false
+        }
+    }
+
+    private func hasVotedForItself(_ server: Int, after term: Int) -> Bool {
+        servers.inspect(server).map { $0.term > term && $0.votedFor == server } ?? false
+    }
+}

@@ -2,12 +2,26 @@ import Harness
 
 extension LabFailure.Kind {
     /// A server does not use the last membership in its log.
+    ///
+    /// Sound because an index and a term identify an entry, so the graders know which logs hold each membership that a
+    /// server has reported, and the interface requires a server to use the last one. Where a membership may have been
+    /// appended or committed unobserved, the first report of it is believed.
     public static let wrongMembership = Self(rawValue: "wrongMembership", severity: .safety)
     /// A leader appended a membership before the previous one was committed.
+    ///
+    /// Sound because it compares the leader's previous membership with its commit index at the end of the step, which
+    /// is at least what the leader knew when it appended the entry.
     public static let twoChanges = Self(rawValue: "twoChanges", severity: .safety)
     /// A leader appended a membership before it had committed an entry of its own term.
+    ///
+    /// Sound because the entry at the leader's commit index is still of an older term at the end of the step. The
+    /// interface allows any coherent step, and two leaders' steps from one membership need not be coherent with each
+    /// other.
     public static let changedTooSoon = Self(rawValue: "changedTooSoon", severity: .safety)
     /// A leader appended a membership that has a quorum disjoint from a quorum of the previous one.
+    ///
+    /// Sound because the graders try every set of servers. A membership that went unobserved between the two was
+    /// committed by the leader alone, so all quorums of its coherent neighbours contain the leader and overlap.
     public static let incoherentChange = Self(rawValue: "incoherentChange", severity: .safety)
     /// A learner or a removed server started an election.
     public static let candidateWithoutVote = Self(rawValue: "candidateWithoutVote", severity: .convention)
@@ -16,6 +30,9 @@ extension LabFailure.Kind {
     /// A leader refused a valid proposal, or returned an index that is not that of the new entry.
     public static let wrongProposalAnswer = Self(rawValue: "wrongProposalAnswer")
     /// A leader accepted an outdated proposal, which undid a change that the caller had not seen.
+    ///
+    /// Sound because the leader's last membership is read immediately before the call, with no step in between, and the
+    /// proposal names another.
     public static let changeOverwritten = Self(rawValue: "changeOverwritten", severity: .safety)
     /// A leader gave a vote to a server that lacks too many entries, or refused one that is close enough.
     public static let lagMisjudged = Self(rawValue: "lagMisjudged", severity: .convention)
@@ -26,6 +43,9 @@ extension LabFailure.Kind {
     /// A leader with a quorum never returned a read index.
     public static let noReadIndex = Self(rawValue: "noReadIndex")
     /// A leader returned a read index without confirming its leadership, or returned one that is too low.
+    ///
+    /// Sound because either a command beyond the index had been applied before the call, or the server was cut off from
+    /// a quorum that had already committed a write under another leader.
     public static let wrongReadIndex = Self(rawValue: "wrongReadIndex", severity: .safety)
     /// The cluster did not reach the requested membership, or did not stop there.
     public static let goalNotReached = Self(rawValue: "goalNotReached")

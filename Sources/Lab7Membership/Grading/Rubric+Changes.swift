@@ -113,16 +113,16 @@ extension Rubric {
         Requirement(
             "7A.16",
             """
-            A leader commits the membership that takes its vote away (tests wait at least 2 s), and then steps down \
-            within 5 s.
+            A leader commits the membership that takes its vote away (tests wait at least 2 s), even if it was elected \
+            without a vote and no client writes, and then steps down within 5 s.
             """,
             kinds: [.goalNotReached],
             tests: ["testTheLeaderIsRemoved", "testTheLeaderBecomesALearner", "testOldVotersAreStillNeeded"]),
         Requirement(
             "7A.17",
             """
-            A leader does not keep sending requests to a server that was never a member, or whose removal both have \
-            known for over a second.
+            Unless its goal names that server, a leader does not keep sending requests to one that was never a member, \
+            or whose removal both have known for over a second.
             """,
             kinds: [.outsiderDisturbed], isGeneral: true, tests: ["testTwoAdministrators", "testTheFirstLearner"]),
         Requirement(

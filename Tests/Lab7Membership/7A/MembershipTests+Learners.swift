@@ -223,7 +223,7 @@ extension MembershipTests {
     }
 
     /// Crashes the leader when only the old voters have the entry that removes them. One of them must lead again,
-    /// commit it and step down.
+    /// commit it and step down, although no client writes.
     ///
     /// Their logs are longer than those of all new voters, and they receive the entry twice. A candidate needs two new
     /// voters, and at first it can reach only one. With even seeds, the old voters become learners instead of leaving.
@@ -255,6 +255,11 @@ extension MembershipTests {
             unanswered.end()
             try await cluster.sleep(for: .seconds(2))
             for server in new.servers { cluster.servers.connect(server) }
+            if cluster.world.revision >= .second {
+                // A client's write would commit the removal for the leader.
+                _ = try await cluster.leader()
+                try await cluster.expectLeaderWithVote()
+            }
             try await cluster.write()
             try await cluster.expectLeaderWithVote()
         }
@@ -341,12 +346,13 @@ extension MemberCluster {
         throw LabFailure(
             .goalNotReached, nodes: leaders, section: "6",
             message: """
-                5 s after the last membership was committed, the cluster has no leader, or its leader has no vote in \
-                that membership. \(situation)
+                for 5 s, the cluster has had no leader, or a leader that has no vote in its last membership, although \
+                a quorum of that membership is connected. \(situation)
                 """,
             question: """
                 Does a leader step down once a membership in which it has no vote is committed? Does it also do so if \
-                an earlier leader appended that entry, or if the entry makes it a learner?
+                an earlier leader appended that entry, or if the entry makes it a learner? If it is elected without a \
+                vote, does it append an empty entry, so that the membership is committed without a client's write?
                 """)
     }
 

@@ -63,7 +63,18 @@ extension MembershipTests {
             let olderSnapshot = cluster.world.mark("the leader's snapshot ends before a membership that a follower has")
             let leader = try await cluster.settle()
             let other = (leader + 1) % 3
-            let unanswered = cluster.messages.drop(.replies(from: [other], to: [leader]))
+            let answers = MessageMatch.replies(from: [other], to: [leader])
+            var (heartbeat, commit): (MessageRule?, MessageRule?)
+            if cluster.world.revision >= .second {
+                // A leader that waits for each reply gets this one late, and then sends all the entries together.
+                let held = cluster.messages.hold(answers)
+                try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
+                    held.heldCount > 0
+                }
+                // It must not compact them before it has sent them.
+                (heartbeat, commit) = (held, cluster.messages.hold(.replies(from: [(leader + 2) % 3], to: [leader])))
+            }
+            let unanswered = cluster.messages.drop(answers)
             let start = cluster.servers.inspect(leader)?.lastIndex ?? 0
             for number in 1...8 { _ = cluster.servers.submit("command \(number)", to: leader) }
             _ = cluster.propose(Membership(voters: trio(0), learners: [3]), at: leader)
@@ -71,6 +82,7 @@ extension MembershipTests {
             // The snapshot ends among these commands, and the next one is due only after the membership.
             let last = start + (cluster.world.seed % 2 == 0 ? 5 : 8)
             cluster.servers.snapshotInterval = last
+            heartbeat?.end()
             let isReplicated = try await cluster.world.wait(
                 within: .milliseconds(200), lookingEvery: .microseconds(500)
             ) {
@@ -78,6 +90,7 @@ extension MembershipTests {
             }
             // The follower does not learn yet that these entries are committed.
             let unheard = cluster.messages.drop(.requests(from: [leader], to: [other]))
+            commit?.end()
             let isCompacted = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 cluster.servers.inspect(leader)?.snapshotIndex == last
             }

@@ -17,6 +17,7 @@ extension MemberCluster {
         let answer = look(at: leader) { $0.propose(membership, after: index) }
         servers.didAsk(leader)
         rules.look(at: leader)
+        if case .accepted(let index) = answer { lastProposed = index }
         // A server that lost power during the call never returns its answer.
         return servers.isRunning(leader) ? answer ?? .notLeader : .notLeader
     }
@@ -29,11 +30,12 @@ extension MemberCluster {
         for reason: String
     ) throws {
         guard let index = index ?? self.membership(of: leader)?.index else { return }
+        let isOutdated = index != self.membership(of: leader)?.index
         let answer = propose(membership, at: leader, after: index)
         if case .lagging = expected { world.enforces(100, "entries", .lagMisjudged) }
         guard answer != expected else { return }
         if answer == .notLeader { try expectStillLeader(leader) }
-        let kind = harm(of: answer, insteadOf: expected, at: leader)
+        let kind = harm(of: answer, insteadOf: expected, at: leader, isOutdated: isOutdated)
         let failure = wrongAnswer(answer, expected.words, kind: kind, to: membership, at: leader, for: reason)
         guard kind.severity.isSlip else { throw failure }
         // The rest of the scenario assumes that the members are still the old ones.
@@ -43,10 +45,10 @@ extension MemberCluster {
 
     /// Which kind of failure a wrong answer is. The invariants report an accepted change that is unsafe for Raft.
     private func harm(
-        of answer: ProposalAnswer, insteadOf expected: ProposalAnswer, at leader: Int
+        of answer: ProposalAnswer, insteadOf expected: ProposalAnswer, at leader: Int, isOutdated: Bool
     ) -> LabFailure.Kind {
         switch (answer, expected) {
-        case (.accepted, .outdated): .changeOverwritten
+        case (.accepted, .outdated) where isOutdated: .changeOverwritten
         case (.accepted, .lagging): .lagMisjudged
         // A learner will catch up, but a voter that is down would block every change for ever.
         case (.lagging(let server), .accepted) where membership(of: leader)?.membership.voters.contains(server) != true:
@@ -156,6 +158,8 @@ extension MemberCluster {
 
     /// Calls `change(to:)` on a server and returns immediately.
     public func change(to goal: Membership, at leader: Int) {
+        lastProposed = nil
+        rules.server(leader, wasGivenGoalOf: goal.servers)
         _ = look(at: leader) { $0.change(to: goal) }
         servers.didAsk(leader)
         rules.look(at: leader)

@@ -25,7 +25,10 @@ extension MemberCluster {
     }
 
     func expect(_ index: Int, toReach last: Int, at leader: Int) throws {
-        guard index < last else { return }
+        // A get need not wait for empty entries.
+        guard index < last, (max(index, 0) + 1..<last + 1).contains(where: { servers.command(at: $0) != "" }) else {
+            return
+        }
         throw LabFailure(
             .wrongReadIndex, nodes: [leader], index: index, section: "8",
             message: """

@@ -49,9 +49,31 @@ extension MemberCluster {
         let others = voters.filter { $0 != server }
         let unheard = messages.drop(.requests(from: Set(others), to: Set(0..<size)))
         for other in others { servers.setClockRate(0.2, of: other) }
-        _ = try await leader(among: [server], within: .seconds(10), lookingEvery: .microseconds(500))
+        do {
+            _ = try await leader(among: [server], within: .seconds(10), lookingEvery: .microseconds(500))
+        } catch let failure as LabFailure where failure.kind == .noLeader {
+            guard try await electByAnswers(server, of: others) else { throw failure }
+        }
         for other in others { servers.setClockRate(1, of: other) }
         return unheard
+    }
+
+    /// Delivers only those requests of the other voters that directly follow a request from the server. They may be
+    /// votes, in a solution that answers with messages of its own.
+    /// - Returns: whether the server was elected.
+    private func electByAnswers(_ server: Int, of others: [Int]) async throws -> Bool {
+        let asked = messages.count(.requests(from: [server], to: Set(others)))
+        let answers = messages.hold(.requests(from: Set(others), to: [server]))
+        defer {
+            answers.lose()
+            for rule in [asked, answers] { rule.end() }
+        }
+        var (count, deadline) = (0, world.now)
+        return try await world.wait(within: .seconds(10), lookingEvery: .microseconds(500)) {
+            if asked.count > count { (count, deadline) = (asked.count, world.now + Self.latency * 3) }
+            if world.now < deadline { answers.release() } else { answers.lose() }
+            return leaders.first == server
+        }
     }
 
     /// Waits until the cluster has elected a leader and committed a command.
@@ -197,13 +219,25 @@ extension MemberCluster {
 
     /// Checks that the leader does not commit a new command during the given time.
     /// - Parameter reason: why it cannot commit. It follows "because" in the report.
-    /// - Throws: `unexpectedCommit`.
+    /// - Throws: `unexpectedCommit`, or `goalNotReached` if the leader has changed the membership by itself.
     public func expectNoWrite(
         at leader: Int, for duration: Duration = .milliseconds(300), because reason: String
     ) async throws {
         guard let (command, place) = submit(to: leader), place.isLeader else { return }
         try await sleep(for: duration)
         guard servers.command(at: place.index) == command else { return }
+        // The reason assumes the proposed membership. Raft's invariants have checked the commit against the actual one.
+        if let lastProposed, let entry = membership(of: leader), entry.index > lastProposed {
+            throw LabFailure(
+                .goalNotReached, nodes: [leader], index: entry.index, section: "6",
+                message: """
+                    the test proposed the membership at index \(lastProposed), and requested no other. S\(leader) \
+                    still went on to another at index \(entry.index). \(situation)
+                    """,
+                question:
+                    "Does propose append exactly one membership? Only change(to:) may leave a joint one by itself."
+            )
+        }
         throw LabFailure(
             .unexpectedCommit, nodes: [leader], term: place.term, index: place.index, section: "6",
             message: """

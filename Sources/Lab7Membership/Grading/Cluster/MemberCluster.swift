@@ -30,6 +30,8 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
     let rules: MembershipRules
     /// How many commands were submitted.
     private var commandCount = 0
+    /// The index of the last membership that the scenario proposed, or nil if it has set a goal since.
+    var lastProposed: Int?
     /// Whether the background client is writing.
     var isWriting = false
     /// The membership that the scenario is waiting for (nil if it waits for a command), and when it began to wait.

@@ -20,6 +20,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         let term: Int
         /// The simulation step in which it was first seen.
         let step: Int
+        /// The voters that the leader may have counted earlier in that step.
+        var earlierVoters: [Voters] = []
         var isCommitted = false
     }
 
@@ -45,9 +47,20 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     /// The last observed state of each server.
     private var sights: [Int: Sight] = [:]
+    /// Each server's last index and membership when `note` last saw it. They survive a crash.
+    private var logs: [Int: (lastIndex: Int, entry: MembershipEntry)] = [:]
+    /// The servers that have lost power in a step, and have not been seen since.
+    private var powerless: Set<Int> = []
+    /// The highest commit index that any server was seen with.
+    private var highestCommitIndex: Int = 0
+    /// The indexes at which a membership may have been appended or committed without being seen. A leader that is a
+    /// quorum by itself can append, commit and compact several entries in one step.
+    private var unobserved: Set<Int> = []
+    /// The servers of the last goal that each server was given.
+    private var goals: [Int: [Int]] = [:]
     /// Since when each server has known that the last membership in its log is committed.
     private var settled: [Int: VirtualTime] = [:]
-    /// How many requests each leader has sent to each non-member.
+    /// How many more requests each leader has sent to each non-member than it has received from it.
     private var disturbances: [Disturbance: Int] = [:]
 
     private struct Disturbance: Hashable {
@@ -77,6 +90,12 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     package func serverDidStart(_ server: Int, isRestart: Bool) { look(at: server) }
     package func serverDidCrash(_ server: Int) { (sights[server], settled[server]) = (nil, nil) }
 
+    package func serverWillLosePower(_ server: Int) { powerless.insert(server) }
+
+    /// Notes that a server was given a goal. It may send the log to that goal's servers before they are members, as in
+    /// section 4.2.1 of Ongaro's thesis.
+    package func server(_ server: Int, wasGivenGoalOf members: [Int]) { goals[server] = members }
+
     /// Checks the invariants on a server's current state.
     func look(at server: Int) {
         guard let sight = see(server) else { return }
@@ -102,8 +121,11 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     /// Records the membership that a server uses, and checks that all servers agree on the contents of that entry.
     private func note(_ sight: Sight, of server: Int) throws(LabFailure) {
         let (state, entry) = (sight.state, sight.entry)
-        // A compacted entry has no term any more, and was checked earlier.
-        guard entry.index > state.snapshotIndex, let term = logTerm(server, entry.index) else { return }
+        let initial = (lastIndex: 0, entry: MembershipEntry(index: 0, membership: first))
+        let before = logs.updateValue((state.lastIndex, entry), forKey: server) ?? initial
+        noteUnobserved(in: sight, of: server, after: before.lastIndex)
+        guard entry.index > state.snapshotIndex else { return noteCompacted(entry) }
+        guard let term = logTerm(server, entry.index) else { return }
         if let known = changes.first(where: { $0.entry.index == entry.index && $0.term == term }) {
             guard known.entry != entry else { return }
             throw wrong(
@@ -113,12 +135,49 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
                 \(known.entry.membership.words).
                 """)
         }
-        let previous = lastChange(in: sight, of: server)
-        let place = changes.lastIndex { $0.entry.index <= entry.index }.map { $0 + 1 } ?? 0
-        changes.insert(Change(entry: entry, term: term, step: world.simulator.steps), at: place)
-        // Otherwise the leader lost power in the same step in which it appended the entry.
-        guard state.role == .leader, state.term == term else { return }
-        try judge(sight, of: server, after: previous?.entry ?? MembershipEntry(index: 0, membership: first))
+        var change = Change(entry: entry, term: term, step: world.simulator.steps)
+        // Otherwise the leader appended the entry in a step that did not show it.
+        guard state.role == .leader, state.term == term else { return insert(change) }
+        change.earlierVoters = [before.entry.membership.voters]
+        // Between the two, it may have appended and committed a membership in which it is a quorum by itself.
+        let alone = Voters.majority([server])
+        if before.lastIndex < min(state.commitIndex, entry.index - 1),
+            [before.entry, entry].allSatisfy({ $0.membership.voters.overlaps(alone) })
+        {
+            change.earlierVoters.append(alone)
+        }
+        insert(change)
+        try judge(sight, of: server, after: before.entry)
+    }
+
+    /// Records the indexes whose contents or commit a server's last step may have hidden.
+    /// - Parameter end: the last index of its log before that step.
+    private func noteUnobserved(in sight: Sight, of server: Int, after end: Int) {
+        let (state, index) = (sight.state, sight.entry.index)
+        let lastHidden = index > state.snapshotIndex ? index - 1 : index
+        if powerless.remove(server) != nil {
+            unobserved.formUnion(stride(from: end + 1, through: lastHidden, by: 1))
+        } else if state.role == .leader {
+            unobserved.formUnion(stride(from: end + 1, through: min(lastHidden, state.commitIndex), by: 1))
+        }
+        unobserved.formUnion(stride(from: highestCommitIndex + 1, through: state.snapshotIndex, by: 1))
+        highestCommitIndex = max(highestCommitIndex, min(state.commitIndex, state.lastIndex), state.snapshotIndex)
+    }
+
+    /// Believes the first report of a compacted membership at an unobserved index. Its term can no longer be compared.
+    private func noteCompacted(_ entry: MembershipEntry) {
+        guard unobserved.remove(entry.index) != nil,
+            !changes.contains(where: { $0.entry.index == entry.index && $0.isCommitted })
+        else { return }
+        if let place = changes.lastIndex(where: { $0.entry == entry }) {
+            changes[place].isCommitted = true
+        } else {
+            insert(Change(entry: entry, term: 0, step: world.simulator.steps, isCommitted: true))
+        }
+    }
+
+    private func insert(_ change: Change) {
+        changes.insert(change, at: changes.lastIndex { $0.entry.index <= change.entry.index }.map { $0 + 1 } ?? 0)
     }
 
     /// The last change in a server's log.
@@ -133,7 +192,12 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     /// Checks that a leader sends no requests to non-members. Asking a non-member for its vote is useless but harmless.
     package func handlerWillBegin(at server: Int, from caller: Int?, _ method: any Method.Type, arguments: [UInt8]) {
+        // A leader may answer a non-member's request with a request of its own.
+        if let caller, let own = sights[server], own.state.role == .leader, !own.entry.membership.contains(caller) {
+            disturbances[Disturbance(leader: server, term: own.state.term, server: caller), default: 0] -= 1
+        }
         guard let caller, caller != server, let sight = sights[caller], sight.state.role == .leader,
+            goals[caller]?.contains(server) != true,
             isStranger(server) || isOutside(server, by: caller) && isOutside(server, by: server),
             // Only Raft's own requests carry a term. A service may contact any server, as a new leader does in Lab 8 to
             // collect records.
@@ -235,7 +299,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
                 quorums before the first and after the second need not overlap.
                 """)
         }
-        if logTerm(leader, state.commitIndex) != state.term {
+        if logTerm(leader, max(state.commitIndex, state.snapshotIndex)) != state.term {
             throw violation(
                 .changedTooSoon,
                 "but has committed nothing of its own term yet: its commit index is \(state.commitIndex).",
@@ -260,8 +324,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     // MARK: - Electorate
 
-    /// The voters that a server may have counted in its last step. There are two sets if it appended a membership in
-    /// that step.
+    /// The voters that a server may have counted in its last step. There are several sets if it appended a membership
+    /// in that step.
     private func voters(of server: Int) -> [Voters] {
         guard let sight = see(server) else { return [first.voters] }
         do throws(LabFailure) { try note(sight, of: server) } catch { world.violate(error) }
@@ -269,8 +333,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         guard let last, last.step == world.simulator.steps, sight.state.role == .leader else {
             return [last?.entry.membership.voters ?? first.voters]
         }
-        let before = changes.last { $0.entry.index < last.entry.index && $0.isCommitted }
-        return [last.entry.membership.voters, before?.entry.membership.voters ?? first.voters]
+        return [last.entry.membership.voters] + last.earlierVoters
     }
 
     package func isQuorum(for server: Int, _ condition: (_ server: Int) -> Bool) -> Bool {

@@ -114,26 +114,28 @@ final class FastPathTests: LabTestCase {
                 Before it returns an early result, does the leader check the command against every unexecuted command \
                 in its log, and not only against its record?
                 """
-            func expectConflict(_ command: CurpCommand, _ reason: String) async throws {
+            func expectConflict(_ command: CurpCommand, with earlier: CurpCommand, _ reason: String) async throws {
                 let reply = await script.propose(command, to: active.leader, in: active.view)
-                guard case .accepted = reply else { return }
+                guard case .accepted = reply, !cluster.hasExecuted(earlier.id, at: active.leader) else { return }
                 try cluster.expectNotAccepted(
                     true, by: active.leader, command, though: reason, question: question)
             }
             // The first write is in all logs, but the leader does not know that yet. The second stays in the leader's
             // log.
             let answers = cluster.messages.hold(.replies(from: others, to: [active.leader]))
-            _ = await script.propose(script.command(.put("1"), at: "k"), to: active.leader, in: active.view)
+            let first = script.command(.put("1"), at: "k")
+            _ = await script.propose(first, to: active.leader, in: active.view)
             let entries = cluster.holdLog(of: active.leader)
             let second = script.command(.put("2"), at: "k")
-            try await expectConflict(second, "another write to that key was not committed yet")
+            try await expectConflict(second, with: first, "another write to that key was not committed yet")
             answers.end()
             try await cluster.sleep(for: cluster.latency * 2)
             // The second write is resent and now has no conflict. The invariants catch a leader that accepts it without
             // recording it.
             _ = await script.propose(second, to: active.leader, in: active.view)
             try await expectConflict(
-                script.command(.get, at: "k"), "an earlier write to that key is in the log and not committed")
+                script.command(.get, at: "k"), with: second,
+                "an earlier write to that key is in the log and not committed")
             entries.end()
         }
     }

@@ -224,8 +224,10 @@ extension RecoveryTests {
             if cluster.lastIndex(at: active.leader) > last,
                 case .accepted = await script.propose(swap, to: active.leader, in: active.view)
             {
+                // The swap's result shows whether the earlier entry really was the orphan.
+                log.end()
                 try cluster.expectNotAccepted(
-                    true, by: active.leader, swap,
+                    await script.sync(swap.id, at: active.leader) == .executed(result: "1"), by: active.leader, swap,
                     though: "an uncommitted orphan in its log writes that key",
                     question: """
                         Does the leader's conflict check include the commands that it appended because of \
@@ -307,9 +309,10 @@ extension RecoveryTests {
             try await cluster.expect(answered, toReach: asked, by: active.leader)
             try await cluster.expectEverywhere("1 ", at: "y")
             try await cluster.expectEverywhere("1", at: "z")
-            let found = cluster.values(of: others[0]) ?? [:]
-            // The new leader may or may not have recovered these commands, but all servers must agree.
-            for number in 1...3 { try await cluster.expectEverywhere(found["k\(number)"] ?? "", at: "k\(number)") }
+            // These commands may or may not be executed, even now as orphans, but all servers must agree.
+            for key in ["k1", "k2", "k3"] {
+                try await cluster.expectEverywhere(at: key) { cluster.values(of: others[0])?[key] ?? "" }
+            }
         }
     }
 

@@ -187,7 +187,7 @@ extension RecoveryTests {
             let attempt = client.begin { try await $0.append("x", "1") }
             try await cluster.sleep(for: cluster.latency * 6)
             try cluster.expectOpen(
-                attempt,
+                attempt, whileMembersChangeAt: active.leader,
                 because: """
                     its command is not committed and the membership is changing, so the servers that elect the next \
                     leader may not have it on record
@@ -201,7 +201,10 @@ extension RecoveryTests {
             answers.end()
             try await cluster.sleep(for: .microseconds(100))
             question.end()
-            if case .accepted = await reply {
+            // A solution that commits without those replies may have opened that view already.
+            if case .accepted = await reply, cluster.voters(of: view) != .majority(goal),
+                cluster.membership(of: active.leader)?.voters == .majority(goal)
+            {
                 try cluster.expectNotAccepted(
                     true, by: active.leader, command,
                     though: """
@@ -222,7 +225,9 @@ extension RecoveryTests {
         curp(CurpServer.self, Clerk.self, servers: 6, members: 3, points: 5) { cluster in
             let client = cluster.makeClient()
             let active = try await cluster.settle(client)
+            let requests = cluster.holdRequests(of: [3, 4, 5], to: active.leader)
             try await cluster.holdLearners(onTheWayTo: [3, 4, 5], in: active, client).end()
+            requests?.end()
             try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
                 cluster.membership(of: active.leader)?.voters != .majority([0, 1, 2])
             }
@@ -274,6 +279,7 @@ extension RecoveryTests {
             let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
             _ = try await cluster.settle(writer)
             let active = try await cluster.settle(reader)
+            let requests = cluster.holdRequests(of: [3, 4], to: active.leader)
             let progress = try await cluster.holdLearners(onTheWayTo: Array(0..<5), in: active, reader)
             let cutOff = [3, 4, active.leader]
             cluster.servers.partition([cutOff, (0..<3).filter { $0 != active.leader }])
@@ -282,6 +288,7 @@ extension RecoveryTests {
             unheard.end()
             try await reader.expect("1", at: "x")
             progress.end()
+            requests?.end()
         }
     }
 

@@ -23,20 +23,32 @@ extension RecoveryTests {
             cluster.servers.restart(witness)
             // A duplicate of the previous leader's `Collect` may arrive late.
             await script.repeatQuestions(ofTerm: active.view.term, to: others)
-            func expectFrozen(_ witnesses: [Int], in view: View, _ reason: String) async throws {
+            /// Returns the witnesses that accept a command before they have answered a new leader's `Collect`.
+            @discardableResult
+            func expectFrozen(_ witnesses: [Int], in view: View, _ reason: String) async throws -> [Int] {
                 let command = script.command(.put("1"), at: "k")
-                for (witness, reply) in zip(witnesses, await script.record(command, at: witnesses, in: view)) {
+                let frozen = witnesses.filter { cluster.hasAnsweredCollect($0, after: view) }
+                let replies = await script.record(command, at: witnesses, in: view)
+                let accepting = zip(witnesses, replies).filter { $1 == .accepted }.map(\.0)
+                for witness in accepting {
                     try cluster.expectNotAccepted(
-                        reply == .accepted, by: witness, command, though: reason,
+                        frozen.contains(witness), by: witness, command, though: reason,
                         question: """
                             A new leader cannot recover a command that a witness accepts after replying to Collect. \
                             Does the witness save the term for which it is frozen? Does it stay frozen until it \
                             executes a marker of that term or a later one?
                             """)
                 }
+                return accepting
             }
-            try await expectFrozen(
+            let accepting = try await expectFrozen(
                 others, in: active.view, "a new leader has already collected its record for that view")
+            if accepting.contains(leader) {
+                cluster.world.hint("a new leader accepted a command for the old view while it collected the records.")
+                reports.end()
+                cluster.servers.start(active.leader)
+                return try await cluster.completeAtACollectingLeader()
+            }
             // Another leader is elected, and its `Collect` is delayed. The witness sees only the newer term.
             let questions = cluster.messages.hold(.requests(Collect.self))
             let term = cluster.servers.status(of: witness)?.term ?? 0
@@ -101,6 +113,7 @@ extension RecoveryTests {
             let reports = cluster.messages.hold(.replies(to: Collect.self))
             cluster.servers.restart(first.leader)
             let leader = try await cluster.waitForQuestions(among: Array(0..<5), [reports])
+            let term = cluster.servers.status(of: leader)?.term
             let late = cluster.others(than: leader)[cluster.servers.random(below: 4)]
             let entries = cluster.messages.hold(.requests(from: [leader], to: [late]))
             reports.end()
@@ -109,7 +122,8 @@ extension RecoveryTests {
             let command = script.command(.put("1"), at: "k")
             let reply = await script.record(command, at: [late], in: view)[0]
             try cluster.expectNotAccepted(
-                reply == .accepted, by: late, command, though: "it has not executed the marker of that view",
+                reply == .accepted && view.term == term, by: late, command,
+                though: "it has not executed the marker of that view",
                 question: """
                     Does the witness take its view from the last marker that it executed, and not from Raft's term? A \
                     late marker would clear this command from the record.

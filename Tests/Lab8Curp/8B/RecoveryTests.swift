@@ -56,7 +56,9 @@ final class RecoveryTests: LabTestCase {
             guard let new = cluster.newestLeader(among: majority) else { return }
             let view = cluster.leaderView(of: new).view
             let command = script.command(.put("1"), at: "k")
-            guard case .accepted = await script.propose(command, to: old, in: view) else { return }
+            guard case .accepted = await script.propose(command, to: old, in: view),
+                view.term > cluster.leaderView(of: old).view.term
+            else { return }
             try cluster.expectNotAccepted(
                 true, by: old, command, though: "its client named a newer view, which another leader has opened",
                 question: """

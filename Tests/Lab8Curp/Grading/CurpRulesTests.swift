@@ -68,8 +68,10 @@ final class CurpRulesTests: XCTestCase {
         expect(.viewWentBack, says: "S1 was in the view of term 3, and now is in no view") {
             () throws(LabFailure) in try Views.check(state(view: View.none, frozenFor: 3), of: 1, since: now)
         }
-        expect(.viewWentBack, says: "was frozen for the leader of term 3, and now is not") {
-            () throws(LabFailure) in try Views.check(state(), of: 1, since: now)
+        // In the view of that leader, the freeze is over.
+        expect(nil) { () throws(LabFailure) in try Views.check(state(), of: 1, since: now) }
+        expect(.viewWentBack, says: "was frozen for the leader of term 4, and now is not") {
+            () throws(LabFailure) in try Views.check(state(), of: 1, since: state(frozenFor: 4))
         }
     }
 
@@ -144,6 +146,26 @@ final class CurpRulesTests: XCTestCase {
             var commands = try completed(get, told: "1")
             try commands.server(0, state()) { _ in .executed(result: "1") }
             try commands.checkRecords([:]) { _ in [0, 1, 2] }
+        }
+    }
+
+    func testAGetThatWasAnsweredWithoutItsCommand() {
+        expect(nil) { () throws(LabFailure) in
+            var commands = CompletedCommands()
+            commands.client(9, didPropose: command(.get), in: view)
+            commands.clientDidReceiveOtherReply(9)
+            try commands.client(9, didComplete: "1")
+            try commands.checkRecords([:]) { _ in [0, 1, 2] }
+        }
+    }
+
+    func testALateProposalIsNotTheClientsNextOperation() {
+        let put = command(.put("1"))
+        expect(nil) { () throws(LabFailure) in
+            var commands = try completed(put, told: nil)
+            commands.client(9, didPropose: put, in: view)
+            try commands.client(9, didComplete: "the value of a get")
+            try commands.server(0, state()) { _ in .executed(result: "1") }
         }
     }
 

@@ -7,11 +7,12 @@ import Simulation
 extension CurpCluster {
     // MARK: - Clients
 
-    /// Checks that a background operation has not finished.
+    /// Checks that a background operation has not finished, unless its command was executed first. A scenario cannot
+    /// always prevent that, because a solution may acknowledge entries with messages of its own.
     /// - Parameter reason: why it cannot have finished. It follows "but" in the report.
     /// - Throws: `unexpectedAnswer`.
     public func expectOpen(_ attempt: Attempt, because reason: String) throws {
-        guard attempt.isOver else { return }
+        guard attempt.isOver, !rules.wasServedByLog(attempt.client) else { return }
         throw LabFailure(
             .unexpectedAnswer, nodes: [attempt.client], section: "3.2.1",
             message: "\(world.names[attempt.client]) treated its command as complete, but \(reason).",
@@ -58,7 +59,10 @@ extension CurpCluster {
     public func expectQuiet() async throws {
         world.enforces(.seconds(1), .memoryGrows)
         if try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(2), until: { isQuiet }) { return }
-        let server = servers.runningServers.first { inspect($0)?.commands.isEmpty == false } ?? 0
+        // A server that has left receives no more entries, and its record is in nobody's way.
+        let last = newestLeader(among: servers.runningServers).flatMap { membership(of: $0) }
+        let members = servers.runningServers.filter { last?.contains($0) != false }
+        guard let server = members.first(where: { inspect($0)?.commands.isEmpty == false }) else { return }
         let commands = inspect(server)?.commands ?? []
         try world.report(
             LabFailure(
@@ -420,15 +424,21 @@ extension CurpCluster {
     /// Checks that a key soon has the given value on every running server.
     /// - Throws: `storesDiffer`, or `noAgreement` if the servers with another value are merely behind.
     public func expectEverywhere(_ value: String, at key: String) async throws {
+        try await expectEverywhere(at: key) { value }
+    }
+
+    /// Checks the same for a value that may still change.
+    package func expectEverywhere(at key: String, _ expected: () -> String) async throws {
         world.enforces(.seconds(3), .noAgreement)
         let isEverywhere = try await world.wait(within: .seconds(3)) {
-            servers.runningServers.allSatisfy { values(of: $0)?[key] ?? "" == value }
+            servers.runningServers.allSatisfy { values(of: $0)?[key] ?? "" == expected() }
         }
         if isEverywhere { return }
+        let value = expected()
         let found = servers.runningServers.map { "S\($0) '\(values(of: $0)?[key] ?? "")'" }
         let isWrong = servers.runningServers.contains { isUpToDate($0) && values(of: $0)?[key] ?? "" != value }
-        // The write of a client that is still waiting need not be in the log.
-        guard isWrong, clients.longestWaiting == nil else {
+        // A write need not be in the log if it was refused, or if its client is still waiting.
+        guard isWrong, clients.longestWaiting == nil, !rules.hasRefusal(at: key) else {
             throw LabFailure(
                 .noAgreement, nodes: servers.runningServers, section: "3.3",
                 message: """

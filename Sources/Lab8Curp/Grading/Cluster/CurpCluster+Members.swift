@@ -21,6 +21,12 @@ extension CurpCluster {
         return progress
     }
 
+    /// Holds the requests of some servers to the leader, because a server may answer with a request of its own.
+    /// - Returns: nil in the first revision.
+    package func holdRequests(of learners: Set<Int>, to leader: Int) -> MessageRule? {
+        world.revision >= .second ? messages.hold(.requests(from: learners, to: [leader])) : nil
+    }
+
     /// Checks that during a membership change a command does not complete until the leader can commit it.
     /// - Parameter interlude: runs before the followers' replies are released.
     /// - Throws: `unexpectedAnswer`.
@@ -30,11 +36,30 @@ extension CurpCluster {
         let answers = messages.hold(.replies(from: Set(others(than: leader)), to: [leader]))
         let attempt = client.begin { try await $0.append("x", "\(self.lastIndex(at: leader)) ") }
         try await sleep(for: latency * 6)
-        try expectOpen(attempt, because: "its command is not committed, and the membership change has not finished")
+        try expectOpen(
+            attempt, whileMembersChangeAt: leader,
+            because: "its command is not committed, and the membership change has not finished")
         interlude()
         answers.end()
         try await world.wait(within: .seconds(10)) { attempt.isOver }
         try await expect(attempt, roundTrips: 1000, since: "all servers can communicate again")
+    }
+
+    /// Checks that a background operation has not finished, if the leader is in the middle of a change of voters.
+    /// - Parameter reason: why it cannot have finished. It follows "but" in the report.
+    /// - Throws: `unexpectedAnswer`, or `goalNotReached` if the change has not begun.
+    package func expectOpen(_ attempt: Attempt, whileMembersChangeAt leader: Int, because reason: String) throws {
+        guard attempt.isOver else { return }
+        let leader = newestLeader(among: servers.runningServers) ?? leader
+        guard let last = membership(of: leader)?.voters, last != voters(of: .none) else {
+            throw LabFailure(
+                .goalNotReached, nodes: [leader], section: "6",
+                message: "S\(leader) was asked to change the members, but still has the first voters. \(situation)",
+                question: "Does change(to:) pass the goal to MemberServer once the leader's view is open?")
+        }
+        // The change may be over, and then the new view has a fast path again.
+        if case .majority = last, last == voters(of: leaderView(of: leader).view) { return }
+        try expectOpen(attempt, because: reason)
     }
 
     /// Checks that, after a membership change, all members refuse commands for the previous view.

@@ -175,6 +175,30 @@ extension CurpCluster {
         return elected != nil
     }
 
+    /// Completes a command with the record of a new leader that is still collecting. That leader may accept it only if
+    /// it takes its own record afterwards, and then it recovers the command.
+    /// - Throws: `wrongValue` if it does not.
+    package func completeAtACollectingLeader() async throws {
+        let script = makeScript()
+        let active = try await settle(makeClient())
+        let others = others(than: active.leader)
+        let log = holdLog(of: active.leader)
+        // Any of them may be elected, so each lacks one command that all other servers have.
+        let commands = others.map { script.command(.put("1"), at: "all but S\($0)") }
+        for (server, command) in zip(others, commands) {
+            try await complete(command, by: script, in: active, without: server)
+        }
+        let reports = messages.hold(.replies(to: Collect.self))
+        servers.crash(active.leader)
+        log.lose()
+        log.end()
+        let leader = try await waitForQuestions(among: others, [reports])
+        let command = commands[others.firstIndex(of: leader)!]
+        let isComplete = await script.record(command, at: [leader], in: active.view) == [.accepted]
+        reports.end()
+        if isComplete { try await expectRecovered("1", at: command.key, after: active.view) }
+    }
+
     /// Reads from a deposed leader just after it has learned the new term, and before it receives any new entries.
     /// - Throws: `wrongValue` if the client misses a newer write.
     public func read(

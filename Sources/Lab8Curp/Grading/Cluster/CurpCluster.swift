@@ -28,6 +28,9 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
     public let servers: RaftCluster<Server.Raft>
     let clients: KVClients<RecordedClerk<Clerk>>
     let rules: CurpRules
+    /// The membership invariants, or nil if the members cannot change.
+    private let changes: MembershipRules?
+    private let firstMembers: [Int]
     /// Whether there are more servers than members.
     let membersMayChange: Bool
     private var unrecorded = 0
@@ -43,7 +46,8 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
         }
         self.servers = servers
         membersMayChange = setup.members < setup.servers
-        let changes =
+        firstMembers = members
+        changes =
             !membersMayChange
             ? nil
             : servers.followMembers(from: Membership(voters: .majority(members))) { [unowned servers] server in
@@ -117,8 +121,24 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
     /// The keys and values on a server, or nil if it is not running.
     public func values(of server: Int) -> [String: String]? { look(at: server) { $0.values() } }
 
+    /// Whether a server has executed a command.
+    package func hasExecuted(_ id: CommandID, at server: Int) -> Bool {
+        look(at: server) { $0.outcome(of: id) != .unknown } ?? false
+    }
+
+    /// Whether a server has answered `Collect` from a leader that is newer than a view.
+    package func hasAnsweredCollect(_ server: Int, after view: View) -> Bool {
+        rules.collectedTerms[server] ?? 0 > view.term
+    }
+
+    /// The voters of a view's membership.
+    package func voters(of view: View) -> Voters {
+        changes?.membership(at: view.membership)?.voters ?? .majority(firstMembers)
+    }
+
     /// Calls `change(to:)` on a server. Does nothing if the server is not running.
     public func change(to members: [Int], at leader: Int) {
+        changes?.server(leader, wasGivenGoalOf: members)
         look(at: leader) { $0.change(to: members) }
         servers.didAsk(leader)
     }

@@ -19,7 +19,11 @@ struct CompletedCommands {
     /// The proposed commands that are not yet both complete and executed, in order of proposal.
     private var open: [Entry] = []
     /// The command that each client proposed last, as long as it isn't complete.
-    private var current: [Int: CommandID] = [:]
+    private var current: [Int: CurpCommand] = [:]
+    /// The commands that clients have completed.
+    private var completed: Set<CommandID> = []
+    /// The clients whose last operation was a command that a server had executed when it returned.
+    private(set) var servedByLog: Set<Int> = []
     /// What was executed, with its result if that was still known.
     private var executed: [CommandID: String?] = [:]
 
@@ -38,13 +42,23 @@ struct CompletedCommands {
 
     /// Records a client's `Propose`.
     mutating func client(_ client: Int, didPropose command: CurpCommand, in view: View) {
-        current[client] = command.id
+        // A request may leave after its command has completed.
+        if !completed.contains(command.id) { current[client] = command }
         if let place = open.firstIndex(where: { $0.command.id == command.id }) {
             // A clerk may ask in two views at the same time, and what it sent first may leave last.
             open[place].view = max(open[place].view, view)
         } else if !isExecuted(command.id) {
             open.append(Entry(command: command, client: client, view: view))
         }
+    }
+
+    /// Whether a client has sent its current get as a command.
+    func isReading(_ client: Int) -> Bool { current[client]?.isWrite == false }
+
+    /// Notes a reply to one of the solution's own messages. The client may take its get's value from that reply and
+    /// abandon the command, so only the history can judge that get.
+    mutating func clientDidReceiveOtherReply(_ client: Int) {
+        if isReading(client) { current[client] = nil }
     }
 
     /// Records a leader's early result, and checks it against the other early results.
@@ -56,7 +70,7 @@ struct CompletedCommands {
         guard let place = open.firstIndex(where: { $0.command.id == command.id }) else { return }
         open[place].early = (result, view)
         let other = open.first { $0.early?.view == view && $0.command.conflicts(with: command) }
-        guard let other, !isExecuted(other.command.id) else { return }
+        guard let other, !isExecuted(other.command.id), !isExecuted(command.id) else { return }
         throw LabFailure(
             .wronglyAccepted, nodes: [leader], term: view.term, section: "3.2.3",
             message: """
@@ -74,8 +88,11 @@ struct CompletedCommands {
     /// Marks the client's last proposed command as complete.
     /// - Parameter result: the result that the client received, or nil if it is unknown.
     mutating func client(_ client: Int, didComplete result: String?) throws(LabFailure) {
-        guard let id = current.removeValue(forKey: client) else { return }
+        servedByLog.remove(client)
+        guard let id = current.removeValue(forKey: client)?.id else { return }
+        completed.insert(id)
         if let actual = executed[id] {
+            servedByLog.insert(client)
             // The command itself is forgotten if it was executed when it was proposed again.
             guard let place = open.firstIndex(where: { $0.command.id == id }) else { return }
             try expect(actual, for: open.remove(at: place), received: result)

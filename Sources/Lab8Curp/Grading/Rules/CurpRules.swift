@@ -24,6 +24,12 @@ final class CurpRules {
     private var stores = EqualStores()
     /// The servers that have lost their power in the middle of a step, and have not started again.
     private var powerless: Set<Int> = []
+    /// The newest view in which each server has accepted a command.
+    private var acceptedViews: [Int: View] = [:]
+    /// The term of the newest leader whose `Collect` each server has answered.
+    private(set) var collectedTerms: [Int: Int] = [:]
+    /// For each key, the last command that a server refused in reply to `Propose`.
+    private var refusals: [String: CommandID] = [:]
 
     init(in world: World, _ probe: Probe) {
         self.world = world
@@ -32,6 +38,12 @@ final class CurpRules {
 
     /// Whether any leader has opened a view.
     var hasSeenViews: Bool { states.values.contains { $0.view != .none } }
+
+    /// Whether a server had executed a client's last command when that operation returned.
+    func wasServedByLog(_ client: Int) -> Bool { commands.servedByLog.contains(client) }
+
+    /// Whether a command for this key was refused, and has not been executed since.
+    func hasRefusal(at key: String) -> Bool { refusals[key].map { !isExecutedAnywhere($0) } ?? false }
 
     /// Notes that a client's operation has returned.
     /// - Parameter result: the result that the client received, or nil if it is unknown.
@@ -42,17 +54,17 @@ final class CurpRules {
         }
     }
 
-    private func look(at server: Int) {
+    private func look(at server: Int, isRestart: Bool = false) {
         guard let state = probe.state(server), state != states[server] else { return }
         let last = states.updateValue(state, forKey: server)
         check { () throws(LabFailure) in
-            if let last { try Views.check(state, of: server, since: last) }
+            if let last { try Views.check(state, of: server, since: isRestart ? promised(last, by: server) : last) }
             if state.lastApplied != last?.lastApplied {
                 try commands.server(server, state) { probe.outcome(server, $0) }
                 if let values = probe.values(server) { try stores.check(values, of: server, at: state.lastApplied) }
             }
             guard state.commands != last?.commands || state.view != last?.view else { return }
-            try records.check(state, of: server) { isExecuted($0, at: server) }
+            try records.check(state, of: server) { isExecutedAnywhere($0) }
             if commands.hasEarlyCompletions { try commands.checkRecords(states, members: probe.members) }
         }
     }
@@ -61,9 +73,25 @@ final class CurpRules {
         commands.isExecuted(id) || probe.outcome(server, id) != .unknown
     }
 
+    /// This also covers orphans, which no client has proposed.
+    private func isExecutedAnywhere(_ id: CommandID) -> Bool {
+        states.keys.sorted().contains { isExecuted(id, at: $0) }
+    }
+
+    /// The part of a server's state that others may rely on. A crash may erase the rest.
+    private func promised(_ state: CurpState, by server: Int) -> CurpState {
+        var state = state
+        state.view = min(state.view, acceptedViews[server] ?? .none)
+        state.frozenFor = min(state.frozenFor, collectedTerms[server] ?? 0)
+        return state
+    }
+
     /// Checks that a command is on a server's disk when the server accepts it.
     private func server(_ server: Int, didAccept command: CurpCommand, in view: View) throws(LabFailure) {
         guard !isExecuted(command.id, at: server) else { return }
+        acceptedViews[server] = max(acceptedViews[server] ?? view, view)
+        // The reply may leave after a newer marker has cleared the record.
+        guard let current = probe.state(server)?.view, current <= view else { return }
         records.witness(server, didAccept: command, in: view)
         // Reading the disk is slow, so sample it. A solution that saves too late does so from the start.
         let count = records.acceptances[server] ?? 0
@@ -85,7 +113,7 @@ extension CurpRules: StepObserver, LifeObserver {
         if powerless.remove(server) != nil, let state = probe.state(server) {
             commands.assumeExecuted(records.missing(in: state, of: server))
         }
-        look(at: server)
+        look(at: server, isRestart: isRestart)
     }
 }
 
@@ -95,7 +123,9 @@ extension CurpRules: MessageWatcher {
             guard message.isReply else {
                 return commands.client(message.sender, didPropose: request.command, in: request.view)
             }
-            guard case .accepted(let result) = message.reply(to: Propose.self) else { return }
+            let reply = message.reply(to: Propose.self)
+            if case .refused = reply { refusals[request.command.key] = request.command.id }
+            guard case .accepted(let result) = reply else { return }
             check { () throws(LabFailure) in
                 let leader = message.sender
                 try commands.leader(leader, didAccept: request.command, in: request.view, result: result) {
@@ -109,8 +139,15 @@ extension CurpRules: MessageWatcher {
             check { () throws(LabFailure) in
                 try server(message.sender, didAccept: request.command, in: request.view)
             }
+        } else if message.isReply, let request = message.request(Collect.self) {
+            collectedTerms[message.sender] = max(collectedTerms[message.sender] ?? 0, request.leadership)
         }
     }
 
-    func messageDidArrive(_ message: Message) {}
+    func messageDidArrive(_ message: Message) {
+        guard message.isReply, commands.isReading(message.receiver), message.request(Propose.self) == nil,
+            message.request(Record.self) == nil, message.request(Sync.self) == nil
+        else { return }
+        commands.clientDidReceiveOtherReply(message.receiver)
+    }
 }

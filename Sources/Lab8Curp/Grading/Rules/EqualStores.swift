@@ -17,7 +17,9 @@ struct EqualStores {
             return
         }
         guard other.values != values else { return }
-        let key = Set(other.values.keys).union(values.keys).sorted().first { other.values[$0] != values[$0] } ?? ""
+        // An empty value reads like a missing one.
+        let keys = Set(other.values.keys).union(values.keys).sorted()
+        guard let key = keys.first(where: { other.values[$0] ?? "" != values[$0] ?? "" }) else { return }
         let value = { (values: [String: String]) in values[key].map { oneLine(bytes: Array($0.utf8)) } ?? "no value" }
         let fact =
             other.server == server

@@ -8,7 +8,7 @@ enum Views {
         let fact: String
         if state.view < last.view {
             fact = "was in \(last.view.oneLine), and now is in \(state.view.oneLine)"
-        } else if state.frozenFor < last.frozenFor {
+        } else if max(state.frozenFor, state.view.term) < last.frozenFor {
             fact =
                 "was frozen for the leader of term \(last.frozenFor), and now "
                 + (state.frozenFor == 0 ? "is not frozen" : "is frozen for the leader of term \(state.frozenFor)")

@@ -333,6 +333,8 @@ struct RaftCore {
     /// Advances `lastApplied`, and returns the next message for the service, or nil if the service is up to date. The
     /// message is the snapshot if the service is behind it, and otherwise the next committed entry.
     mutating func nextToApply() -> ApplyMessage? {
+        // The entry is missing only after a violation of `CommittedPrefix`, when the server is about to stop.
+        guard lastApplied < log.lastIndex else { return nil }
         guard lastApplied < commitIndex else { return nil }
         if lastApplied < log.snapshotIndex {
             lastApplied = log.snapshotIndex
@@ -362,6 +364,8 @@ struct RaftCore {
     /// Runs after every step, and adopts the last membership in the log. The step may have appended or removed one.
     mutating func followMembership() {
         guard firstMembership != nil, let last = membership else { return }
+        // A leader that was elected without a vote can commit its removal only with an entry of its own term.
+        if isLeader, log.lastTerm != term, !last.membership.voters.contains(me) { _ = append([]) }
         quorum = Quorum(of: last.membership.voters)
         // The new quorum may be smaller, and may already have more entries.
         advanceCommitIndex()

@@ -94,6 +94,31 @@ extension Adversary {
         try await settle()
     }
 
+    /// Holds clients' requests to a server until another server's message arrives there, so that the scheduler can
+    /// interleave their handlers in any way. That message often deposes a leader, or commits an entry.
+    func coincide() async throws {
+        try await settle()
+        let (target, server) = (target, likelyServer())
+        say("clients' requests to \(world.names[server]) wait for a message from another server")
+        messages.meeting = MessageFaults.Meeting(server: server)
+        if model.separatesServers, target.leads(server), target.servers.count > 2, dice.chance(0.8) {
+            let term = target.term(of: server)
+            say("\(world.names[server]) cannot communicate with the other servers")
+            messages.isBlocked = { sender, receiver, _ in (sender == server) != (receiver == server) }
+            try await wait(.milliseconds(1500)) { target.leaders.first.map(target.term) ?? 0 > term }
+            for _ in 0..<dice.number(in: 2...4) { try await complete(.write, at: target.leaders.first ?? server) }
+        }
+        for _ in 0..<dice.number(in: 2...4) { work(server, dice.pick(.write, .read)) }
+        try await waitForRoundTrips(target.servers.count)
+        heal()
+        // In some labs a client calls its server without a message.
+        let kind: Request = dice.pick(.read, .write)
+        messages.meeting?.action = { [unowned self] in world.spawn { self.work(server, kind) } }
+        try await wait(.milliseconds(250)) { [messages] in messages.meeting?.action == nil }
+        messages.endMeeting()
+        try await waitAWhile()
+    }
+
     /// Pauses a client that keeps retrying, for longer each time. Its requests would take most of the steps of a run.
     func throttle(_ sender: Int) {
         guard let count = attempts[sender] else { return }

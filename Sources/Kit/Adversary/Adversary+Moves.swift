@@ -30,6 +30,7 @@ extension Adversary {
                 try await waitAWhile()
             }
         case .suspend: if depth == 0 { try await suspendClient() }
+        case .coincide: try await coincide()
         }
     }
 

@@ -5,7 +5,8 @@ import Simulation
 /// Attacks a cluster with a random sequence of moves, and then ends all faults.
 ///
 /// It knows neither the solution's messages nor its timers. It times its moves by counting arrivals and by watching
-/// what the servers report, so it can interrupt any design between any two messages. It checks nothing itself.
+/// what the servers report, so it can interrupt any design between any two messages. Its only check is that a bare
+/// quorum makes progress.
 package final class Adversary: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -13,7 +14,7 @@ package final class Adversary: @unchecked Sendable {
     private static let limit: (time: Double, steps: Int) = (45, 100_000)
 
     /// The kind of request that the adversary wants from a client. A read is of what was written last.
-    package enum Request { case any, read, write }
+    package enum Request: Sendable { case any, read, write }
 
     package let dice: Dice
     unowned let world: World
@@ -53,6 +54,8 @@ package final class Adversary: @unchecked Sendable {
             case .serve: false
             case .work, .release, .delay: true
             case .suspend: model.subject != .log
+            // The swarm's load already submits Raft's commands at the instant of a message.
+            case .coincide: model.subject != .log && world.revision >= .second
             case .administer: hasAdministration
             case .crash: model.crashes
             case .restrict, .partition, .pause: model.separatesServers
@@ -67,11 +70,13 @@ package final class Adversary: @unchecked Sendable {
 
     /// Makes its moves, and ends all faults.
     /// - Parameters:
+    ///   - demand: what a bare quorum must achieve in some runs, before the last servers return.
     ///   - work: makes a client's request, preferably at the server with this machine number.
     ///   - administer: makes a request of the lab's own at that server.
-    package func run(work: @escaping (_ server: Int, Request) -> Void, administer: ((_ server: Int) -> Void)? = nil)
-        async throws
-    {
+    package func run(
+        demanding demand: Demand? = nil, work: @escaping (_ server: Int, Request) -> Void,
+        administer: ((_ server: Int) -> Void)? = nil
+    ) async throws {
         (request, self.administer) = (work, administer)
         messages.interrupts = { [unowned self] in willArrive($0) }
         world.network.gate = messages
@@ -80,22 +85,30 @@ package final class Adversary: @unchecked Sendable {
             (request, self.administer, isOver) = ({ _, _ in }, nil, true)
             messages.isBlocked = { _, _, _ in false }
             messages.interrupts = { _ in false }
-            messages.capture = nil
+            (messages.capture, messages.meeting) = (nil, nil)
         }
         // A run that begins with faults has an election without any leader before it.
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
-        endFaults()
+        // A follower that is cut off would depose a leader that has to stay.
+        if let demand, world.revision >= .second, model.separatesServers, dice.chance(0.7) {
+            try await healBareQuorums(demanding: demand)
+        }
+        endFaults(except: [], saying: "all faults end")
     }
 
     func work(_ server: Int, _ kind: Request = .any) { request(server, kind) }
 
     var hasTime: Bool { world.now.seconds < Self.limit.time && world.simulator.steps < Self.limit.steps }
 
-    private func endFaults() {
-        say("all faults end")
-        releaseLate(dice.pick(0, 0.5, 1)) { _ in true }
+    /// - Parameter cutOff: servers that can neither send nor receive from now on.
+    func endFaults(except cutOff: [Int], saying text: String) {
+        say(text)
+        isOver = true
+        let isolation = Isolation(of: cutOff)
+        releaseLate(dice.pick(0, 0.5, 1)) { !isolation.blocks($0.message) }
         messages.end()
+        world.network.gate = cutOff.isEmpty ? nil : isolation
         world.endFaults(among: targets.flatMap(\.servers))
         for client in busyClients { wake(client) }
         for target in targets { target.servers.forEach(target.boot) }

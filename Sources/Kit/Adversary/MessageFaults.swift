@@ -22,6 +22,14 @@ final class MessageFaults: ArrivalGate {
         let end: VirtualTime
     }
 
+    /// Makes clients' requests reach a server together with the next message from another server.
+    struct Meeting {
+        let server: Int
+        /// Called once, when such a message arrives.
+        var action: (() -> Void)?
+        var requests: [Message] = []
+    }
+
     /// How many late messages of servers are kept, and how many of clients. More would mostly be heartbeats.
     private static let capacity: Int = 24
 
@@ -31,6 +39,7 @@ final class MessageFaults: ArrivalGate {
     var capture: (move: Int, matches: Links)?
     /// By the client's machine.
     var detours: [Int: Detour] = [:]
+    var meeting: Meeting?
     /// Called before each arrival. It returns true if the adversary wants to act first.
     var interrupts: (Message) -> Bool = { _ in false }
     private(set) var late: [Late] = []
@@ -62,7 +71,21 @@ final class MessageFaults: ArrivalGate {
         if !isReply, chance(noise.repetition, "repeats", message) {
             add(Late(message: message, isHeld: false, move: nil))
         }
+        guard let current = meeting, current.server == receiver, sender != receiver else { return .delivered }
+        guard isAmongServers else {
+            meeting?.requests.append(message)
+            return .held
+        }
+        for request in current.requests { request.release() }
+        meeting = Meeting(server: receiver)
+        current.action?()
         return .delivered
+    }
+
+    /// Delivers the requests that still wait for a server's message.
+    func endMeeting() {
+        for request in meeting?.requests ?? [] { request.release() }
+        meeting = nil
     }
 
     /// Delivers the late messages that a condition selects, in the order in which they were kept.
@@ -81,11 +104,10 @@ final class MessageFaults: ArrivalGate {
         return count
     }
 
-    /// Loses the messages that are still late, and lets all others pass.
+    /// Loses the messages that are still late.
     func end() {
         for entry in late where entry.isHeld { entry.message.lose() }
         late = []
-        world.network.gate = nil
     }
 
     /// The caller of a late request either waits for it or gives up.

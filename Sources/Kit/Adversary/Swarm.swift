@@ -103,6 +103,8 @@ enum Move: String, CaseIterable {
     case administer
     /// Pauses a client between its request and its retry, for some moves, many writes or half a minute.
     case suspend
+    /// Lets clients' requests reach a server at the same instant as another server's message.
+    case coincide
 
     /// The share of runs that enable it.
     func popularity(within model: FaultModel) -> Double {
@@ -112,6 +114,7 @@ enum Move: String, CaseIterable {
         case .reelect: model.subject == .log ? 0.45 : 0.3
         case .crash: model.subject == .log ? 0.7 : 0.5
         case .administer: 0.75
+        case .coincide: model.subject == .service ? 0.75 : 0.45
         default: weight(within: model) > 1 ? 0.75 : 0.45
         }
     }

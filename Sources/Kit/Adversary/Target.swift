@@ -56,6 +56,12 @@ package final class Target {
     private let isRunning: (_ index: Int) -> Bool
     /// The voters in a server's own configuration, if they can change.
     package var voters: ((_ index: Int) -> [Int])?
+    /// Whether some running servers must make progress without the others, if that is not true of every majority.
+    package var mustProgress: ((_ indexes: [Int]) -> Bool)?
+    /// Makes a server take a snapshot, if the test plays its service.
+    package var takeSnapshot: ((_ index: Int) -> Void)?
+    /// Stops or resumes the regular snapshots of that service.
+    package var holdSnapshots: ((_ areHeld: Bool) -> Void)?
     /// The rest of a running server's abstract state, as a few small numbers.
     package var details: ((_ index: Int) -> [Int])?
 
@@ -78,6 +84,8 @@ package final class Target {
     func term(of server: Int) -> Int { view(of: server)?.term ?? 0 }
     func leads(_ server: Int) -> Bool { contains(server) && view(of: server)?.role == .leader && runs(server) }
     func voters(for server: Int) -> [Int] { voters?(index(of: server)).map { $0 + servers[0] } ?? servers }
+
+    func isQuorum(_ some: [Int]) -> Bool { mustProgress?(some.map(index)) ?? (some.count > servers.count / 2) }
 
     func runs(_ server: Int) -> Bool { isRunning(index(of: server)) }
     func stop(_ server: Int) { crash(index(of: server)) }

@@ -11,6 +11,23 @@ package protocol SearchClient: Sendable {
 
 extension KVClient: SearchClient {}
 
+extension Demand {
+    /// A new client must write and read a key that no other client uses.
+    package static func newClient(
+        citing requirement: String, question: String, situation: @escaping () -> String = { "" },
+        make: @escaping @Sendable () -> some SearchClient
+    ) -> Demand {
+        Demand(
+            .unanswered, citing: requirement, lack: "a new client could not complete a put and a get",
+            question: question, situation: situation
+        ) { _ in
+            let client = make()
+            try await client.put("quorum", "yes")
+            try await client.get("quorum")
+        }
+    }
+}
+
 /// Random reads and writes of a few keys. Like the adversary, each run enables only some kinds of operation.
 package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.

@@ -40,7 +40,8 @@ extension ShardCluster {
         let administrators = ClientPool(of: 1, for: adversary, make: { self.administrator }, machine: \.machineNumber)
         let (dice, mayBeEmpty) = (adversary.dice, adversary.dice.chance(0.3))
         administrators.start(at: nil) { [first = names(of: [groupNumbers[0]])] in try await $0.join(first) }
-        try await adversary.run(work: workload.work) { _ in
+        let demand = answers(about: keys, after: administrators)
+        try await adversary.run(demanding: demand, work: workload.work) { _ in
             administrators.start(at: nil) { [self] in try await reconfigure(by: $0, dice, mayBeEmpty: mayBeEmpty, keys)
             }
         }
@@ -48,6 +49,29 @@ extension ShardCluster {
         // A client waits for as long as its shard has no owner.
         if master.configurations.log.latest.groups.isEmpty { try await join(groupNumbers[0]) }
         try await workload.finish()
+    }
+
+    /// Once the configuration is final, a new client must read the keys. Any number of migrations may come first.
+    private func answers(about keys: [String], after administrators: ClientPool<Administrator<MasterClerk>>) -> Demand {
+        var demand = Demand(
+            .unanswered, citing: "4B.7", lack: "the migrations stalled, or a client had no answer",
+            question: """
+                Do clerks, hand-overs and queries of the shard master try every server of a group? Which group is \
+                waiting for a shard, and what is the previous owner waiting for?
+                """, situation: { self.situation }
+        ) { [self] _ in
+            try await administrators.finish()
+            guard !master.configurations.log.latest.groups.isEmpty else { return }
+            let client = makeClient()
+            for key in keys { try await client.get(key) }
+        }
+        demand.milestones = { [self] in
+            let states = groupNumbers.flatMap { group in
+                self[group].runningServers.compactMap { self[group].look(at: $0) { $0.inspect() } }
+            }
+            return [master.latestNumber] + states.flatMap { [$0.configuration.number, $0.serves.count] }
+        }
+        return demand
     }
 
     private func target(_ group: Int) -> Target? {

@@ -21,7 +21,11 @@ extension LabTestCase {
         } attack: { cluster in
             let adversary = Adversary(against: [cluster.target], within: FaultModel(.service), in: cluster.world)
             let workload = AdministratorWorkload(cluster, for: adversary)
-            try await adversary.run(work: workload.work)
+            let demand = Demand(
+                .unanswered, citing: "4A.10", lack: "a new client's query had no answer",
+                question: "Does the clerk try every server? Can the leader commit with only the connected followers?"
+            ) { _ in try await cluster.makeAdministrator().query() }
+            try await adversary.run(demanding: demand, work: workload.work)
             try await workload.administrators.finish()
         }
         search([target], steps: steps, points: points, file: file, line: line)

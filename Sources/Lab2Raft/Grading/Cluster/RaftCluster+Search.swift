@@ -26,12 +26,77 @@ extension RaftCluster {
             let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
             if hasSnapshots { cluster.snapshotInterval = adversary.dice.pick(1, 2, 3, 5, 10) }
             let submit = cluster.randomCommands(adversary.dice)
-            try await adversary.run { server, _ in if stage > .election { submit(server) } }
+            let demand = stage > .election ? cluster.newCommand(citing: "2B.1") { cluster.situation } : cluster.leader
+            try await adversary.run(demanding: demand) { server, _ in if stage > .election { submit(server) } }
         }
     }
 
     /// The servers, as the adversary sees them.
-    package var target: Target { Target(group, watchedBy: rules) }
+    package var target: Target {
+        let target = Target(group, watchedBy: rules)
+        target.takeSnapshot = { [unowned self] in snapshotNow(at: $0) }
+        var interval: Int?
+        target.holdSnapshots = { [unowned self] areHeld in
+            if areHeld { interval = snapshotInterval }
+            snapshotInterval = interval.map { areHeld ? .max : $0 }
+        }
+        return target
+    }
+
+    /// Lets the test's service take a snapshot between its regular ones, which all servers take at the same indexes.
+    private func snapshotNow(at server: Int) {
+        guard snapshotInterval != nil, let running = group.running[server] else { return }
+        running.platform.machine.spawn(on: running.replica.raft) { [self] in
+            let index = lastApplied(on: server)
+            guard running.platform.machine.isRunning, index > rules.lastSeen(server).snapshotIndex else { return }
+            await running.replica.raft.snapshot(upTo: index, state: applied.state(at: index))
+        }
+    }
+
+    /// The one of some servers that leads the newest term that they know.
+    private func newestTermsLeader(among servers: [Int]) -> Int? {
+        let term = servers.map { rules.lastSeen($0).term }.max()
+        return servers.first { rules.lastSeen($0).role == .leader && rules.lastSeen($0).term == term }
+    }
+
+    private var leader: Demand {
+        Demand(
+            .noLeader, citing: "2A.1", lack: "none of them was elected",
+            question: """
+                Does a candidate win with a bare majority, without waiting for the other servers? Does every follower \
+                and candidate start a new election after a timeout?
+                """, situation: { self.situation }
+        ) { [self] connected in
+            while newestTermsLeader(among: connected) == nil { try await sleep(for: .milliseconds(20)) }
+        }
+    }
+
+    /// A quorum must commit a command, which is submitted again as a client would.
+    package func newCommand(citing requirement: String, situation: @escaping () -> String) -> Demand {
+        Demand(
+            .noAgreement, citing: requirement, lack: "no new command was applied",
+            question: """
+                If there is a leader, it needs every connected follower. In the timeline, read the replies of the one \
+                that makes no progress: does the leader act on each of its rejections? If there is no leader, why \
+                does the server with the best log not win?
+                """, situation: situation
+        ) { [self] connected in
+            for server in 0..<size { setServicePause(nil, of: server) }
+            for attempt in 1... {
+                while newestTermsLeader(among: connected) == nil { try await sleep(for: .milliseconds(20)) }
+                let command = "with a bare quorum \(attempt)"
+                guard let leader = newestTermsLeader(among: connected), let entry = hand(command, to: leader),
+                    entry.isLeader
+                else {
+                    try await sleep(for: .milliseconds(50))
+                    continue
+                }
+                let isApplied = { self.command(at: entry.index) == command }
+                try await world.wait(within: .seconds(2)) { isApplied() || rules.lastSeen(leader).term > entry.term }
+                if isApplied() { return }
+            }
+        }
+    }
 
     /// Returns a function that submits commands to a server. Most runs keep their logs short, so that indexes collide.
     package func randomCommands(_ dice: Dice) -> (_ server: Int) -> Void {

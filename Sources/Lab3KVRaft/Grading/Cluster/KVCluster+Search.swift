@@ -23,7 +23,13 @@ extension LabTestCase {
             let adversary = Adversary(
                 against: [cluster.servers.target], within: FaultModel(.service), in: cluster.world)
             let workload = StoreWorkload(for: adversary, make: cluster.makeClient, restart: cluster.restart)
-            try await adversary.run(work: workload.work)
+            let demand = Demand.newClient(
+                citing: "3A.1",
+                question: """
+                    Does the clerk try every server? Can the leader commit with only the connected followers? In the \
+                    timeline, read the replies of one that makes no progress: does the leader act on each rejection?
+                    """, situation: { cluster.servers.situation }, make: { cluster.makeClient() })
+            try await adversary.run(demanding: demand, work: workload.work)
             try await workload.finish()
         }
         let raft = RaftCluster<Server.Raft>.searchTarget(stage: .persistence, hasSnapshots: true)

@@ -21,6 +21,32 @@ extension LabTestCase {
 }
 
 extension MultiMasterCluster {
+    private var writesAndReads: Demand {
+        Demand(
+            .notSettled, citing: "5B.9", lack: "a write and a read at each of them did not return",
+            question: """
+                After a timeout, does a replica ask the other one? Does it finish the open slots and holes of all \
+                columns, including that of the replica that is cut off?
+                """
+        ) { [self] connected in
+            let calls = connected.flatMap { [append("quorum ", to: "quorum", by: $0), read(by: $0)] }
+            while !calls.allSatisfy(\.isOver) { try await pass(2) }
+        }
+    }
+
+    /// Starts a read whose caller gives up. It must throw, unless the store is already safe to read.
+    private func read(by replica: Int, cancelledAfter patience: Duration) {
+        guard let running = replicas.running[replica] else { return }
+        let (call, master) = (ClientCall(nil, by: replica, at: now), running.replica)
+        running.platform.machine.spawn(on: master) {
+            await withTaskGroup(of: Void.self) { group in
+                group.addTask { try? await self.run(call, "x", master) }
+                try? await master.node.clock.sleep(for: patience)
+                group.cancelAll()
+            }
+        }
+    }
+
     fileprivate func attack() async throws {
         let target = Target(replicas)
         let adversary = Adversary(against: [target], within: FaultModel(.service, clocks: .bounded(0.01)), in: world)
@@ -33,12 +59,15 @@ extension MultiMasterCluster {
             }
         }
         var calls: [(call: ClientCall, machine: Machine?)] = []
-        try await adversary.run { [unowned self] replica, kind in
+        try await adversary.run(demanding: writesAndReads) { [unowned self] replica, kind in
             // A long backlog would only make recovery slow.
             calls.removeAll { $0.call.isOver || $0.machine?.isRunning != true }
             guard calls.count < 8 else { return }
             let machine = replicas.running[replica]?.platform.machine
             if kind == .any ? dice.chance(reads) : kind == .read {
+                if world.revision >= .second, dice.chance(0.3) {
+                    return read(by: replica, cancelledAfter: dice.milliseconds(in: 1...40))
+                }
                 calls.append((read(by: replica), machine))
             } else if dice.chance(retries), let call = dice.pick(from: writes.suffix(4).filter { !$0.isOver }) {
                 calls.append((ask(again: call, by: replica), machine))

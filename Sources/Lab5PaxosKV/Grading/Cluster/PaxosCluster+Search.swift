@@ -39,6 +39,12 @@ extension PaxosCluster {
             }
             return details(of: server, at: instance)
         }
+        let demand = Demand.newClient(
+            citing: "5A.24",
+            question: """
+                Does the clerk try every server? Does a proposer ask every acceptor, and continue as soon as a \
+                majority has replied?
+                """, make: { self.makeClient() })
         guard dice.chance(0.5) else {
             let workload = StoreWorkload(for: adversary, make: makeClient, restart: restart)
             workload.other = { [unowned self] client, key in
@@ -46,12 +52,12 @@ extension PaxosCluster {
                 guard let chosen = rules.chosen.value(at: Instance(key: key, version: version)) else { return }
                 try await client.expect(chosen.content, at: key, version: version)
             }
-            try await adversary.run(work: workload.work)
+            try await adversary.run(demanding: demand, work: workload.work)
             return try await workload.finish()
         }
         var (number, contested) = (0, Instance(key: "x", version: 1))
         var calls: [(proposal: Proposal, machine: Machine?)] = []
-        try await adversary.run { [unowned self] server, kind in
+        try await adversary.run(demanding: demand) { [unowned self] server, kind in
             // Dozens of proposers would only preempt each other.
             calls.removeAll { $0.proposal.isOver || $0.machine?.isRunning != true }
             guard calls.count < 4 else { return }

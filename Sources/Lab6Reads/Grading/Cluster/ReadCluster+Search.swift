@@ -43,7 +43,16 @@ extension ReadCluster {
         let transfer = { (server: Int) in
             self.transferLeadership(from: server, to: (server + dice.number(in: 1...4)) % self.size)
         }
-        try await adversary.run(work: workload.work, administer: transfers ? transfer : nil)
+        let demand = Demand(
+            .unanswered, citing: "6A.2", lack: "a new client's get did not return",
+            question: """
+                Does the clerk try every server? Can the leader commit, and confirm a read, with only the connected \
+                followers? Does it give up a transfer to a server that it cannot reach?
+                """, situation: { self.situation }
+        ) { [self] _ in
+            for mode in ([.log] + used).uniqued() { try await makeClient(mode).get("x") }
+        }
+        try await adversary.run(demanding: demand, work: workload.work, administer: transfers ? transfer : nil)
         try await workload.finish()
     }
 }

@@ -30,16 +30,29 @@ extension LabTestCase {
     }
 }
 
+extension MembershipEntry {
+    /// The last membership of some servers, if it is the same at all of them and they are voters that form its quorum.
+    /// Only then is progress certain: otherwise they may follow a leader that needs other servers.
+    package static func shared(byQuorum servers: [Int], _ last: (Int) -> MembershipEntry?) -> MembershipEntry? {
+        guard let entry = servers.first.flatMap(last), entry.membership.voters.canDecide(servers.contains),
+            servers.allSatisfy({ entry.membership.voters.contains($0) && last($0) == entry })
+        else { return nil }
+        return entry
+    }
+}
+
 extension MemberCluster {
     fileprivate func attack(hasHierarchies: Bool) async throws {
         let target = servers.target
         target.voters = { [unowned self] in membership(of: $0)?.membership.voters.servers ?? [] }
+        target.mustProgress = { [unowned self] in MembershipEntry.shared(byQuorum: $0, membership(of:)) != nil }
         target.details = { [unowned self] in details(of: $0) }
         let adversary = Adversary(against: [target], within: FaultModel(.service), hasAdministration: true, in: world)
         let dice = adversary.dice
         servers.snapshotInterval = dice.pick(nil, 1, 2, 3, 6)
         let (submit, reads, goals) = (servers.randomCommands(dice), dice.pick(0, 0.3, 0.6), dice.pick(0, 0.5, 1))
-        try await adversary.run { [unowned self] server, kind in
+        let demand = servers.newCommand(citing: "7A.1") { self.situation }
+        try await adversary.run(demanding: demand) { [unowned self] server, kind in
             if kind == .any ? dice.chance(reads) : kind == .read { checkRead(at: server) } else { submit(server) }
         } administer: { [unowned self] server in
             guard let current = membership(of: server)?.membership else { return }

@@ -35,7 +35,10 @@ extension CurpClient: SearchClient {
 extension CurpCluster {
     fileprivate func attack(hasRecovery: Bool) async throws {
         let target = servers.target
-        if membersMayChange { target.voters = { [unowned self] in membership(of: $0)?.voters.servers ?? [] } }
+        if membersMayChange {
+            target.voters = { [unowned self] in membership(of: $0)?.voters.servers ?? [] }
+            target.mustProgress = { [unowned self] in isSettledQuorum($0) }
+        }
         target.details = { [unowned self] server in
             guard let state = inspect(server) else { return [] }
             let isBehind = (0..<size).contains { inspect($0)?.view ?? .none > state.view }
@@ -49,7 +52,21 @@ extension CurpCluster {
         let change = { (server: Int) in
             self.change(to: dice.sample(dice.number(in: 2...4), of: Array(0..<self.size)).sorted(), at: server)
         }
-        try await adversary.run(work: workload.work, administer: membersMayChange ? change : nil)
+        let demand = Demand.newClient(
+            citing: "8B.10",
+            question: """
+                Does a new leader go on as soon as a majority has replied to Collect? Does the clerk try every server, \
+                and take the slow path without waiting for all witnesses?
+                """, situation: { self.situation }, make: { self.makeClient() })
+        try await adversary.run(demanding: demand, work: workload.work, administer: membersMayChange ? change : nil)
         try await workload.finish()
+    }
+
+    /// Whether some servers are a majority of their membership and have entered a view of it. During a change, a new
+    /// leader may also wait for the records of the earlier members.
+    private func isSettledQuorum(_ some: [Int]) -> Bool {
+        let entry = MembershipEntry.shared(byQuorum: some) { look(at: $0) { $0.membership() }.flatMap(\.self) }
+        guard let entry, case .majority = entry.membership.voters else { return false }
+        return some.allSatisfy { inspect($0)?.view.membership == entry.index }
     }
 }

@@ -1,0 +1,93 @@
+import LabRPC
+import SimulatedWorld
+
+// Healing every server hides a stall that another server can resolve, so some runs first heal only a quorum. The idea
+// is from TigerBeetle's liveness mode.
+extension Adversary {
+    /// How long the quorum may take in all, and the last part of that time in which no milestone may change. No
+    /// requirement allows more.
+    private static let patience: (total: Duration, quiet: Duration) = (.seconds(30), .seconds(20))
+
+    /// Connects a smallest quorum of each group, cuts off the other servers, and ends all other faults.
+    /// - Throws: the demand's failure if the connected servers make no progress.
+    func healBareQuorums(demanding demand: Demand) async throws {
+        guard !world.leavesOut("faults") else { return }
+        let needed = hasTime && dice.chance(0.8) ? try await leaveBehind() : []
+        let groups = targets.indices.filter { index in !targets[..<index].contains { $0 === targets[index] } }
+            .map { targets[$0] }
+        for group in groups { group.servers.forEach(group.boot) }
+        let quorums = groups.compactMap { bareQuorum(of: $0, with: needed.filter($0.contains)) }
+        let connected = quorums.flatMap(\.self)
+        let cutOff = groups.flatMap(\.servers).filter { !connected.contains($0) }
+        guard quorums.count == groups.count, !cutOff.isEmpty else { return }
+        endFaults(except: cutOff, saying: "all faults end, but \(names(cutOff)) cannot communicate at all")
+
+        let (start, isDone) = (world.now, Flag())
+        world.spawn { [world, work = demand.work] in
+            do {
+                try await work(connected)
+                isDone.isSet = true
+            } catch {
+                if let failure = error as? LabFailure { world.fail(failure) }
+            }
+        }
+        // A change of membership that is under way may come to need the other servers.
+        let isExcused = { isDone.isSet || !zip(groups, quorums).allSatisfy { $0.isQuorum($1) } }
+        if try await world.wait(within: Self.patience.total - Self.patience.quiet, until: isExcused) { return }
+        let milestones = demand.milestones()
+        if try await world.wait(within: Self.patience.quiet, until: isExcused) { return }
+        guard !isExcused(), demand.milestones() == milestones else { return }
+        let problem = """
+            \(names(connected)) were connected and formed a quorum\(groups.count > 1 ? " of each group" : ""), with \
+            \(names(cutOff)) cut off. All other faults had ended, but \(demand.lack) within \
+            \(Self.patience.total.inSeconds) s.
+            """
+        throw LabFailure(
+            demand.kind, nodes: connected, since: start,
+            message: [problem, demand.situation()].filter { !$0.isEmpty }.joined(separator: " "),
+            question: demand.question
+        ).citing(demand.requirement)
+    }
+
+    /// Lets the group work while one server's messages are lost, so that the others are wrong about its state.
+    /// - Returns: the servers that the quorum should include.
+    private func leaveBehind() async throws -> [Int] {
+        try await settle()
+        let (target, leader) = (target, target.leaders.first ?? anyServer())
+        guard let laggard = dice.pick(from: target.voters(for: leader).filter { $0 != leader }) else { return [] }
+        let receives = dice.chance(0.7)
+        say("\(world.names[laggard]) cannot \(receives ? "send to" : "communicate with") the other servers")
+        messages.isBlocked = { sender, receiver, _ in sender == laggard || !receives && receiver == laggard }
+        // The leader's own snapshot would make it start afresh with this server.
+        target.holdSnapshots?(true)
+        defer { target.holdSnapshots?(false) }
+        for _ in 0..<dice.pick(1, 1, 2, 4) { try await complete(.write, at: leader) }
+        if receives, target.hasLeaders {
+            let committed = target.view(of: leader)?.commitIndex ?? 0
+            try await wait(.milliseconds(250)) { target.view(of: laggard)?.commitIndex ?? 0 >= committed }
+            try await waitForRoundTrips(1)
+            target.takeSnapshot?(target.index(of: laggard))
+        }
+        return dice.chance(0.8) ? [laggard, leader] : [laggard]
+    }
+
+    /// Draws a quorum that can spare no server, with the given servers if possible. Nil if the group has none.
+    private func bareQuorum(of group: Target, with needed: [Int]) -> [Int]? {
+        let subsets = group.servers.reduce([[Int]()]) { subsets, server in subsets + subsets.map { $0 + [server] } }
+        let quorums = subsets.filter(group.isQuorum)
+        let bare = quorums.filter { quorum in !quorums.contains { $0 != quorum && $0.allSatisfy(quorum.contains) } }
+        return dice.pick(from: bare.filter { needed.allSatisfy($0.contains) }) ?? dice.pick(from: bare)
+    }
+}
+
+/// Blocks every message to or from some servers. A plain Raft need not make progress beside a server that can still
+/// disrupt it.
+final class Isolation: ArrivalGate {
+    private let servers: [Int]
+
+    init(of servers: [Int]) { self.servers = servers }
+
+    func blocks(_ message: Message) -> Bool { servers.contains(message.sender) || servers.contains(message.receiver) }
+
+    func fate(ofArriving message: Message) -> ArrivalFate { blocks(message) ? .blocked : .delivered }
+}

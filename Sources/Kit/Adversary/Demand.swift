@@ -1,0 +1,28 @@
+import SimulatedWorld
+
+/// The progress that a lab's servers must make while only a bare quorum of them is connected.
+package struct Demand {
+    let kind: LabFailure.Kind
+    let requirement: String
+    let lack: String
+    let question: String
+    let situation: () -> String
+    let work: @Sendable (_ connected: [Int]) async throws -> Void
+    /// Numbers that change while the servers do other work that must come first. A change excuses the delay.
+    package var milestones: () -> [Int] = { [] }
+
+    /// - Parameters:
+    ///   - kind: the failure if there is no progress.
+    ///   - requirement: the number of the requirement that demands the progress.
+    ///   - lack: what did not happen, as a clause such as "no leader was elected".
+    ///   - question: what the student should check.
+    ///   - situation: describes the servers' state.
+    ///   - work: gets the connected servers' machine numbers, and returns when they have made progress.
+    package init(
+        _ kind: LabFailure.Kind, citing requirement: String, lack: String, question: String,
+        situation: @escaping () -> String = { "" }, work: @escaping @Sendable (_ connected: [Int]) async throws -> Void
+    ) {
+        (self.kind, self.requirement, self.lack, self.question) = (kind, requirement, lack, question)
+        (self.situation, self.work) = (situation, work)
+    }
+}

@@ -8,8 +8,8 @@ extension Rubric {
             Requirement(
                 "5B.1",
                 """
-                A replica never proposes two writes for one slot, a slot depends on itself, and of any two decided \
-                slots at least one depends on the other.
+                A replica never proposes two writes for one slot, and of any two decided slots at least one depends \
+                on the other.
                 """,
                 kinds: [.slotReused, .unrelatedSlots], isGeneral: true,
                 tests: ["testOneRoundTrip", "testAllWriteAtOnce", "testALostSlot"]),
@@ -21,8 +21,9 @@ extension Rubric {
             Requirement(
                 "5B.3",
                 """
-                A replica keeps its promises, and accepts the earlier vote with the larger ballot unchanged or, if \
-                there is none, a value that depends on all that either replica had seen.
+                A replica keeps its promises, changes its vote only by accepting, and accepts the earlier vote with \
+                the larger ballot unchanged or, if there is none, a value that depends on all that either replica had \
+                seen.
                 """,
                 kinds: [.wrongVote, .voteWentBack, .wrongAnswer], isGeneral: true,
                 tests: ["testAcceptedByOneOnly", "testAnAnswerTooLate", "testARaceForASlot"]),

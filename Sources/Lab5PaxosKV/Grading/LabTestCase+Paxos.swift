@@ -105,7 +105,7 @@ extension PaxosCluster: Cluster {
                 """)
     }
 
-    package var verdict: LabFailure? { clients.failure }
+    package var verdict: LabFailure? { checksHistory ? clients.failure : nil }
 
     package var figures: Figures {
         let beginning = Beginning(

@@ -9,8 +9,8 @@ extension Rubric {
             Requirement(
                 "5A.1",
                 """
-                An acceptor never promises or accepts a ballot below one that it has promised, and every promise \
-                reports the acceptor's latest vote.
+                An acceptor never lowers its promise or accepts a ballot below it, its vote changes only when it \
+                accepts a proposal, and every promise reports its latest vote.
                 """,
                 kinds: [.brokenPromise], isGeneral: true,
                 tests: ["testAcceptorsInADuel"]),
@@ -30,8 +30,7 @@ extension Rubric {
             Requirement(
                 "5A.4",
                 """
-                A proposer sends `Accept` only after a majority of distinct acceptors have promised that very ballot, \
-                each in a message.
+                A proposer sends `Accept` only after a majority of distinct acceptors have promised that very ballot.
                 """,
                 kinds: [.unbackedValue],
                 tests: ["testOneProposer", "testAcceptorsCountOnce"]),
@@ -80,16 +79,16 @@ extension Rubric {
             Requirement(
                 "5A.11",
                 """
-                An acceptor answers every request within 1 s, repeats its instance and ballot, names itself, and takes \
-                part in any ballot that is not below its promise.
+                An acceptor answers every request within 1 s, repeats its instance and ballot, names itself, and grants \
+                exactly the ballots that are not below one that it has promised or accepted.
                 """,
                 kinds: [.wrongReply], isGeneral: true,
                 tests: ["testAcceptorsInADuel"]),
             Requirement(
                 "5A.12",
                 """
-                A promise reports the largest ballot that the acceptor had promised before, and a refusal reports the \
-                larger ballot that caused it.
+                A promise reports the largest ballot that the acceptor had promised before, and a smaller ballot gets \
+                a refusal that reports the larger one.
                 """,
                 kinds: [.impreciseReply], isGeneral: true,
                 tests: ["testAcceptorsInADuel"]),
@@ -109,7 +108,7 @@ extension Rubric {
             Requirement(
                 "5A.15",
                 "A server consults its own acceptor by message, as it does the others.",
-                kinds: [.networkBypassed],
+                kinds: [.networkBypassed], isGeneral: true,
                 tests: ["testAMinority"]),
             Requirement(
                 "5A.16",

@@ -94,7 +94,7 @@ final class MasterRulesTests: XCTestCase {
     func testBallots() {
         let first = request(a1, value(1, 1, 0))
         expect(nil) { (rules) throws(LabFailure) in
-            for _ in 0..<2 { try rules.replica(0, didAsk: 1, first) }
+            for again in [first, first, request(a1, value(1, 1, 1))] { try rules.replica(0, didAsk: 1, again) }
             try rules.replica(0, didAsk: 2, request(a1, value(1, 1, 0), 2))
         }
         expect(.ballotReused) { (rules) throws(LabFailure) in
@@ -112,9 +112,6 @@ final class MasterRulesTests: XCTestCase {
         expect(.slotReused) { (rules) throws(LabFailure) in
             try rules.replica(0, didAsk: 1, request(a1, value(1, 1, 0)))
             try rules.replica(0, didAsk: 1, request(a1, value(2, 1, 0), 2))
-        }
-        expect(.unrelatedSlots) { (rules) throws(LabFailure) in
-            try rules.replica(0, didAsk: 1, request(a1, value(1, 0, 0)))
         }
     }
 
@@ -194,7 +191,44 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
+    func testACrashMayUndoALearnedDecision() {
+        expect(nil) { (rules) throws(LabFailure) in
+            var learned = SlotState()
+            (learned.value, learned.isCommitted) = (value(1, 1, 0), true)
+            try decide(request(a1, value(1, 1, 0)), by: 1, &rules)
+            try rules.look(at: 2, a1, learned)
+            rules.replicaDidStart(2)
+            try rules.look(at: 2, a1, SlotState())
+        }
+    }
+
+    func testTheOtherVoterLearnsOfADecisionFromALaterRequest() {
+        expect(nil) { (rules) throws(LabFailure) in
+            let first = request(a1, value(1, 1, 0))
+            try rules.replica(1, didAnswer: first, .accepted(first.value))
+            rules.answer(.accepted(first.value), to: first, didArriveFrom: 1)
+            try rules.replica(0, didAsk: 1, request(a1, first.value, 2, voted: first.ballot))
+            try rules.replica(1, takesForDecided: first.value, at: a1)
+        }
+    }
+
     // MARK: - What is accepted
+
+    func testAVoteComesFromAProposal() {
+        // R1 has accepted in ballot (3, 3), and has not yet answered the request in (4, 3).
+        for (number, held, kind) in [
+            (3, value(1, 1, 0), nil), (3, value(1, 1, 1), .wrongVote), (4, value(1, 1, 0), nil),
+            (5, value(1, 1, 0), .wrongVote),
+        ] as [(Int, SlotValue, LabFailure.Kind?)] {
+            expect(kind) { (rules) throws(LabFailure) in
+                try ask(SlotState(), value(1, 1, 0), accepts: value(1, 1, 0), &rules)
+                rules.request(request(a1, value(1, 1, 0), 4, by: 2), didReach: 1)
+                var state = SlotState()
+                (state.voted, state.value) = (Ballot(number: number, proposer: 3), held)
+                try rules.checkOrigin(of: state, of: 1, at: a1, seen: "now")
+            }
+        }
+    }
 
     /// R1, which knows something of a1, is asked for `value` in ballot (3, 3), and accepts `answer`.
     private func ask(
@@ -345,6 +379,9 @@ final class MasterRulesTests: XCTestCase {
             try rules.reads.replica(1, didReach: rules.reads.begin(rules.order), rules.order)
         }
         expect(nil) { (rules) throws(LabFailure) in
+            // An empty slot leaves no trace that a later read could miss.
+            try rules.order.replica(0, didApply: a1, nil)
+            try rules.reads.replica(0, didReach: rules.reads.begin(rules.order), rules.order)
             let goal = rules.reads.begin(rules.order)
             rules.order.didReturn(write(1))
             try rules.reads.replica(1, didReach: goal, rules.order)

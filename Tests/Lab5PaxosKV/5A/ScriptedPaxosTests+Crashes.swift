@@ -36,7 +36,14 @@ extension ScriptedPaxosTests {
                     }
                     others.append(cluster.messages.drop(low))
                 }
-                try await cluster.expect(cluster.propose("v1b", at: x, by: 0), "v1b")
+                do {
+                    try await cluster.expect(cluster.propose("v1b", at: x, by: 0), "v1b")
+                } catch let failure as LabFailure where failure.kind == .wrongDecision {
+                    // It is also safe to complete the interrupted proposal.
+                    guard cluster.mayBeChosen("v1", at: x) else { throw failure }
+                    for rule in others { rule.end() }
+                    continue
+                }
                 if let vote = cluster.inspect(witness, x)?.vote, vote.ballot <= used {
                     throw LabFailure(
                         .notDurable, nodes: [0], section: "2.5",

@@ -9,7 +9,8 @@ extension ScriptedPaxosTests {
     func testOneProposer() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let (x, size) = (Instance(key: "x", version: 1), cluster.size)
-            let votes = cluster.messages.count(.replies(to: Prepare.self) { $1.vote != nil })
+            let accepts = cluster.messages.count(.requests(Accept.self))
+            let votes = cluster.messages.count(.replies(to: Prepare.self) { $1.vote != nil && accepts.count == 0 })
             let blocked = cluster.block(0, from: [2])
             // Calls to S2 do not count, because retrying them is correct.
             try await cluster.expectCost("a proposal", within: 4, calls: 4, to: [0, 1]) {

@@ -129,7 +129,6 @@ final class PaxosRulesTests: XCTestCase {
         for after in [
             AcceptorState(promised: ballot(2), vote: older), AcceptorState(promised: ballot(4), vote: older),
             AcceptorState(promised: ballot(4)),
-            AcceptorState(promised: ballot(3), vote: Vote(ballot: ballot(4), value: one)),
         ] {
             expect(.brokenPromise) { (rules) throws(LabFailure) in
                 try rules.look(at: 0, x, before)
@@ -149,9 +148,17 @@ final class PaxosRulesTests: XCTestCase {
                 try rules.acceptor(0, didAnswer: prepare, wrong)
             }
         }
+        // Granting a query is correct, and granting a ballot that the acceptor will not accept is harmless.
+        for (asked, kind) in [(.zero, nil), (ballot(2), .impreciseReply)] as [(Ballot, LabFailure.Kind?)] {
+            expect(kind) { (rules) throws(LabFailure) in
+                let request = Prepare(instance: x, ballot: asked)
+                try rules.acceptor(
+                    0, didAnswer: request, Promise(request, from: 0, isGranted: true, promised: ballot(3), vote: nil))
+            }
+        }
         expect(.brokenPromise) { (rules) throws(LabFailure) in
-            try rules.acceptor(
-                0, didAnswer: prepare, Promise(prepare, from: 0, isGranted: true, promised: ballot(3), vote: nil))
+            let request = accept(one, ballot(2))
+            try rules.acceptor(0, didAnswer: request, Accepted(request, from: 0, isGranted: true, promised: ballot(3)))
         }
     }
 
@@ -187,9 +194,7 @@ final class PaxosRulesTests: XCTestCase {
     func testWhatIsToldIsOnTheDisk() {
         let request = accept(one, ballot(2))
         let vote = Vote(ballot: ballot(2), value: one)
-        for restored in [
-            AcceptorState(), AcceptorState(promised: ballot(2)), AcceptorState(promised: ballot(1), vote: vote),
-        ] {
+        for restored in [AcceptorState(), AcceptorState(promised: ballot(2))] {
             expect(.notDurable) { (rules) throws(LabFailure) in
                 try rules.acceptor(0, didAnswer: request, accepted(request, by: 0))
                 XCTAssertEqual(rules.instances(of: 0), [x])
@@ -198,7 +203,63 @@ final class PaxosRulesTests: XCTestCase {
         }
         expect(nil) { (rules) throws(LabFailure) in
             try rules.acceptor(0, didAnswer: request, accepted(request, by: 0))
-            try rules.lookAtDisk(of: 0, x, AcceptorState(promised: ballot(3), vote: vote), isTrial: false)
+            for promised in [ballot(1), ballot(3)] {
+                try rules.lookAtDisk(of: 0, x, AcceptorState(promised: promised, vote: vote), isTrial: false)
+            }
+        }
+    }
+
+    func testACrashMayUndoAnUnreportedPromise() {
+        expect(nil) { (rules) throws(LabFailure) in
+            try rules.look(at: 0, x, AcceptorState(promised: ballot(2)))
+            rules.acceptorDidStart(0)
+            try rules.look(at: 0, x, AcceptorState(promised: ballot(1)))
+        }
+    }
+
+    func testAProposerMayConsultItsOwnAcceptorDirectly() {
+        let cases: [(AcceptorState, LabFailure.Kind)] = [
+            (AcceptorState(promised: ballot(2)), .networkBypassed),
+            (AcceptorState(promised: ballot(2), vote: Vote(ballot: ballot(2), value: one)), .networkBypassed),
+            (AcceptorState(promised: ballot(2), vote: Vote(ballot: ballot(1), value: two)), .unbackedValue),
+            (AcceptorState(promised: ballot(1)), .unbackedValue),
+        ]
+        for (own, kind) in cases {
+            expect(kind) { (rules) throws(LabFailure) in
+                rules.promise(promise(ballot(2), by: 1), of: 1, didReach: 0)
+                try rules.machine(0, isServer: true, didAsk: accept(one, ballot(2)), own: own)
+            }
+        }
+    }
+
+    func testAnUnreportedVoteCanChooseAValue() {
+        expect(nil) { (rules) throws(LabFailure) in
+            let request = accept(one, ballot(2))
+            for acceptor in [1, 2] { rules.promise(promise(ballot(2), by: acceptor), of: acceptor, didReach: 0) }
+            try rules.machine(0, isServer: true, didAsk: request)
+            try rules.acceptor(1, didAnswer: request, accepted(request, by: 1))
+            for (number, count) in [(1, 0), (2, 1), (3, 1)] {
+                let own = AcceptorState(promised: ballot(3), vote: Vote(ballot: ballot(number), value: one))
+                XCTAssertEqual(rules.possiblyChosen(of: "x") { _, _ in own }.count, count)
+            }
+        }
+    }
+
+    func testAVoteComesFromAProposal() {
+        let cases: [(Vote, promises: [Int], isChosen: Bool, LabFailure.Kind?)] = [
+            (Vote(ballot: ballot(1, 3), value: one), [], false, nil),
+            (Vote(ballot: ballot(1, 3), value: two), [], false, .brokenPromise),
+            (Vote(ballot: ballot(2), value: one), [0], false, .brokenPromise),
+            // The acceptor has learned the chosen value, or its own proposer has not sent Accept yet.
+            (Vote(ballot: ballot(2), value: one), [], true, nil),
+            (Vote(ballot: ballot(2), value: two), [1], false, nil),
+        ]
+        for (vote, promises, isChosen, kind) in cases {
+            expect(kind) { (rules) throws(LabFailure) in
+                try rules.machine(5, isServer: false, didAsk: accept(one, ballot(1, 3)))
+                for other in promises { rules.promise(promise(ballot(2), by: other), of: other, didReach: 0) }
+                try rules.checkOrigin(of: vote, by: 0, at: x, seen: "now") { isChosen }
+            }
         }
     }
 }

@@ -90,11 +90,22 @@ extension MultiMasterCluster {
     }
 
     /// Checks that each reader finds exactly the expected appends at a key, in any order.
-    /// - Throws: `wrongStore`.
+    /// - Throws: `wrongStore`, or `notSettled` if a write that has not returned never arrives.
     public func expect(_ expected: Set<String>, at key: String = "x", by readers: [Int] = [0, 1, 2]) async throws {
         for reader in readers {
-            let value = try await end(of: read(key, by: reader)) ?? ""
-            let parts = value.split(separator: " ").map(String.init)
+            let returned = Set(rules.order.returned.map(\.id))
+            let pending = calls.values.compactMap(\.write).filter { $0.key == key && !returned.contains($0.id) }
+            let (excused, deadline) = (pending.flatMap { appends(in: $0.value) }, now + Self.grace)
+            var value = try await end(of: read(key, by: reader)) ?? ""
+            // A read need not see a write that has not returned, so that may take longer.
+            while case let missing = expected.subtracting(appends(in: value)), !missing.isEmpty,
+                missing.isSubset(of: excused)
+            {
+                guard now < deadline else { throw neverApplied(missing, by: reader) }
+                try await pass(10)
+                value = try await end(of: read(key, by: reader)) ?? ""
+            }
+            let parts = appends(in: value)
             guard parts.count != expected.count || Set(parts) != expected else { continue }
             throw LabFailure(
                 .wrongStore, nodes: [reader], section: "step 2",
@@ -107,5 +118,20 @@ extension MultiMasterCluster {
                     a crash?
                     """)
         }
+    }
+
+    private func appends(in value: String) -> [String] { value.split(separator: " ").map(String.init) }
+
+    private func neverApplied(_ missing: Set<String>, by reader: Int) -> LabFailure {
+        LabFailure(
+            .notSettled, nodes: [reader], section: "step 4",
+            message: """
+                for \(Self.grace.inSeconds) s, reads at R\(reader) did not find these writes, which replicas had \
+                taken on but not returned from: \(missing.sorted().joined(separator: ", ")).
+                """,
+            question: """
+                If a write's slot is decided as empty, does the write get a new slot? Does that also happen after a \
+                crash?
+                """)
     }
 }

@@ -21,14 +21,29 @@ extension MultiMasterCluster: MessageWatcher {
         _ request: AcceptSlot, _ message: Message, _ rules: inout MasterRules
     ) throws(LabFailure) {
         if !message.isReply {
+            if !request.value.dependencies.contains(request.slot) {
+                world.hint("R\(message.sender) proposed a slot whose dependencies do not include the slot itself.")
+            }
+            try checkVote(of: message.sender, "sent", request, rules)
             try rules.replica(message.sender, didAsk: message.receiver, request)
             try look(at: message.sender, request.slot, isDiskRead: true, &rules)
         } else if let reply = message.reply(to: AcceptSlot.self) {
             isBegun = true
+            try checkVote(of: message.sender, "answered", request, rules)
             try rules.replica(message.sender, didAnswer: request, reply)
             try look(at: message.sender, request.slot, isDiskRead: true, &rules)
             try rules.replica(message.sender, didChoose: reply, for: request)
         }
+    }
+
+    /// Checks the origin of the vote that a replica holds as it sends or answers a request.
+    private func checkVote(
+        of replica: Int, _ deed: String, _ request: AcceptSlot, _ rules: MasterRules
+    ) throws(LabFailure) {
+        guard world.revision >= .second, let state = inspect(replica, request.slot) else { return }
+        try rules.checkOrigin(
+            of: state, of: replica, at: request.slot,
+            seen: "when it \(deed) AcceptSlot for ballot \(request.ballot.words)")
     }
 
     package func messageDidArrive(_ message: Message) {
@@ -39,6 +54,7 @@ extension MultiMasterCluster: MessageWatcher {
         guard let request = message.request(AcceptSlot.self) else { return }
         if !message.isReply {
             guard let state = inspect(message.receiver, request.slot) else { return }
+            rules.request(request, didReach: message.receiver)
             rules.replica(message.receiver, isAskedAbout: request.slot, knowing: state)
         } else if let reply = message.reply(to: AcceptSlot.self) {
             rules.answer(reply, to: request, didArriveFrom: message.sender)
@@ -112,7 +128,9 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         }
     }
 
-    package func serverDidStep(_ server: Int, isIsolated: Bool) {
+    package func serverDidStep(_ server: Int, isIsolated: Bool) { checkApplied(by: server) }
+
+    private func checkApplied(by server: Int) {
         guard !unseen[server].isEmpty else { return }
         let applied = unseen[server]
         unseen[server] = []
@@ -126,9 +144,31 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         }
     }
 
+    /// Checks a call that returns. A replica that loses power finishes its step, but what it returns reaches nobody.
+    /// - Returns: whether the call counts as returned.
+    private func checkReturn(of master: Master, _ body: (inout MasterRules) throws(LabFailure) -> Void) -> Bool {
+        guard !replicas.running.contains(where: { $0?.replica === master }) else {
+            check(body)
+            return true
+        }
+        var trial = rules
+        guard (try? body(&trial)) != nil else { return false }
+        rules = trial
+        return true
+    }
+
+    /// Checks that the store of a returning read has everything that it must have.
+    func didReach(_ goal: Reads.Goal, at replica: Int, _ master: Master) -> Bool {
+        // The read may return in the step that applies its last slots.
+        if replicas.running[replica]?.replica === master { checkApplied(by: replica) }
+        return checkReturn(of: master) { (rules) throws(LabFailure) in
+            try rules.reads.replica(replica, didReach: goal, rules.order)
+        }
+    }
+
     /// Checks that the position of a returning write is certain.
-    func didReturn(_ write: Write, at replica: Int) {
-        check { (rules) throws(LabFailure) in
+    func didReturn(_ write: Write, at replica: Int, _ master: Master) -> Bool {
+        checkReturn(of: master) { (rules) throws(LabFailure) in
             // The replica may have just decided the slot without announcing it yet.
             for slot in rules.unsure(about: write) {
                 try look(at: replica, slot, isDiskRead: false, &rules)

@@ -2,7 +2,7 @@ import Harness
 
 extension MultiMasterCluster {
     /// How much longer a test waits after a deadline, to distinguish a slow solution from a stuck one.
-    private static var grace: Duration { .seconds(10) }
+    static var grace: Duration { .seconds(10) }
 
     /// Explains a time limit by the event that the test was waiting for.
     package var whatWasWaitedFor: LabFailure? {

@@ -137,13 +137,11 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
             rules.order.didBegin(write)
             calls[write.id] = calls[write.id] ?? call
             try await master.write(write)
-            didReturn(write, at: call.replica)
-            call.end(nil, at: world.now)
+            if didReturn(write, at: call.replica, master) { call.end(nil, at: world.now) }
         } else {
             let goal = rules.reads.begin(rules.order)
             try await master.synchronize()
-            check { (rules) throws(LabFailure) in try rules.reads.replica(call.replica, didReach: goal, rules.order) }
-            call.end(stores[call.replica][key], at: world.now)
+            if didReach(goal, at: call.replica, master) { call.end(stores[call.replica][key], at: world.now) }
         }
     }
 }

@@ -32,6 +32,11 @@ struct AgreedOrder {
     /// Whether no replica has applied more than this one, so that it is the first to apply the next slot.
     func isAhead(_ replica: Int) -> Bool { positions[replica] == order.count }
 
+    /// How many slots a replica has applied up to its last write. Later slots leave no trace in its store.
+    func visiblePosition(of replica: Int) -> Int {
+        order[..<positions[replica]].lastIndex { $0.write != nil }.map { $0 + 1 } ?? 0
+    }
+
     /// A write's position in the order, or nil if no replica has applied it.
     func place(of write: Write) -> Int? { places[write.id] }
 
@@ -142,7 +147,7 @@ struct Reads {
                 has applied only \(applied) slots, although a client had read a store with \(goal.position) before
                 """)
         }
-        position = max(position, applied)
+        position = max(position, order.visiblePosition(of: replica))
     }
 
     private func stale(_ replica: Int, _ fact: String) -> LabFailure {
@@ -151,7 +156,7 @@ struct Reads {
             message: "R\(replica) returned from synchronize(), but its store \(fact) the read began.",
             question: """
                 Does every read ask another replica for its view, with a new request? Does it wait until both views \
-                are applied?
+                are applied, and throw if it is cancelled before then?
                 """)
     }
 }

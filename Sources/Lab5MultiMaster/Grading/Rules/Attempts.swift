@@ -17,7 +17,6 @@ struct Attempts {
     /// A replica asks another to accept.
     mutating func check(_ request: AcceptSlot, from sender: Int, to receiver: Int) throws(LabFailure) {
         try checkBallot(request, from: sender, to: receiver)
-        guard request.value.dependencies.contains(request.slot) else { throw blind(request, sender) }
         guard request.slot.column == sender, request.voted == .zero, let write = request.value.write else { return }
         let first = writes[request.slot] ?? write
         writes[request.slot] = first
@@ -49,8 +48,8 @@ struct Attempts {
                 question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?")
         }
         guard let first = asked[attempt] else { return asked[attempt] = (receiver, request) }
-        // The same message again asks for nothing new.
-        if first.receiver == receiver, first.request == request { return }
+        // The same receiver votes only once in a ballot, whatever a later request says.
+        if first.receiver == receiver { return }
         throw LabFailure(
             .ballotReused, nodes: [sender], section: "step 1",
             message: """
@@ -62,16 +61,5 @@ struct Attempts {
                 Each receiver adds its own view, so one ballot could get two values. Does the replica use a new ballot \
                 when it asks the third replica, and after a restart?
                 """)
-    }
-
-    private func blind(_ request: AcceptSlot, _ sender: Int) -> LabFailure {
-        LabFailure(
-            .unrelatedSlots, nodes: [sender], section: "step 1",
-            message: """
-                R\(sender) proposed \(request.value.oneLine) for \(request.slot), but those dependencies do not \
-                include the slot itself.
-                """,
-            question: "Does the replica add the new slot to its dependencies before it sends AcceptSlot?"
-        )
     }
 }

@@ -25,6 +25,8 @@ struct Choices {
     }
 
     private var questions: [Place: Question] = [:]
+    /// The ballots in which each replica was asked to vote.
+    private var offered: [Place: Set<Ballot>] = [:]
     private var accepted: [Vote: SlotValue] = [:]
 
     /// Forgets the requests that a restarted replica was handling.
@@ -39,6 +41,20 @@ struct Choices {
         question.isAlone = question.count == 0
         question.count += 1
         questions[place] = question
+    }
+
+    /// Records that a request has reached a replica.
+    mutating func request(_ request: AcceptSlot, didReach replica: Int) {
+        offered[Place(replica: replica, slot: request.slot), default: []].insert(request.ballot)
+    }
+
+    /// Why a replica's vote cannot come from accepting a proposal; nil if it can.
+    func objection(to value: SlotValue, in ballot: Ballot, at slot: Slot, of replica: Int) -> String? {
+        if let first = accepted[Vote(slot: slot, ballot: ballot)] {
+            return first == value ? nil : "the value accepted in that ballot is \(first.oneLine)"
+        }
+        let isOffered = offered[Place(replica: replica, slot: slot)]?.contains(ballot) ?? false
+        return isOffered ? nil : "it was not asked in that ballot, and no other replica has accepted in it"
     }
 
     /// A replica has answered.

@@ -15,6 +15,8 @@ struct DecidedSlots {
     private var votes: [Slot: [Vote]] = [:]
     /// The votes whose reply has reached the proposer.
     private var answers: [Slot: [Vote]] = [:]
+    /// The ballots in which a proposer has reported its own vote in a later request.
+    private var completed: [Slot: Set<Ballot>] = [:]
     private var decided: [Slot: (ballot: Ballot, value: SlotValue)] = [:]
 
     /// The decided value of a slot, or nil if no replica has reported one.
@@ -42,6 +44,17 @@ struct DecidedSlots {
         answers[slot, default: []].append(Vote(replica: replica, ballot: ballot, value: value))
     }
 
+    /// Whether a reply that accepts this value has reached a replica, which may then have voted for it too.
+    func hasAnswer(_ value: SlotValue, at slot: Slot, for replica: Int) -> Bool {
+        answers[slot]?.contains { $0.ballot.proposer == replica + 1 && $0.value == value } ?? false
+    }
+
+    /// Records the vote that a request reports. If it is in the sender's own ballot, the other voter can tell that the
+    /// slot is decided.
+    mutating func replica(_ sender: Int, didAsk request: AcceptSlot) {
+        if request.voted.proposer == sender + 1 { completed[request.slot, default: []].insert(request.voted) }
+    }
+
     /// Checks a replica that treats a slot as decided.
     /// - Returns: whether this is the first report of the decision.
     mutating func replica(_ replica: Int, takesForDecided value: SlotValue, at slot: Slot) throws(LabFailure) -> Bool {
@@ -58,8 +71,10 @@ struct DecidedSlots {
                     `.committed` before it does anything else?
                     """)
         }
-        let own = (answers[slot] ?? []).filter { $0.ballot.proposer == replica + 1 && $0.value == value }
-        guard let ballot = own.map(\.ballot).max() else { throw notDecided(slot, value, replica) }
+        let known = (answers[slot] ?? []).filter {
+            $0.value == value && ($0.ballot.proposer == replica + 1 || completed[slot]?.contains($0.ballot) == true)
+        }
+        guard let ballot = known.map(\.ballot).max() else { throw notDecided(slot, value, replica) }
         decided[slot] = (ballot, value)
         let other = (votes[slot] ?? []).first { $0.ballot >= ballot && $0.value != value }
         if let other { throw twice(slot, value, ballot, other) }

@@ -34,6 +34,7 @@ struct MasterRules {
         try attempts.check(request, from: sender, to: receiver)
         try choices.check(request, from: sender)
         votes.replica(sender, didAsk: request)
+        slots.replica(sender, didAsk: request)
         note(request.value, at: request.slot)
     }
 
@@ -72,14 +73,39 @@ struct MasterRules {
         choices.replica(replica, isAskedAbout: slot, knowing: state)
     }
 
+    /// Records that a request has reached a replica.
+    mutating func request(_ request: AcceptSlot, didReach replica: Int) { choices.request(request, didReach: replica) }
+
+    /// Checks that a replica's vote comes from accepting a proposal. It may also store a decided value as its vote.
+    /// - Parameter moment: when the state was seen, in words that begin a sentence.
+    func checkOrigin(
+        of state: SlotState, of replica: Int, at slot: Slot, seen moment: @autoclosure () -> String
+    ) throws(LabFailure) {
+        guard !state.isCommitted, state.voted > .zero, let value = state.value, value != slots.value(at: slot),
+            let objection = choices.objection(to: value, in: state.voted, at: slot, of: replica)
+        else { return }
+        let before = votes.lastState(of: replica, at: slot)
+        let earlier = before.value.map { "a vote for \($0.oneLine) in ballot \(before.voted.words)" }
+        throw LabFailure(
+            .wrongVote, nodes: [replica], section: "step 1",
+            message: """
+                \(moment()), R\(replica) had a vote for \(value.oneLine) in ballot \(state.voted.words) of \(slot), \
+                but \(objection). Before, it had \((before.voted > .zero ? earlier : nil) ?? "no vote").
+                """,
+            question: """
+                Does a promise, including one for the replica's own attempt, leave the vote and its ballot unchanged? \
+                Does the replica store a vote's ballot and value together?
+                """)
+    }
+
     /// Checks the value in a reply, after the replica's state has been inspected.
     mutating func replica(
         _ replica: Int, didChoose reply: AcceptSlot.Reply, for request: AcceptSlot
     ) throws(LabFailure) {
         let known = choices.replica(replica, didAnswerAbout: request.slot)
         guard case .accepted(let value) = reply else { return }
-        // The decided value is always correct, whatever this replica knew.
-        let isDecided = value == slots.value(at: request.slot)
+        // The decided value is always correct, and this replica may have decided it since the request arrived.
+        let isDecided = value == slots.value(at: request.slot) || slots.hasAnswer(value, at: request.slot, for: replica)
         if let slip = try choices.replica(replica, didAccept: value, request, knowing: isDecided ? nil : known) {
             slips.append(slip)
         }
@@ -112,7 +138,10 @@ struct MasterRules {
     }
 
     /// Starts a new incarnation of a replica.
-    mutating func replicaDidStart(_ replica: Int) { choices.replicaDidStart(replica) }
+    mutating func replicaDidStart(_ replica: Int) {
+        choices.replicaDidStart(replica)
+        votes.replicaDidStart(replica)
+    }
 
     private func next(of column: Int) -> Slot { Slot(column: column, number: decided[column] + 1) }
 

@@ -37,9 +37,15 @@ struct Votes {
     /// The number of slots for which a replica has reported anything.
     func count(of replica: Int) -> Int { reported[replica]?.count ?? 0 }
 
+    /// A replica's state for a slot when this incarnation was last inspected.
+    func lastState(of replica: Int, at slot: Slot) -> SlotState { seen[replica]?[slot] ?? SlotState() }
+
+    /// A crash may undo what a replica had not reported, such as a decision that it had only learned.
+    mutating func replicaDidStart(_ replica: Int) { seen[replica] = nil }
+
     /// Checks a replica's state between two steps.
     mutating func look(at replica: Int, _ slot: Slot, _ state: SlotState) throws(LabFailure) {
-        let before = seen[replica]?[slot] ?? SlotState()
+        let before = lastState(of: replica, at: slot)
         seen[replica, default: [:]][slot] = state
         // The promise no longer matters once the slot is decided.
         guard !state.isCommitted else { return }
@@ -75,10 +81,11 @@ struct Votes {
     mutating func check(
         _ replica: Int, _ slot: Slot, restored: SlotState, isTrial: Bool
     ) throws(LabFailure) {
-        if !isTrial { seen[replica]?[slot] = restored }
+        if !isTrial { seen[replica, default: [:]][slot] = restored }
         guard let reported = reported[replica]?[slot], !restored.isCommitted else { return }
         let fact: String
-        if restored.value == nil {
+        // A replica that only asks to fill another's hole needs no value of its own.
+        if restored.value == nil, slot.column == replica || reported.voted > .zero {
             fact = "a value for \(slot), but its disk has none"
         } else if restored.promised < reported.promised {
             fact =

@@ -79,6 +79,9 @@ extension PaxosCluster {
     public func restart(_ client: PaxosClient<Clerk>) -> PaxosClient<Clerk> { wrap(clients.restart(client.client)) }
 
     private func wrap(_ client: KVClient<Clerk>) -> PaxosClient<Clerk> {
-        PaxosClient(client, latest.clerk!) { [unowned self] in rules.chosen.hasVersion(of: $0, where: $1) }
+        PaxosClient(client, latest.clerk!) { [unowned self] key, passes in
+            rules.chosen.hasVersion(of: key, where: passes)
+                || possiblyChosen(of: key).contains { passes($0.value.content) }
+        }
     }
 }

@@ -51,10 +51,23 @@ extension PaxosCluster {
     }
 
     /// Checks that a proposal or read returns the expected value, which may be nil, within a time limit.
-    /// - Throws: `tooSlow`, `noDecision` or `wrongDecision`.
+    /// - Throws: `tooSlow`, `noDecision` or `wrongDecision`; `wrongReply` if acceptors refused to set up the scenario.
     public func expect(_ proposal: Proposal, _ expected: String?, within roundTrips: Double = 100) async throws {
         let value = try await end(of: proposal, within: roundTrips)?.content
         guard value != expected else { return }
+        // The invariants have passed the result, and without the scripted votes nothing forces the expected one.
+        guard !refusedScripts.contains(proposal.instance) else {
+            throw LabFailure(
+                .wrongReply, section: "2.2",
+                message: """
+                    an acceptor refused the test's Accept for \(proposal.instance.oneLine), so the scenario did not \
+                    reach its expected result. \(situation(of: proposal.instance))
+                    """,
+                question: """
+                    Does the acceptor accept every ballot that is not below its promise for this key, even if it \
+                    missed that ballot's Prepare?
+                    """)
+        }
         throw wrongDecision(
             """
             S\(proposal.server) returned \(value.map { "'\($0)'" } ?? "nothing") for \(proposal.instance.oneLine), but \
@@ -89,11 +102,11 @@ extension PaxosCluster {
     /// - Parameters:
     ///   - granted: whether each acceptor granted it.
     ///   - expected: whether each acceptor should have granted it.
-    /// - Throws: `brokenPromise` if an acceptor granted a request that it had to refuse, and otherwise `wrongReply`.
+    /// - Throws: `wrongReply`. If a grant breaks a promise, an invariant has already reported `brokenPromise`.
     public func expectGrants(_ granted: [Bool], _ expected: [Bool], of instance: Instance) throws {
         guard granted != expected else { return }
         throw LabFailure(
-            zip(granted, expected).contains { $0 && !$1 } ? .brokenPromise : .wrongReply, section: "2.2",
+            .wrongReply, section: "2.2",
             message: """
                 the test asked acceptors to grant a ballot for \(instance.oneLine). They replied \(words(granted)), \
                 but the correct replies are \(words(expected)). \(situation(of: instance))

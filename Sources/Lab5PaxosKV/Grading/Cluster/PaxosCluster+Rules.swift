@@ -14,6 +14,9 @@ extension PaxosCluster: MessageWatcher {
     }
 
     package func messageDidArrive(_ message: Message) {
+        if !message.isReply, isServer(message.receiver), let request = message.request(Accept.self) {
+            rules.request(request, didReach: message.receiver)
+        }
         guard message.isReply, let promise = message.reply(to: Prepare.self) else { return }
         rules.promise(promise, of: message.sender, didReach: message.receiver)
     }
@@ -28,20 +31,39 @@ extension PaxosCluster: MessageWatcher {
         guard let promise = message.reply(to: Prepare.self) else { return }
         isBegun = true
         let isNews = promise.isGranted && request.ballot > .zero || rules.durability.isNews(promise, of: message.sender)
+        try checkVotes(
+            of: message.sender, at: request.instance, reported: promise.vote, answering: "Prepare", request.ballot,
+            rules)
         try rules.acceptor(message.sender, didAnswer: request, promise)
         try look(at: message.sender, request.instance, isDiskRead: isNews, &rules)
     }
 
     private func acceptDidLeave(_ request: Accept, _ message: Message, _ rules: inout PaxosRules) throws(LabFailure) {
         guard message.isReply else {
-            return try rules.machine(message.sender, isServer: isServer(message.sender), didAsk: request)
+            let own = isServer(message.sender) ? inspect(message.sender, request.instance) : nil
+            return try rules.machine(message.sender, isServer: isServer(message.sender), didAsk: request, own: own)
         }
         guard let reply = message.reply(to: Accept.self) else { return }
+        if !reply.isGranted, !isServer(message.receiver) { refusedScripts.insert(request.instance) }
+        try checkVotes(of: message.sender, at: request.instance, answering: "Accept", request.ballot, rules)
         try rules.acceptor(message.sender, didAnswer: request, reply)
         try look(at: message.sender, request.instance, isDiskRead: reply.isGranted, &rules)
     }
 
     private func isServer(_ number: Int) -> Bool { (0..<size).contains(number) }
+
+    /// Checks the origin of the vote that an acceptor holds as it replies, and of the one that the reply reports.
+    private func checkVotes(
+        of acceptor: Int, at instance: Instance, reported: Vote? = nil, answering request: String, _ ballot: Ballot,
+        _ rules: PaxosRules
+    ) throws(LabFailure) {
+        guard world.revision >= .second else { return }
+        for case let vote? in [reported, inspect(acceptor, instance)?.vote] {
+            try rules.checkOrigin(
+                of: vote, by: acceptor, at: instance, seen: "when it answered \(request) for ballot \(ballot.oneLine)"
+            ) { rules.possiblyChosen(of: instance.key, state: inspect).contains { $0 == (instance, vote.value) } }
+        }
+    }
 
     /// Checks an acceptor whose reply is leaving, and the state that it would recover if it crashed now.
     private func look(
@@ -62,18 +84,29 @@ extension PaxosCluster: MessageWatcher {
         instances <= 12 || trialChoices.chance(4 / Double(instances))
     }
 
+    /// The versions of a key with the values that are chosen there, or can be by votes that no reply has reported.
+    func possiblyChosen(of key: String) -> [(instance: Instance, value: PaxosValue)] {
+        rules.possiblyChosen(of: key, state: inspect)
+    }
+
+    /// Whether a text is chosen in an instance, or can be by votes that no reply has reported.
+    package func mayBeChosen(_ content: String, at instance: Instance) -> Bool {
+        possiblyChosen(of: instance.key).contains { $0.instance == instance && $0.value.content == content }
+    }
+
     /// Checks the result of a proposal or read.
     /// - Parameter earlier: the value that was already chosen when the call began.
     func checkReturned(
         _ value: PaxosValue?, at instance: Instance, by server: Int, chosenBefore earlier: PaxosValue?
     ) throws(LabFailure) {
         if let value {
-            guard rules.chosen.value(at: instance) != value else { return }
+            if rules.chosen.value(at: instance) == value { return }
+            if possiblyChosen(of: instance.key).contains(where: { $0 == (instance, value) }) { return }
             throw LabFailure(
                 .returnedUnchosen, nodes: [server], section: "2.1",
                 message: """
-                    S\(server) returned '\(value.content)' for \(instance.oneLine), but no majority has reported \
-                    accepting that value in one ballot.
+                    S\(server) returned '\(value.content)' for \(instance.oneLine), but no majority has accepted \
+                    that value in one ballot.
                     """,
                 question: """
                     Does the server return a value only after a majority has accepted it in one ballot? Does it return \
@@ -103,6 +136,7 @@ extension PaxosCluster: MessageWatcher {
 extension PaxosCluster: LifeObserver {
     /// Checks that a restarted server remembers every promise and vote that it has reported.
     package func serverDidStart(_ server: Int, isRestart: Bool) {
+        rules.acceptorDidStart(server)
         check { (rules) throws(LabFailure) in
             for instance in rules.instances(of: server) {
                 guard let state = inspect(server, instance) else { return }

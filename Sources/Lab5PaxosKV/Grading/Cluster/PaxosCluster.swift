@@ -36,6 +36,10 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
     var rules: PaxosRules
     /// Whether any acceptor has promised or accepted anything.
     var isBegun = false
+    /// The instances in which an acceptor has refused a scripted proposer's value.
+    var refusedScripts: Set<Instance> = []
+    /// Whether the clients' history must be linearizable. It need not be if they can read a scripted proposer's value.
+    package var checksHistory: Bool = true
     /// Decides when a disk is checked.
     var trialChoices: ChoiceStream
 
@@ -105,7 +109,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
     public func diskSize(of server: Int) -> Int { servers.disks[server].size(of: \.raftState) }
 
     /// Returns the number of distinct writes that are chosen in the versions of a key.
-    public func countWrites(of key: String) -> Int { rules.chosen.writes(of: key).count }
+    public func countWrites(of key: String) -> Int { Set(possiblyChosen(of: key).map(\.value.id)).count }
 
     // MARK: - Proposals
 
@@ -145,17 +149,19 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
                 if running.platform.machine.isRunning, !Task.isCancelled { self.didReturn(nil, proposal, earlier) }
                 return
             }
-            self.didReturn(value, proposal, earlier)
+            self.didReturn(value, proposal, earlier, isSeen: running.platform.machine.isRunning)
         }
         return proposal
     }
 
-    private func didReturn(_ value: PaxosValue?, _ proposal: Proposal, _ earlier: PaxosValue?) {
+    /// - Parameter isSeen: false if the server has crashed, so that the result reaches nobody.
+    private func didReturn(_ value: PaxosValue?, _ proposal: Proposal, _ earlier: PaxosValue?, isSeen: Bool = true) {
         proposal.end(value, at: world.now)
         if let number = proposal.number {
             let machine = servers.numbers[proposal.server]
             world.recorder?.operationDidEnd(number, on: machine, output: .optional(value?.content))
         }
+        guard isSeen else { return }
         do throws(LabFailure) {
             try checkReturned(value, at: proposal.instance, by: proposal.server, chosenBefore: earlier)
         } catch {

@@ -32,15 +32,30 @@ struct BackedValues {
         promises[attempt, default: [:]][acceptor] = promise
     }
 
+    /// Whether the promises that a server has received for a ballot are a majority together with its own acceptor.
+    func mayPropose(_ server: Int, in ballot: Ballot, at instance: Instance) -> Bool {
+        let received = promises[Attempt(proposer: server, instance: instance, ballot: ballot)] ?? [:]
+        return received.keys.count { $0 != server } + 1 >= quorum
+    }
+
     /// A server proposes a value.
-    /// - Returns: a slip, if the value is safe to propose but not the server's own.
-    func check(_ request: Accept, from server: Int) throws(LabFailure) -> LabFailure? {
+    /// - Parameter own: the state of the server's own acceptor, which it may have consulted without a message.
+    /// - Returns: a slip, if the value is safe to propose, but is not the server's own or rests on that acceptor.
+    func check(_ request: Accept, from server: Int, own: AcceptorState?) throws(LabFailure) -> LabFailure? {
         let attempt = Attempt(proposer: server, instance: request.instance, ballot: request.ballot)
         let all = (promises[attempt] ?? [:]).sorted { $0.key < $1.key }.map { ($0.key, $0.value.vote) }
         if isBacked(request.value, by: all.map(\.1)) { return nil }
         if isFree(all.map(\.1)) {
             if owners[request.value]?.contains(server) ?? true { return nil }
             return notItsOwn(request, server)
+        }
+        if let own, own.floor >= request.ballot, promises[attempt]?[server] == nil {
+            // A later vote has replaced the one that the proposer saw, which may have justified any value.
+            let isReplaced = own.vote.map { $0.ballot >= request.ballot } ?? false
+            let votes = all.map(\.1) + [own.vote]
+            if isReplaced ? votes.count >= quorum : isFree(votes) || isBacked(request.value, by: votes) {
+                return bypass(request, server)
+            }
         }
         let votes = all.map { (acceptor, vote) -> String in
             guard let vote else { return "S\(acceptor) without a vote" }
@@ -59,6 +74,19 @@ struct BackedValues {
                 value of the reported vote with the largest ballot?
                 """
         ).citing(all.count < quorum ? "5A.4" : nil)
+    }
+
+    private func bypass(_ request: Accept, _ server: Int) -> LabFailure {
+        LabFailure(
+            .networkBypassed, nodes: [server], section: "2.2",
+            message: """
+                S\(server) proposed '\(request.value.content)' for \(request.instance.oneLine) in ballot \
+                \(request.ballot.oneLine). That needs the promise of its own acceptor, which no message had reported.
+                """,
+            question: """
+                Does the proposer call its own acceptor through peers[me]? Does it wait for the replies of a majority \
+                to this very ballot?
+                """)
     }
 
     private func notItsOwn(_ request: Accept, _ server: Int) -> LabFailure {

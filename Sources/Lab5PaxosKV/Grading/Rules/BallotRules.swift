@@ -6,6 +6,16 @@ import LabKit
 struct BallotRules {
     private var values: [Instance: [Ballot: PaxosValue]] = [:]
 
+    /// The value that an `Accept` has carried in a ballot, if any.
+    func value(in ballot: Ballot, at instance: Instance) -> PaxosValue? { values[instance]?[ballot] }
+
+    /// Everything that was proposed for the versions of a key, in order.
+    func proposals(for key: String) -> [(instance: Instance, vote: Vote)] {
+        values.filter { $0.key.key == key }
+            .flatMap { instance, values in values.map { (instance: instance, vote: Vote(ballot: $0, value: $1)) } }
+            .sorted { ($0.instance, $0.vote.ballot) < ($1.instance, $1.vote.ballot) }
+    }
+
     /// A value is proposed.
     mutating func check(_ request: Accept) throws(LabFailure) {
         let first = values[request.instance, default: [:]][request.ballot]

@@ -12,11 +12,20 @@ struct ChosenValues {
         let vote: Vote
     }
 
+    /// A clerk may use the same IDs as the test's own values.
+    private struct Write: Hashable {
+        let id: RequestID
+        let isOfTest: Bool
+    }
+
     private let quorum: Int
     private var voters: [Proposal: Set<Int>] = [:]
+    /// The acceptors that had the chance to vote for a proposal: its proposer's own, and those that it has reached.
+    private var reached: [Proposal: Set<Int>] = [:]
+    private var testValues: Set<PaxosValue> = []
     private var chosen: [Instance: Vote] = [:]
     /// Where each write was chosen.
-    private var writes: [RequestID: Instance] = [:]
+    private var writes: [Write: Instance] = [:]
 
     /// - Parameter servers: how many acceptors there are.
     init(servers: Int) {
@@ -29,12 +38,30 @@ struct ChosenValues {
     /// How many instances are decided.
     var count: Int { chosen.count }
 
-    /// Whose writes a key's versions are.
-    func writes(of key: String) -> Set<RequestID> { Set(writes.filter { $0.value.key == key }.keys) }
-
     /// Whether a key has a version whose text passes.
     func hasVersion(of key: String, where passes: (String) -> Bool) -> Bool {
         chosen.contains { instance, vote in instance.key == key && passes(vote.value.content) }
+    }
+
+    /// Whether a proposal is chosen, or can be by votes that no reply has reported. A server may vote without a
+    /// message, or crash before it replies.
+    /// - Parameter state: an acceptor's state for the instance, or nil if it is down.
+    func mayBeChosen(_ vote: Vote, at instance: Instance, state: (_ acceptor: Int) -> AcceptorState?) -> Bool {
+        if let known = chosen[instance] { return known.value == vote.value }
+        let proposal = Proposal(instance: instance, vote: vote)
+        let unreported = reached[proposal, default: []].sorted().filter { acceptor in
+            state(acceptor).map { $0.vote?.ballot ?? .zero >= vote.ballot } ?? true
+        }
+        return voters[proposal, default: []].union(unreported).count >= quorum
+    }
+
+    /// Records a value that the test created.
+    mutating func testDidCreate(_ value: PaxosValue) { testValues.insert(value) }
+
+    /// Records that an acceptor has the chance to vote for a proposal.
+    mutating func acceptor(_ acceptor: Int, canAccept request: Accept) {
+        let vote = Vote(ballot: request.ballot, value: request.value)
+        reached[Proposal(instance: request.instance, vote: vote), default: []].insert(acceptor)
     }
 
     /// Records a vote that an acceptor has reported.
@@ -47,7 +74,8 @@ struct ChosenValues {
             return
         }
         chosen[instance] = vote
-        let other = writes.updateValue(instance, forKey: vote.value.id)
+        let write = Write(id: vote.value.id, isOfTest: testValues.contains(vote.value))
+        let other = writes.updateValue(instance, forKey: write)
         if let other, other != instance { throw writtenTwice(instance, other, vote.value, all.sorted()) }
     }
 

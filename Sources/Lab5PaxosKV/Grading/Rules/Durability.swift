@@ -43,7 +43,7 @@ struct Durability {
         guard let reported = reported[acceptor]?[instance] else { return }
         let (vote, found) = (reported.vote?.ballot ?? .zero, restored.vote?.ballot ?? .zero)
         let (deed, rest): (String, String)
-        if restored.promised < reported.promised {
+        if restored.floor < reported.promised {
             deed = "promised \(reported.promised.oneLine)"
             rest = restored.promised == .zero ? "no promise" : "only a promise of \(restored.promised.oneLine)"
         } else if found < vote {

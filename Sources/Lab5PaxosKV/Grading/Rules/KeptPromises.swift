@@ -43,10 +43,20 @@ struct KeptPromises {
         reported[place, default: Reported()].accepted.append(reply.ballot)
     }
 
+    /// An acceptor's state when it was last inspected.
+    func lastState(of acceptor: Int, at instance: Instance) -> AcceptorState {
+        reported[Place(acceptor: acceptor, instance: instance)]?.state ?? AcceptorState()
+    }
+
+    /// A crash may undo what an acceptor had neither saved nor reported. `Durability` checks the rest.
+    mutating func acceptorDidStart(_ acceptor: Int) {
+        for place in reported.keys where place.acceptor == acceptor { reported[place]?.state = AcceptorState() }
+    }
+
     /// Checks an acceptor's state between two steps.
     mutating func look(at acceptor: Int, _ instance: Instance, _ state: AcceptorState) throws(LabFailure) {
         let place = Place(acceptor: acceptor, instance: instance)
-        let before = reported[place]?.state ?? AcceptorState()
+        let before = lastState(of: acceptor, at: instance)
         reported[place, default: Reported()].state = state
         let (old, new) = (before.vote?.ballot ?? .zero, state.vote?.ballot ?? .zero)
         let fact: String
@@ -58,8 +68,6 @@ struct KeptPromises {
                 had accepted ballot \(old.oneLine), but its vote is now \
                 \(state.vote == nil ? "gone" : "in \(new.oneLine)")
                 """
-        } else if new > state.promised {
-            fact = "has accepted ballot \(new.oneLine), but its promise is only \(state.promised.oneLine)"
         } else {
             return
         }
@@ -70,19 +78,20 @@ struct KeptPromises {
                 Can Prepare or Accept lower the acceptor's promise or replace its vote with an older one? Does \
                 accepting a ballot also raise the promise?
                 """
-        ).citing(new > state.promised ? "5A.2" : nil)
+        ).citing(old > before.promised ? "5A.2" : nil)
     }
 
     /// Compares what an acceptor answers with the promise that it reports.
-    /// - Returns: a slip, if it refuses without naming a larger ballot.
+    /// - Parameter isVote: whether it answers `Accept`.
+    /// - Returns: a slip, if it refuses without naming a larger ballot, or promises a ballot that it will not accept.
     func checkAnswer(
-        _ acceptor: Int, _ ballot: Ballot, _ isGranted: Bool, _ promised: Ballot, _ instance: Instance
+        _ acceptor: Int, _ ballot: Ballot, _ isGranted: Bool, _ promised: Ballot, _ instance: Instance, isVote: Bool
     ) throws(LabFailure) -> LabFailure? {
         // A query may be granted or refused.
-        if isGranted ? promised <= ballot : promised > ballot || ballot == .zero { return nil }
+        if isGranted == (promised <= ballot) || ballot == .zero && !isVote { return nil }
         let deed = isGranted ? "granted" : "refused"
         let failure = LabFailure(
-            isGranted ? .brokenPromise : .impreciseReply, nodes: [acceptor], section: "2.2",
+            isGranted && isVote ? .brokenPromise : .impreciseReply, nodes: [acceptor], section: "2.2",
             message: """
                 S\(acceptor) \(deed) ballot \(ballot.oneLine) for \(instance.oneLine), but reported that its promise \
                 was \(promised.oneLine).
@@ -91,7 +100,7 @@ struct KeptPromises {
                 Does the acceptor refuse a ballot exactly when it has promised a larger one? Does a refusal report \
                 that larger ballot?
                 """)
-        if isGranted { throw failure }
+        if isGranted, isVote { throw failure }
         return failure
     }
 
@@ -107,4 +116,9 @@ struct KeptPromises {
                 Does the acceptor refuse an Accept below its promise? Does every promise report the latest vote?
                 """)
     }
+}
+
+extension AcceptorState {
+    /// The largest ballot that the acceptor has promised or accepted. It need not store the latter as a promise.
+    var floor: Ballot { max(promised, vote?.ballot ?? .zero) }
 }

@@ -34,18 +34,67 @@ struct PaxosRules {
     }
 
     /// Checks an `Accept` from a server or from a scripted proposer, which may use any ballot.
-    mutating func machine(_ machine: Int, isServer: Bool, didAsk request: Accept) throws(LabFailure) {
+    /// - Parameter own: the state of the server's own acceptor.
+    mutating func machine(
+        _ machine: Int, isServer: Bool, didAsk request: Accept, own: AcceptorState? = nil
+    ) throws(LabFailure) {
+        let isNew = ballots.value(in: request.ballot, at: request.instance) == nil
         try ballots.check(request)
         guard isServer else { return }
+        chosen.acceptor(machine, canAccept: request)
         note(ballots.slip(in: request.ballot, of: request.instance, from: machine))
-        note(try values.check(request, from: machine))
+        // Anybody may safely repeat a proposal.
+        if isNew { note(try values.check(request, from: machine, own: own)) }
+    }
+
+    /// Records that an `Accept` has reached an acceptor.
+    mutating func request(_ request: Accept, didReach acceptor: Int) { chosen.acceptor(acceptor, canAccept: request) }
+
+    /// The versions of a key with the values that are chosen there, or can be by votes that no reply has reported.
+    /// - Parameter state: an acceptor's state, or nil if it is down.
+    func possiblyChosen(
+        of key: String, state: (_ acceptor: Int, Instance) -> AcceptorState?
+    ) -> [(instance: Instance, value: PaxosValue)] {
+        ballots.proposals(for: key)
+            .filter { instance, vote in chosen.mayBeChosen(vote, at: instance) { state($0, instance) } }
+            .map { ($0.instance, $0.vote.value) }
+    }
+
+    /// Checks that an acceptor's vote comes from accepting a proposal.
+    /// - Parameters:
+    ///   - moment: when the vote was seen, in words that begin a sentence.
+    ///   - isChosen: whether the vote's value may be chosen. An acceptor that has learned that may store it as a vote.
+    func checkOrigin(
+        of vote: Vote, by acceptor: Int, at instance: Instance, seen moment: @autoclosure () -> String,
+        isChosen: () -> Bool
+    ) throws(LabFailure) {
+        let proposed = ballots.value(in: vote.ballot, at: instance)
+        // A proposer's own acceptor may accept before any message carries the proposal.
+        let isOwn = proposed == nil && values.mayPropose(acceptor, in: vote.ballot, at: instance)
+        if proposed == vote.value || isOwn || isChosen() { return }
+        let before = promises.lastState(of: acceptor, at: instance).vote
+        let fact = proposed.map { "that ballot's value is '\($0.content)'" } ?? "no Accept was sent in that ballot"
+        throw LabFailure(
+            .brokenPromise, nodes: [acceptor], section: "2.2",
+            message: """
+                \(moment()), S\(acceptor) had a vote for '\(vote.value.content)' in ballot \(vote.ballot.oneLine) of \
+                \(instance.oneLine), but \(fact). Before, it had \
+                \(before.map { "a vote for '\($0.value.content)' in ballot \($0.ballot.oneLine)" } ?? "no vote").
+                """,
+            question: """
+                Does Prepare leave the vote and its ballot unchanged? Does Accept store the request's ballot and value \
+                together, for that instance only?
+                """
+        ).citing("5A.1")
     }
 
     /// An acceptor answers `Prepare`.
     mutating func acceptor(_ acceptor: Int, didAnswer request: Prepare, _ promise: Promise) throws(LabFailure) {
         try checkEcho(
             acceptor, promise.from, promise.instance == request.instance && promise.ballot == request.ballot)
-        note(try promises.checkAnswer(acceptor, promise.ballot, promise.isGranted, promise.promised, promise.instance))
+        note(
+            try promises.checkAnswer(
+                acceptor, promise.ballot, promise.isGranted, promise.promised, promise.instance, isVote: false))
         try promises.acceptor(acceptor, didPromise: promise)
         durability.acceptor(acceptor, didPromise: promise)
         if let vote = promise.vote { try chosen.acceptor(acceptor, didAccept: vote, at: promise.instance) }
@@ -54,7 +103,9 @@ struct PaxosRules {
     /// An acceptor answers `Accept`.
     mutating func acceptor(_ acceptor: Int, didAnswer request: Accept, _ reply: Accepted) throws(LabFailure) {
         try checkEcho(acceptor, reply.from, reply.instance == request.instance && reply.ballot == request.ballot)
-        note(try promises.checkAnswer(acceptor, reply.ballot, reply.isGranted, reply.promised, reply.instance))
+        note(
+            try promises.checkAnswer(
+                acceptor, reply.ballot, reply.isGranted, reply.promised, reply.instance, isVote: true))
         try promises.acceptor(acceptor, didAnswer: reply)
         guard reply.isGranted else { return }
         let vote = Vote(ballot: request.ballot, value: request.value)
@@ -63,7 +114,13 @@ struct PaxosRules {
     }
 
     /// Records a value that the test created, and the server that is to propose it, if any.
-    mutating func value(_ value: PaxosValue, isGivenTo server: Int?) { values.value(value, isGivenTo: server) }
+    mutating func value(_ value: PaxosValue, isGivenTo server: Int?) {
+        values.value(value, isGivenTo: server)
+        chosen.testDidCreate(value)
+    }
+
+    /// Starts a new incarnation of an acceptor.
+    mutating func acceptorDidStart(_ acceptor: Int) { promises.acceptorDidStart(acceptor) }
 
     /// Records that a promise has reached its proposer.
     mutating func promise(_ promise: Promise, of acceptor: Int, didReach proposer: Int) {

@@ -132,7 +132,8 @@ class ClassTestCase: FolderTestCase {
     }
 
     func moodle(teams: [String] = ["", "", ""], times: [String] = ["-", "-", "-"]) -> String {
-        "Identifier,Full name,Group,Grade,Maximum grade,Last modified (submission),Last modified (grade),Feedback comments\n"
+        "Identifier,Full name,Group,Grade,Maximum grade,Last modified (submission),Last modified (grade),"
+            + "Feedback comments\n"
             + ["Jo Doe", "Al Roe", "Ed Poe"].enumerated().map {
                 "Participant \($0 + 7),\($1),\(teams[$0]),,10.00,\"\(times[$0])\",-,- good; -2 for style\n"
             }.joined()

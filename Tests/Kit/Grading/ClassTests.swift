@@ -113,6 +113,7 @@ final class ClassTests: ClassTestCase {
         part = "Lab2B"
         try grade(["doejo_12_5_a.zip": "30"])
         XCTAssertEqual(try lines("Grades/gradebook.csv")[0].suffix(13), "Section,Lab2B")
+        XCTAssertEqual(try lines("Grades/history/gradebook-Lab2A.1.csv").last?.suffix(3), ",22")
         try merge([grades], to: "\(folder)/Merged")
         XCTAssertEqual(try lines("Merged/gradebook.csv").map { $0.suffix(6) }, [",Lab2B", ",30,30", ",22,30"])
         try useRoster(moodle())

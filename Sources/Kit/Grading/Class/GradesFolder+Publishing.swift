@@ -48,10 +48,8 @@ extension GradesFolder {
         }
         try writeScores()
         if let gradebook, !report.isEmpty {
+            try setAsideGradebook(before: chosen.map(\.key).joined(separator: "-"))
             try writeTable(gradebook.csv, as: "gradebook")
-            if chosen.count == 1, assignments.count > 1 {
-                try Self.write(Data(gradebook.csv.utf8), to: "\(path)/gradebook-\(chosen[0].key).csv")
-            }
             report[report.count - 1] += "; import \(path)/gradebook.csv"
         }
         let isChanged = changes.contains { $0.hasPrefix("changed") }
@@ -63,6 +61,16 @@ extension GradesFolder {
         try saveState()
         let table = table(of: chosen).text.split(separator: "\n").map(String.init)
         return table + (takeNotices() + changes + report).map { $0.capped.replacing("\n", with: " ") }
+    }
+
+    /// Keeps the gradebook of other assignments, which may not have been imported yet.
+    private func setAsideGradebook(before keys: String) throws {
+        defer { state.gradebook = keys }
+        guard let earlier = state.gradebook, earlier != keys,
+            let data = FileManager.default.contents(atPath: "\(path)/gradebook.csv")
+        else { return }
+        notices.append(
+            "kept: the gradebook of \(earlier) is now \(try archive(data, as: "gradebook-\(earlier)", suffix: ".csv"))")
     }
 
     /// A Moodle worksheet, a named column and an archive of feedback each belong to one assignment.

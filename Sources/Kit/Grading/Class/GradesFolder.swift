@@ -15,6 +15,8 @@ package final class GradesFolder {
         var columns: [String: String] = [:]
         /// The files that options named last, so that forgetting an option drops no adjustment or correction.
         var adjustments, matching: String?
+        /// The keys of the assignments that `gradebook.csv` is for.
+        var gradebook: String?
         /// The keys of the assignments that were last graded with `--teams`.
         var withTeams: [String] = []
     }

@@ -37,7 +37,7 @@ struct SeedChoice {
                 note("note: \(path) has only \(counted(stored.count, "seed")), not \(count). Add more lines to it.")
                 return stored
             }
-            note("note: \(path) had \(counted(stored.count, "seed")), so \(count - stored.count) more are drawn.")
+            note("note: \(path) had \(counted(stored.count, "seed")), and now gets \(count - stored.count) more.")
             return try SeedList.extend(path, to: count)
         }
         guard file == nil, count == nil else { return Array(stored.prefix(count ?? .max)) }

@@ -116,8 +116,8 @@ extension Rubric {
         Requirement(
             "2A.19",
             """
-            Within a term, a candidate does not give up in its first 100 ms unless it has lost, and a leader that knows \
-            of no newer term does not step down if a majority has been replying for 1 s or since its election.
+            Within a term, a candidate does not give up in its first 100 ms unless it has lost, and a leader that \
+            knows of no newer term does not step down if a majority has been replying for 1 s or since its election.
             """,
             kinds: [.candidacyGivenUp, .leaderSteppedDown], isGeneral: true,
             tests: ["testASlowRivalOfTheSameTerm", "testOverlappingElections"]),

@@ -117,7 +117,8 @@ extension LabFailure.Kind {
     /// Sound because it counts the copies that the servers hold, which include all that they can have confirmed. An
     /// index that was committed before, and a step that may hide a membership, are exempt.
     public static let committedTooEarly = Self(rawValue: "committedTooEarly", severity: .safety)
-    /// A leader committed an entry of an older term that a later leader could still overwrite (section 5.4.2, Figure 8).
+    /// A leader committed an entry of an older term that a later leader could still overwrite (section 5.4.2, Figure
+    /// 8).
     ///
     /// Sound because it names a server that lacks the entry, and whose log would win it the votes of a quorum. No such
     /// server exists if every server stores the entry.

@@ -5,8 +5,8 @@ import Simulation
 ///
 /// Only answers to Raft's own requests count, which are those with a field that is called a term: a service may have
 /// others. A server may discard the answer to what it asked in an earlier term or role, for the network might have lost
-/// it too, and the answer of a server that is no longer a voter. In raft.tla: the action `UpdateTerm`, which comes before
-/// any other for a message with a newer term.
+/// it too, and the answer of a server that is no longer a voter. In raft.tla: the action `UpdateTerm`, which comes
+/// before any other for a message with a newer term.
 ///
 /// A leader in hashicorp/raft reads the term only in replies to replication, not to heartbeats, and then steps down
 /// without adopting it.

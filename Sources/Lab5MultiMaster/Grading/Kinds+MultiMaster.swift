@@ -21,7 +21,8 @@ extension LabFailure.Kind {
     /// Sound because both requests were observed, and a receiver keeps the dependencies from when it first learned of
     /// the slot, which are too few for a later write.
     public static let slotReused = Self(rawValue: "slotReused", severity: .safety)
-    /// A replica accepted a value that does not follow from the two replicas' states, or misreported or invented a vote.
+    /// A replica accepted a value that does not follow from the two replicas' states, or misreported or invented a
+    /// vote.
     ///
     /// Sound because the choice is checked only if the replica handled no other request for the slot meanwhile and
     /// cannot have decided it. A vote counts as invented only if it is not the decided value and no request in its

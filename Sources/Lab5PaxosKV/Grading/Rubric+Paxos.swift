@@ -79,8 +79,8 @@ extension Rubric {
             Requirement(
                 "5A.11",
                 """
-                An acceptor answers every request within 1 s, repeats its instance and ballot, names itself, and grants \
-                exactly the ballots that are not below one that it has promised or accepted.
+                An acceptor answers every request within 1 s, repeats its instance and ballot, names itself, and \
+                grants exactly the ballots that are not below one that it has promised or accepted.
                 """,
                 kinds: [.wrongReply], isGeneral: true,
                 tests: ["testAcceptorsInADuel"]),

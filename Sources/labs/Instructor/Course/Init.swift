@@ -40,7 +40,8 @@ extension Course {
         let published = Profile.all.last { $0.name == profile.name && !$0.isOpen }
         let warning = published.flatMap { published in
             profile.isOpen
-                ? "\nnote: \(profile.label) is still open, so a later kit can change its tests. \(published.label) is final."
+                ? "\nnote: \(profile.label) is still open, so a later kit can change its tests. "
+                    + "\(published.label) is final."
                 : nil
         }
         return "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label).\(warning ?? "")"

@@ -15,8 +15,8 @@ extension LabFailure.Kind {
     /// A crash made a server lose state that others rely on, or would do so (Figure 2, persistent state).
     ///
     /// Sound because it inspects servers that restarted, or copies that were restarted from their disks. In Raft, a
-    /// quorum must lack a vote that elected a leader, or a committed entry; a message that merely leaves before a save
-    /// is a hint.
+    /// quorum must lack a leader's votes or a committed entry, or a saved entry must have left the disk without a
+    /// conflict; a message that merely leaves before a save is a hint.
     public static let notDurable = Self(rawValue: "notDurable", severity: .safety)
     /// The cluster did not recover after all faults had ended.
     public static let notRecovered = Self(rawValue: "notRecovered")

@@ -27,6 +27,8 @@ package final class RaftRules: LifeObserver, StepObserver {
     private var outside: StateOutsideDisk
     /// Nil until a message seems to have left before a save.
     private var durableQuorum: DurableQuorum?
+    /// Each server's disk when its latest message left.
+    private var earlierDisks: [Storage?]
     /// Randomness of its own for what isn't the scenario's affair, so that neither disturbs the other.
     private var trialChoices: ChoiceStream
     private let trialShare: Double
@@ -71,6 +73,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         outside = StateOutsideDisk(names: group.names)
         trialChoices = group.world.stream(for: "trials")
         sent = Array(repeating: nil, count: group.size)
+        earlierDisks = Array(repeating: nil, count: group.size)
         heard = Array(repeating: Array(repeating: nil, count: group.size), count: group.size)
         record = group.world.recorder.map {
             RaftRecord($0, numbers: group.numbers, names: group.names, disks: group.disks)
@@ -191,6 +194,7 @@ package final class RaftRules: LifeObserver, StepObserver {
 
     /// From now on a server must remember what it said, even if it crashes: now and then that is tried.
     private func remember(_ message: LeavingMessage, of server: Int) {
+        defer { earlierDisks[server] = disks[server].storage }
         monitor?.didSend(message, from: server)
         if !message.isReply { report { () throws(LabFailure) in try durableQuorum?.didSendRequest(server) } }
         let isDue = monitor?.isTrialDue(for: server) { trialChoices.chance($0 * trialShare) }
@@ -223,6 +227,7 @@ package final class RaftRules: LifeObserver, StepObserver {
     /// From the first doubt on, elections and commits are checked against the disks.
     private func doubtDurability(_ doubt: LabFailure) {
         guard let cluster = monitor?.cluster else { return }
+        if isErased(doubt, in: cluster) { return violate(doubt) }
         if durableQuorum == nil {
             world.hint(
                 "at \(world.now): \(doubt.message) That is safe only if nothing depended on the unsaved state. "
@@ -233,6 +238,18 @@ package final class RaftRules: LifeObserver, StepObserver {
         }
         durableQuorum?.doubt = doubt
         report { () throws(LabFailure) in try durableQuorum?.checkPast() }
+    }
+
+    /// Whether the entry in doubt was saved, and then left the disk within one term although the server kept it.
+    private func isErased(_ doubt: LabFailure, in cluster: ClusterView) -> Bool {
+        guard let index = doubt.index, let server = doubt.nodes.first, let earlier = earlierDisks[server],
+            let term = stateAfterRestart(of: server)?.term, term == cluster.servers[server].state.term
+        else { return false }
+        var wasSaved = false
+        tryStart(server, earlier) {
+            wasSaved = $0.state().term == term && $0.logTerm(index) == cluster.term(at: index, on: server)
+        }
+        return wasSaved
     }
 
     private func checkDisks(afterCommitBy server: Int, from before: Int) {

@@ -4,7 +4,7 @@ extension Rubric {
     // The requirements that checks cite by number, because any test may check them.
     static let fastBacktracking: String = "2B.21"
     static let promptElections: String = "2B.27"
-    static let batchedCommands: String = "2B.28"
+    package static let batchedCommands: String = "2B.28"
 
     /// Lab 2B: the log.
     static let replicationRequirements: [Requirement] = [

@@ -161,8 +161,8 @@ extension Rubric {
                 "4B.19",
                 """
                 The service uses at most 380 RPCs a second for heartbeats and polling, 5 RPCs for each append and 60 \
-                RPCs more for a series of appends; a follower makes at most 10 RPCs in two seconds, and groups stop \
-                calling each other within 10 s of the last move.
+                RPCs more for a series of appends; a follower makes at most 10 RPCs in two seconds besides \
+                answers to its leader, and groups stop calling each other within 10 s of the last move.
                 """,
                 kinds: [.tooManyRPCs],
                 tests: ["testSpeed"]),

@@ -5,22 +5,38 @@ import LabRPC
 // An inefficiency in Raft costs points in Lab 2, so it must not cost them again here.
 
 extension ShardCluster {
-    /// Reports that the service used more RPCs than allowed. If frequent heartbeats explain the excess, the finding
-    /// cites Lab 2's requirement.
+    /// Reports that the service used more RPCs than allowed. If frequent heartbeats or Raft's messages for each
+    /// append explain the excess, the finding cites Lab 2's requirement.
     /// - Parameters:
     ///   - failure: the finding.
     ///   - bound: the number of RPCs allowed.
     ///   - before: the traffic when counting began. The last group has had no shards since then.
     ///   - duration: the time since counting began.
-    package func report(_ failure: LabFailure, exceeding bound: Int, since before: Traffic, over duration: Duration)
-        throws
-    {
+    ///   - appends: how many appends a client has made since then.
+    package func report(
+        _ failure: LabFailure, exceeding bound: Int, since before: Traffic, over duration: Duration,
+        appends: (count: Int, client: KVClient<Clerk>)? = nil
+    ) throws {
         let (traffic, idle) = (world.network.traffic, machines(of: groupNumbers.suffix(1)))
         let heartbeats = idle.reduce(0) { $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1] }
         let allowed = Int(duration / .milliseconds(100) + 1) * (idle.count - 1)
         // Every group runs the same Raft, and so does the shard master.
         let excess = max(0, heartbeats - allowed) * (groupNumbers.count + 1)
         let isRafts = traffic.calls - before.calls - excess <= bound
+        if !isRafts, world.revision >= .second, let (count, client) = appends {
+            let received = machines(of: groupNumbers).reduce(0) {
+                $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1]
+            }
+            let sent = traffic.callsMade[client.machineNumber] - before.callsMade[client.machineNumber]
+            // The bound allows two messages for each append and follower, and etcd needs four.
+            let share = 2 * count * (idle.count - 1)
+            // A message that arrives twice is answered twice.
+            let most = (share + 2 * allowed) * (world.network.conditions.duplication > 0 ? 3 : 1)
+            let extra = min(most, received - sent - share - allowed * groupNumbers.count)
+            if traffic.calls - before.calls - excess - extra <= bound {
+                return try world.report(failure.citing(Rubric.batchedCommands))
+            }
+        }
         try world.report(
             failure.citing(isRafts ? raftRequirement(.tooManyRPCs, "testWhoLeadsAsksForNoMoreVotes") : nil))
     }

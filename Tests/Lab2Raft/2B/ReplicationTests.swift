@@ -218,7 +218,11 @@ final class ReplicationTests: LabTestCase {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             try await cluster.checkOneLeader()
             let toElect = cluster.requestsReceived
-            try cluster.expectRPCs(toElect, within: 1...30, to: "elect the first leader")
+            // The count includes the first heartbeats, and the commit of a new leader's empty entry.
+            let (entries, time) = (cluster.commitCount, cluster.world.now - .zero)
+            if try entries == 0 || !cluster.excusesRPCs(toElect, above: 30, forCommands: entries, in: time) {
+                try cluster.expectRPCs(toElect, within: 1...30, to: "elect the first leader")
+            }
             for attempt in 0..<5 {
                 if attempt > 0 { try await cluster.sleep(for: .seconds(3)) }
                 if try await cluster.countRPCs(attempt: attempt) { return }

@@ -63,7 +63,7 @@ extension AdverseShardKVTests {
                         the leader of each group poll the shard master?
                         """
                 )
-                try cluster.report(failure, exceeding: bound, since: before, over: duration)
+                try cluster.report(failure, exceeding: bound, since: before, over: duration, appends: (count, client))
             }
             // Three operations in each heartbeat interval, as in Lab 3.
             let limit = Duration.seconds(Double(count) / 30)
@@ -226,10 +226,21 @@ extension ShardCluster {
     fileprivate func expectQuietFollowers(for seconds: Int, in groups: [Int], while situation: String) async throws {
         let (before, leaders, bound) = (world.network.traffic, groups.map { self[$0].leader }, 10)
         world.enforces(bound, "RPCs", .tooManyRPCs)
+        // A follower may answer each request of its leader with a message of its own.
+        var answers: [Int: MessageRule] = [:]
+        for numbers in groups.map({ self[$0].numbers }) where world.revision >= .second {
+            for number in numbers {
+                answers[number] = world.messages.count(.requests(from: [number], to: Set(numbers)))
+            }
+        }
+        defer { for number in answers.keys.sorted() { answers[number]?.end() } }
         try await sleep(for: .seconds(seconds))
         for (group, leader) in zip(groups, leaders) where self[group].leader == leader {
             for (server, number) in self[group].numbers.enumerated() where server != leader {
-                let calls = world.network.traffic.callsMade[number] - before.callsMade[number]
+                let traffic = world.network.traffic
+                let received = traffic.requestsReceived[number] - before.requestsReceived[number]
+                let calls =
+                    traffic.callsMade[number] - before.callsMade[number] - min(received, answers[number]?.count ?? 0)
                 guard calls > bound else { continue }
                 let failure = LabFailure(
                     .tooManyRPCs, nodes: [number],

@@ -37,11 +37,20 @@ extension RaftCluster {
         return true
     }
 
-    /// Whether a slow election or a long repair explains why a command is not applied yet. The paper and hashicorp/raft
-    /// decrement `nextIndex`, which takes a round trip for each entry, so the network also stops losing and reordering.
+    /// Whether a slow election or a long repair explains why a command is not applied yet. Both take many round trips,
+    /// so the network then stops losing and reordering messages.
     func excusesSlowAgreement(sinceTerm term: Int) throws -> Bool {
+        guard try excusesSlowElection(among: connectedServers, sinceTerm: term) || excusesSlowRepair() else {
+            return false
+        }
+        conditions.setUnreliable(false)
+        conditions.setLongReordering(false)
+        return true
+    }
+
+    /// The paper and hashicorp/raft decrement `nextIndex`, which takes a round trip for each entry.
+    private func excusesSlowRepair() throws -> Bool {
         guard world.revision >= .second, let cluster = rules.monitor?.cluster else { return false }
-        if try excusesSlowElection(among: connectedServers, sinceTerm: term) { return true }
         let entries = cluster.longestRepair(among: connectedServers)
         guard entries > 10 else { return false }
         try world.report(
@@ -55,13 +64,11 @@ extension RaftCluster {
                     Does the leader step back one entry per round trip? It can skip a whole term (end of section 5.3).
                     """
             ).citing(Rubric.fastBacktracking))
-        conditions.setUnreliable(false)
-        conditions.setLongReordering(false)
         return true
     }
 
     /// Whether etcd's messages explain why the servers made too many RPCs: for each command and follower, one with the
-    /// entry and one with the commit index, and a message of its own for every reply.
+    /// entry and one with the commit index, and a message of its own for every reply. A heartbeat may trigger a retry.
     /// - Parameters:
     ///   - count: the RPCs that the servers made.
     ///   - bound: the usual limit for them.
@@ -70,9 +77,9 @@ extension RaftCluster {
         -> Bool
     {
         let heartbeats = Int(duration / .milliseconds(100)) + 1
-        guard world.revision >= .second, count > bound, count <= (4 * commands + 2 * heartbeats) * (size - 1) else {
-            return false
-        }
+        // A message that arrives twice is answered twice.
+        let limit = 4 * (commands + heartbeats) * (size - 1) * (conditions.duplication > 0 ? 2 : 1)
+        guard world.revision >= .second, count > bound, count <= limit else { return false }
         try world.report(
             LabFailure(
                 .tooManyRPCs, nodes: connectedServers,

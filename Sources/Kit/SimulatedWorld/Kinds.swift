@@ -14,7 +14,7 @@ extension LabFailure.Kind {
     public static let stateOutsideDisk = Self(rawValue: "stateOutsideDisk", severity: .safety)
     /// A crash made a server lose state that others rely on, or would do so (Figure 2, persistent state).
     ///
-    /// Sound because it inspects servers that restarted, or copies that were restarted from their disks. In Raft, a
+    /// Sound because it inspects servers that restarted, or copies that were restarted from their disks. With a log, a
     /// quorum must lack a leader's votes or a committed entry, or a saved entry must have left the disk without a
     /// conflict; a message that merely leaves before a save is a hint.
     public static let notDurable = Self(rawValue: "notDurable", severity: .safety)

@@ -73,7 +73,7 @@ extension LabFailure.Kind {
     public static let incompleteLeader = Self(rawValue: "incompleteLeader", severity: .safety)
     /// A term decreased, over time or along a log (section 5.1).
     ///
-    /// Sound because both terms were reported within one life of the server, or within one log. A term that a crash
+    /// Sound because both terms were reported without a crash in between, or within one log. A term that a crash
     /// takes back does not count.
     public static let termWentBack = Self(rawValue: "termWentBack", severity: .safety)
     /// A term was skipped, or a new server did not start in term 0 (section 5.2).

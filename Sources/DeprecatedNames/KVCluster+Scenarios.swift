@@ -4,6 +4,7 @@
     /// Scenarios of Lab 3, each of which is the whole body of a test.
     @available(*, deprecated, message: "write the scenario in your own test")
     extension KVCluster {
+        /// The scenario of `testManyClientsComeAndGo`.
         public func comeAndGo(clients count: Int) async throws {
             for _ in 0..<(count / 10) {
                 try await each((0..<10).map { _ in makeClient() }) { client in
@@ -18,6 +19,7 @@
             try expectBoundedMemory(clients: count)
         }
 
+        /// The scenario of `testClientsRestart`.
         public func restartClients() async throws {
             var clients = (0..<3).map { _ in makeClient() }
             for round in 0..<12 {
@@ -48,6 +50,7 @@
             }
         }
 
+        /// The scenario of `testOnePartition`.
         public func partOnce() async throws {
             let reader = makeClient()
             try await reader.put("1", "13")
@@ -97,6 +100,7 @@
             try await reader.expect("15", at: "1")
         }
 
+        /// The scenario of `testADeposedLeaderAnswersNobody`.
         public func askADeposedLeader() async throws {
             for round in 0..<4 {
                 let writer = makeClient()
@@ -119,6 +123,7 @@
             }
         }
 
+        /// The scenario of `testAWaitingRequestHearsOfTheNewLeader`.
         public func waitOnADeposedLeader() async throws {
             for round in 0..<3 {
                 let other = makeClient()
@@ -148,6 +153,7 @@
             }
         }
 
+        /// The scenario of `testClerksRememberTheLeader`.
         public func rememberTheLeader() async throws {
             let leader = try await servers.checkOneLeader()
             for server in (0..<size).filter({ $0 != leader }).prefix(2) { servers.crash(server) }
@@ -163,6 +169,7 @@
             }
         }
 
+        /// The scenario of `testRequestsWaitOnLeadersThatChange`.
         public func changeLeaders() async throws {
             let clients = (0..<6).map { _ in makeClient() }
             let end = world.now + .seconds(5)
@@ -188,6 +195,7 @@
             }
         }
 
+        /// The scenario of `testUnreliableOneKey`.
         public func appendToOneKey(clients count: Int, times: Int) async throws {
             let reader = makeClient()
             try await reader.put("k", "begin")
@@ -208,12 +216,14 @@
             }
         }
 
+        /// The scenario of `testEqualWritesAreDifferentWrites`.
         public func writeTheSame() async throws {
             let clients = (0..<3).map { _ in makeClient() }
             try await each(clients) { client in for _ in 0..<20 { try await client.append("k", "x") } }
             try await clients[0].expect(String(repeating: "x", count: 60), at: "k")
         }
 
+        /// The scenario of `testLostRepliesAreAskedForAgain`.
         public func loseReplies() async throws {
             let clients = (0..<4).map { _ in makeClient() }
             let end = world.now + .seconds(5)
@@ -234,6 +244,7 @@
             }
         }
 
+        /// The scenario of `testLostRepliesOverwriteNothing`.
         public func overwriteWithLostReplies() async throws {
             let (writers, readers) = ((0..<4).map { _ in makeClient() }, (0..<2).map { _ in makeClient() })
             let end = world.now + .seconds(2)
@@ -256,6 +267,7 @@
             }
         }
 
+        /// The scenario of `testSnapshotRPC`.
         public func catchUpBySnapshot() async throws {
             let client = makeClient()
             try await client.put("a", "A")
@@ -281,6 +293,7 @@
             for (key, value) in [("c", "C"), ("e", "E"), ("1", "1")] { try await client.expect(value, at: key) }
         }
 
+        /// The scenario of `testSnapshotSize`.
         public func staySmall() async throws {
             let client = makeClient()
             try await expectCheap(800, within: .seconds(20)) {
@@ -295,6 +308,7 @@
             try expectSnapshots(atMost: 500)
         }
 
+        /// The scenario of `testCrashDuringSnapshot`.
         public func crashDuringSnapshots() async throws {
             servers.nemesis.longestOutage = .milliseconds(200)
             servers.nemesis.crashAfterSave = 0.02
@@ -303,6 +317,7 @@
             try await run(load)
         }
 
+        /// The scenario of `testDuplicatesAcrossSnapshots`.
         public func repeatAcrossRestarts() async throws {
             let clients = (0..<3).map { _ in makeClient() }
             let filler = makeClient()

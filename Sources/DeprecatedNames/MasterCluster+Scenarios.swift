@@ -4,6 +4,7 @@
     /// Scenarios of Lab 4A, each of which is the whole body of a test.
     @available(*, deprecated, message: "write the scenario in your own test")
     extension MasterCluster {
+        /// The scenario of `testBasic`.
         public func comeAndGo() async throws {
             let administrator = makeAdministrator()
             var remembered = [try await expectGroups([], by: administrator)]
@@ -51,6 +52,7 @@
             try await administrator.leave([504])
         }
 
+        /// The scenario of `testConcurrentJoinAndLeave`.
         public func comeAndGoTogether(isMulti: Bool) async throws {
             let administrator = makeAdministrator()
             let groups = (0..<10).map { 100 + 10 * $0 }
@@ -84,6 +86,7 @@
             try await expectGroups(groups, by: administrator)
         }
 
+        /// The scenario of `testMulti`.
         public func comeAndGoInGroups() async throws {
             let administrator = makeAdministrator()
             try await administrator.join(names([1, 2]))
@@ -96,6 +99,7 @@
             try await expectGroups([], by: administrator)
         }
 
+        /// The scenario of `testSameConfigurationOnAllServers`.
         public func agreeAcrossLeaders() async throws {
             let administrator = makeAdministrator()
             try await administrator.join(names(Array(1...7)))
@@ -115,6 +119,7 @@
             }
         }
 
+        /// The scenario of `testMoreGroupsThanShards`.
         public func outnumberTheShards() async throws {
             let administrator = makeAdministrator()
             var present: [Int] = []
@@ -132,6 +137,7 @@
             }
         }
 
+        /// The scenario of `testAnythingWhileServersCrash`.
         public func askForAnything(until end: Double) async throws {
             try await withThrowingTaskGroup(of: Void.self) { tasks in
                 for number in 0..<3 {
@@ -176,6 +182,7 @@
             }
         }
 
+        /// The scenario of `testRepeatedMovesUndoNothing`.
         public func repeatRequests() async throws {
             try await withThrowingTaskGroup(of: Void.self) { tasks in
                 let first = makeAdministrator()
@@ -202,6 +209,7 @@
             }
         }
 
+        /// The scenario of `testADeposedLeaderAnswersNobody`.
         public func askADeposedMaster() async throws {
             let writer = makeAdministrator()
             for round in 0..<4 {
@@ -222,6 +230,7 @@
             }
         }
 
+        /// The scenario of `testManyAdministrators`.
         public func rememberLittle() async throws {
             let count = 40
             for number in 0..<count {

@@ -4,6 +4,7 @@
     /// MIT's scenarios of Lab 4B, each of which is the whole body of a test.
     @available(*, deprecated, message: "write the scenario in your own test")
     extension ShardCluster {
+        /// The scenario of `testStaticShards`.
         public func serveWithoutTheOther() async throws {
             try await join(100)
             try await join(101)
@@ -37,6 +38,7 @@
                 message: "\(answered) of ten clients had an answer, but group 100 has \(wanted) of the shards.")
         }
 
+        /// The scenario of `testJoinLeave`.
         public func joinAndLeave() async throws {
             try await join(100)
             let client = makeClient()
@@ -52,6 +54,7 @@
             try await expect(values, by: client)
         }
 
+        /// The scenario of `testSnapshot`.
         public func moveWithSnapshots() async throws {
             try await join(100)
             let client = makeClient()
@@ -72,6 +75,7 @@
             try await expect(values, by: client)
         }
 
+        /// The scenario of `testMissChange`.
         public func missChanges() async throws {
             try await join(100)
             let client = makeClient()
@@ -95,6 +99,7 @@
             try await expect(values, by: client)
         }
 
+        /// The scenario of `testConcurrent1`.
         public func appendWhileGroupsRestart() async throws {
             try await join(100)
             try await appendAllTheTime {
@@ -111,6 +116,7 @@
             }
         }
 
+        /// The scenario of `testConcurrent2`.
         public func appendWhileGroupsSwap() async throws {
             try await join(100, 102)
             try await appendAllTheTime {
@@ -131,6 +137,7 @@
             }
         }
 
+        /// The scenario of `testConcurrent3`.
         public func appendThroughRestarts(rounds: Int) async throws {
             try await join(100)
             try await appendAllTheTime {
@@ -148,6 +155,7 @@
             }
         }
 
+        /// The scenario of `testUnreliable1`.
         public func moveWhileMessagesAreLost() async throws {
             try await join(100)
             let client = makeClient()
@@ -176,16 +184,19 @@
             try await sleep(for: .seconds(2))
         }
 
+        /// The scenario of `testUnreliable2`.
         public func appendWhileMessagesAreLost() async throws {
             try await join(100)
             try await appendAllTheTime { try await changeGroups() }
         }
 
+        /// The scenario of `testUnreliable3`.
         public func shareKeysWhileMessagesAreLost() async throws {
             try await join(100)
             try await useRandomKeys { try await changeGroups() }
         }
 
+        /// The scenario of `testChallenge1Delete`.
         public func deleteWhatWasGiven() async throws {
             try await join(100)
             let client = makeClient()
@@ -211,6 +222,7 @@
             try await expect(values, by: client)
         }
 
+        /// The scenario of `testChallenge2Unaffected`.
         public func serveWhatStays() async throws {
             try await join(100)
             let client = makeClient()
@@ -228,6 +240,7 @@
             try await expectService(of: owned, &values, "group 101 had them all the time")
         }
 
+        /// The scenario of `testChallenge2Partial`.
         public func serveWhatArrived() async throws {
             try await join(100, 101, 102)
             try await sleep(for: .seconds(1))
@@ -259,6 +272,7 @@
                 message: "shards \(shards) were not served within 10 s, although \(reason). \(situation)")
         }
 
+        /// The scenario of `testRejection`.
         public func refuseForeignKeys() async throws {
             try await join(100)
             try await join(101)

@@ -4,6 +4,7 @@
     /// Further scenarios of Lab 4B, each of which is the whole body of a test.
     @available(*, deprecated, message: "write the scenario in your own test")
     extension ShardCluster {
+        /// The scenario of `testTheMasterIsUnreachable`.
         public func goOnWithoutTheMaster() async throws {
             try await join(100, 101)
             try await appendAllTheTime {
@@ -23,6 +24,7 @@
             }
         }
 
+        /// The scenario of `testJoinAndLeaveAtOnce`.
         public func joinAndLeaveAtOnce() async throws {
             try await join(100)
             try await appendAllTheTime {
@@ -39,6 +41,7 @@
             }
         }
 
+        /// The scenario of `testConcurrentMoves`.
         public func moveShardsAllTheTime() async throws {
             try await join(100, 101)
             let movers = (0..<2).map { _ in master.makeAdministrator() }
@@ -65,6 +68,7 @@
             }
         }
 
+        /// The scenario of `testCrashBetweenHandOverAndAcknowledgement`.
         public func crashAtHandOvers() async throws {
             try await join(100)
             let (isOneDown, crashes) = (Flag(), Counter())
@@ -94,6 +98,7 @@
             }
         }
 
+        /// The scenario of `testHandOverRepliesAreLostAndRepeated`.
         public func loseHandOverReplies() async throws {
             try await join(100)
             try await appendAllTheTime {
@@ -123,6 +128,7 @@
             }
         }
 
+        /// The scenario of `testAShardReturnsBeforeItsAcknowledgement`.
         public func returnBeforeTheAcknowledgement() async throws {
             try await join(100, 101, 102)
             let client = makeClient()
@@ -140,6 +146,7 @@
             }
         }
 
+        /// The scenario of `testSeveralConfigurationsBehind`.
         public func fallBehind() async throws {
             try await join(100, 101)
             let client = makeClient()
@@ -158,6 +165,7 @@
             try await expectAndAppend(&values, by: client)
         }
 
+        /// The scenario of `testRestartInAMigration`.
         public func restartInAMigration() async throws {
             try await join(100, 101)
             let client = makeClient()
@@ -181,6 +189,7 @@
             }
         }
 
+        /// The scenario of `testADeposedLeaderAnswersNobody`.
         public func askDeposedLeaders() async throws {
             try await join(100, 101)
             let writer = makeClient()
@@ -226,6 +235,7 @@
             return { change(true) }
         }
 
+        /// The scenario of `testTheLastGroupLeaves`.
         public func leaveNobody() async throws {
             try await join(100)
             let client = makeClient()
@@ -238,6 +248,7 @@
             }
         }
 
+        /// The scenario of `testManyClientsComeAndGo`.
         public func rememberLittle() async throws {
             try await join(100, 101)
             let count = 40
@@ -253,6 +264,7 @@
             try expectBoundedMemory(clients: count * ShardConfig.shardCount)
         }
 
+        /// The scenario of `testSpeed`.
         public func measureSpeed() async throws {
             try await join(100, 101)
             let client = makeClient()

@@ -116,6 +116,13 @@ final class LeakTests: XCTestCase {
             ])
     }
 
+    func testCommentedOutAndQuotedCodeIsFound() throws {
+        for mark in ["// ", "> "] {
+            try put(mark + answer.replacing("\n", with: "\n" + mark), at: "Sources/Lab2Raft/HANDOUT.md")
+            XCTAssertEqual(try check().proof.problems, ["Sources/Lab2Raft/HANDOUT.md: line 1 repeats \(reference)"])
+        }
+    }
+
     func testAddedFilesAreListedAndNeedANameInNewCourses() throws {
         try put("\0PNG", at: "Sources/Lab2Raft/sketch.png")
         try put("<svg/>", at: "Sources/Docs/a, b.svg")

@@ -30,6 +30,13 @@ final class AdjustmentTests: ClassTestCase {
         }
     }
 
+    func testAnExtensionCannotEndBeforeTheDeadline() throws {
+        try useRoster(users)
+        try useCourse(course)
+        try adjust("jo,Lab2A,extension,2026-02-10,illness")
+        assertProblem("ends before the deadline") { try grade(attempts(["jo": "08-12-00-00"])) }
+    }
+
     func testTheLatePolicy() throws {
         try useRoster(users)
         try useCourse(course)

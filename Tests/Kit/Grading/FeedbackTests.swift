@@ -39,6 +39,22 @@ final class FeedbackTests: ClassTestCase {
         XCTAssertFalse(try text("out/roeal_13_2_Raft.swift.txt").contains("In Exam"))
     }
 
+    func testCanvasGetsNoSheetUnderAnotherStudentsNumber() throws {
+        options.writesFeedbackArchive = true
+        try useRoster("Name,Canvas ID,Team\nJo Doe,12,Red\nAl Roe,13,Red\nEd Poe,14,none\nCy Loe,15,none\n")
+        try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\nAl Roe,Lab2A,points,1,illness")
+        options.sharesWithTeams = true
+        try grade(["doejo_12_1_Raft.swift": "22", "poeed_14_2_Raft.swift": "30"])
+        assertSaid("counts for Jo Doe (12) and Al Roe (13)")
+        assertSaid("no submission: Cy Loe (15)")
+        XCTAssertEqual(try archive().count, 2)
+        XCTAssertFalse(try text("out/doejo_12_1_Raft.swift.txt").contains("illness"))
+        try put("Grades/matching.csv", "submission,student\npoeed_14,15\n")
+        try grade()
+        XCTAssertEqual(try archive().keys.sorted(), ["doejo_12_1_Raft.swift.txt"])
+        assertSaid("no feedback: Canvas would return")
+    }
+
     func testMoodleGetsAFolderForEachMemberOfATeam() throws {
         options.writesFeedbackArchive = true
         assertProblem("Moodle's worksheet") { try grade(["Red_9_assignsubmission_file/a.zip": "22"]) }

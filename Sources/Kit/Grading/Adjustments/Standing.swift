@@ -18,7 +18,7 @@ struct Standing {
     /// - Parameters:
     ///   - time: when it was submitted; nil if neither the download nor the roster says.
     ///   - isMarkedLate: whether the course system calls it late.
-    /// - Throws: `ClassProblem` if the times cannot be compared without a time zone.
+    /// - Throws: `ClassProblem` if the times cannot be compared without a time zone, or an extension ends early.
     init(
         _ student: String, rows: [Adjustments.Row], time: Timestamp?, isMarkedLate: Bool, policy: LatePolicy,
         zone: TimeZone?
@@ -31,6 +31,11 @@ struct Standing {
                 deadline = deadline?.adding(minutes: minutes)
                 steps.append(.init(text: "Extension of \(LatePolicy.text(minutes: minutes))", reason: row.reason))
             case .extendedTo(let date):
+                if let usual = policy.deadline, date.minutes(after: usual, in: zone) ?? 0 < 0 {
+                    throw ClassProblem(
+                        sentence: "the extension of \(student) until \(date) ends before the deadline \(usual). "
+                            + "Correct its date.")
+                }
                 deadline = date
                 steps.append(.init(text: "Extension until \(date)", reason: row.reason))
             case .submitted(let date):

@@ -21,6 +21,11 @@ enum FeedbackArchive {
     {
         let byName = Dictionary(sheets.map { ($0.name, $0) }) { first, _ in first }
         var (files, report): ([String: Data], Set<String>) = ([:], [])
+        var numbers: [String: Set<String>] = [:]
+        for (index, own) in match.submissions {
+            guard let number = match.roster.students[index].value(.canvas) else { continue }
+            for submission in own { numbers[submission.name, default: []].insert(Roster.normalized(number)) }
+        }
         for (index, own) in match.submissions {
             let student = match.roster.students[index]
             guard own.count == 1, var sheet = byName[own[0].name] else {
@@ -34,6 +39,12 @@ enum FeedbackArchive {
                 let number = student.value(.moodle)?.filter(\.isNumber) ?? ""
                 let folder = "\(name.isEmpty ? "Participant" : name)_\(number)_assignsubmission_file_"
                 files["\(folder)/\(sheetName)"] = try SheetFormat.text.render(sheet)
+            } else if case .canvas(let uploader)? = own[0].author.students.first?.first,
+                numbers[sheet.name]?.contains(Roster.normalized(uploader)) == false
+            {
+                report.insert(
+                    "no feedback: Canvas would return \(sheet.name.debugDescription) to the student who uploaded it, "
+                        + "but it counts for \(student.shown)")
             } else if let upload = own[0].author.upload {
                 // Canvas gives the returned file the name of the student's own, so a zip archive must stay one.
                 let text = try SheetFormat.text.render(sheet)

@@ -99,11 +99,15 @@ struct Matcher {
 
     private func fromBlackboard(_ stem: String, assignment: String?) -> Finding {
         let splits = blackboard.splits(of: stem)
-        let stated =
-            splits.last { $0.prefix.letters == assignment?.letters }
-            ?? splits.last { assignments.contains($0.prefix.letters) }
-        let found = stated.map { (String($0.suffix), true) } ?? blackboard.user(in: stem, title: title)
-        return prefixed(found, as: Self.userKinds(of: roster), "Blackboard's user name")
+        let (kinds, inferred) = (Self.userKinds(of: roster), blackboard.user(in: stem, title: title))
+        let received = splits.last { $0.prefix.letters == assignment?.letters }
+        let stated = received ?? splits.last { assignments.contains($0.prefix.letters) }
+        // The start of a user name can complete a column's title, as in `Lab 2_a_doe`.
+        if received == nil, let stated, let inferred {
+            let owners = Set([String(stated.suffix), inferred.user].flatMap { roster.find($0, as: kinds) })
+            if owners.count > 1 { return ambiguous(owners.sorted(), stem.debugDescription) }
+        }
+        return prefixed(stated.map { (String($0.suffix), true) } ?? inferred, as: kinds, "Blackboard's user name")
     }
 
     private func prefixed(_ found: (user: String, isCertain: Bool)?, as kinds: [Roster.Kind], _ what: String) -> Finding

@@ -105,6 +105,7 @@ package struct Roster {
             return
         }
         let values = zip(kinds, row.cells).compactMap { kind, cell in cell.isEmpty ? nil : kind.map { ($0, cell) } }
+            .filter { $0.0 != .team || !Self.noTeam.contains($0.1.letters) }
         let ids = values.filter { ![.name, .team, .repository].contains($0.0) }.map(\.1)
         if let id = ids.first(where: Self.isRounded) {
             throw ClassProblem(
@@ -119,6 +120,9 @@ package struct Roster {
         let shown = name.isEmpty ? String(id ?? "") : name + (id.map { " (\($0))" } ?? "")
         add(Student(cells: row.cells, name: name, shown: shown.capped, values: values.filter { $0.0 != .name }))
     }
+
+    /// What people write for a student who has no team, as `letters` gives it.
+    private static let noTeam: Set<String> = ["none", "na", "noteam", "nogroup", "tbd", "unassigned"]
 
     static func isRounded(_ id: String) -> Bool {
         id.contains("+") && id.wholeMatch(of: /[0-9][.,][0-9]+[Ee]\+[0-9]+/) != nil

@@ -30,7 +30,14 @@ struct RosterMatch {
             }
             let own = corrected ?? findings[submission.name] ?? []
             var students = own.flatMap(\.students)
-            if sharesWithTeams, corrected == nil { students += students.flatMap(teammates) }
+            if sharesWithTeams, corrected == nil {
+                let all = Set(students + students.flatMap(teammates)).sorted()
+                if all.count > Set(students).count {
+                    lines[.team, default: []].append(
+                        "team: \(submission.name.debugDescription) counts for \(roster.shown(all))")
+                }
+                students = all
+            }
             for student in Set(students) { found[student, default: []].append(submission) }
             for finding in own where finding.status != .matched {
                 lines[finding.status, default: []].append(line(for: finding, of: submission.name, isOneOf: own.count))

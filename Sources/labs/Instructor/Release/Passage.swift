@@ -26,7 +26,8 @@ struct Passage {
         }
     }
 
-    /// The lines that are not blank, without the spaces, tabs and carriage returns at their ends.
+    /// The lines that are not blank, without the spaces, tabs and carriage returns at their ends, and without the `//`
+    /// or `>` with which people comment out or quote them.
     private static func trimmedLines(of data: Data, isPatch: Bool) -> [(number: Int, text: String)] {
         data.withUnsafeBytes { bytes in
             guard let base = bytes.baseAddress else { return [] }
@@ -42,7 +43,7 @@ struct Passage {
                     guard line.first == 0x20 || line.first == 0x2b && !line.starts(with: "+++".utf8) else { continue }
                     start += 1
                 }
-                while start < end, bytes[start] <= 0x20 { start += 1 }
+                while start < end, bytes[start] <= 0x20 || bytes[start] == 0x2f || bytes[start] == 0x3e { start += 1 }
                 while start < end, bytes[end - 1] <= 0x20 { end -= 1 }
                 guard start < end else { continue }
                 let text = UnsafeRawBufferPointer(rebasing: bytes[start..<end])

@@ -65,6 +65,10 @@ for lab; do
         else
             expect 0 "Executed $(matches "$step" | wc -l) test" run "$step"
         fi
-        if [ -f "$steps/step-$((step + 1)).edit" ]; then expect 1 "with 1 failure" until_failure $((step + 1)); fi
+        if [[ $(section $((step + 1))) == *"This is advice"* ]]; then
+            expect 0 "Warnings, " run $((step + 1))
+        elif [ -f "$steps/step-$((step + 1)).edit" ]; then
+            expect 1 "with 1 failure" until_failure $((step + 1))
+        fi
     done
 done

@@ -12,10 +12,18 @@ struct Passage {
 
     /// The passages of a file, one for each possible first line. If two files have a passage in common, one of these is
     /// equal. A binary file has none. Of a variant, removed lines and the diff markers of the other lines are omitted.
-    static func all(in data: Data, named path: String) -> [Passage] {
+    /// - Parameter unquoting: whether to remove the `//` or `>` with which a line was commented out or quoted.
+    static func all(in data: Data, named path: String, unquoting: Bool = false) -> [Passage] {
         guard data.withUnsafeBytes({ $0.baseAddress.flatMap { memchr($0, 0, data.count) } == nil }) else { return [] }
         let isPatch = path.hasSuffix(".patch") || path.hasSuffix(".edit")
-        let lines = trimmedLines(of: data, isPatch: isPatch)
+        var lines = trimmedLines(of: data, isPatch: isPatch)
+        if unquoting {
+            lines = lines.map { line in
+                let mark = line.text.hasPrefix("//") ? 2 : line.text.hasPrefix(">") ? 1 : 0
+                return (line.number, String(line.text.dropFirst(mark).drop(while: \.isWhitespace)))
+            }
+            .filter { !$0.text.isEmpty }
+        }
         return lines.indices.compactMap { start in
             var (passage, end) = ("", start)
             while end < lines.count, passage.utf8.count < length {
@@ -26,8 +34,7 @@ struct Passage {
         }
     }
 
-    /// The lines that are not blank, without the spaces, tabs and carriage returns at their ends, and without the `//`
-    /// or `>` with which people comment out or quote them.
+    /// The lines that are not blank, without the spaces, tabs and carriage returns at their ends.
     private static func trimmedLines(of data: Data, isPatch: Bool) -> [(number: Int, text: String)] {
         data.withUnsafeBytes { bytes in
             guard let base = bytes.baseAddress else { return [] }
@@ -43,7 +50,7 @@ struct Passage {
                     guard line.first == 0x20 || line.first == 0x2b && !line.starts(with: "+++".utf8) else { continue }
                     start += 1
                 }
-                while start < end, bytes[start] <= 0x20 || bytes[start] == 0x2f || bytes[start] == 0x3e { start += 1 }
+                while start < end, bytes[start] <= 0x20 { start += 1 }
                 while start < end, bytes[end - 1] <= 0x20 { end -= 1 }
                 guard start < end else { continue }
                 let text = UnsafeRawBufferPointer(rebasing: bytes[start..<end])

@@ -55,11 +55,14 @@ struct PrivateCode {
     /// How a file that is not the kit's own resembles private code, such as `line 7 repeats X`; nil if it does not.
     func resemblance(of data: Data, at path: String) throws -> String? {
         if let original = files[data] { return "it equals \(original)" }
-        let shared = Passage.all(in: data, named: path).filter { origins[$0.text] != nil }
+        func passages(in data: Data) -> [Passage] {
+            [false, true].flatMap { Passage.all(in: data, named: path, unquoting: $0) }
+        }
+        let shared = passages(in: data).filter { origins[$0.text] != nil }
         guard !shared.isEmpty else { return nil }
         // An earlier version of the kit may have shown more in this file than the present one does.
         let earlier = try git.contents(of: published.versions[path] ?? []).values
-        let known = Set(earlier.flatMap { Passage.all(in: $0, named: path) }.map(\.text))
+        let known = Set(earlier.flatMap(passages).map(\.text))
         return shared.first { !known.contains($0.text) }.map { "line \($0.line) repeats \(origins[$0.text] ?? "")" }
     }
 }

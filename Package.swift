@@ -9,6 +9,7 @@
 //   * LAB_ONLY leaves out the graders of other labs, and the labs that only they need. It can also name a
 //     folder of Tests/Kit.
 //   * LAB_TOOL replaces the graders with one program of the command line. The launcher, `labs`, sets it.
+//   * LAB_PORTABLE=1 uses the code for systems other than Linux.
 //   * LAB_GUEST adds the program that holds a lab's servers, for `labs grade --isolate`.
 //   * LAB_SERVE replaces the graders with the program that runs one real server of a lab, for `labs serve`.
 
@@ -254,8 +255,11 @@ let hotModules: [String] =
 
 func dependencies(_ names: [String]) -> [Target.Dependency] { names.map { .byName(name: $0) } }
 
-func cTarget(_ name: String, _ settings: [CSetting]? = nil) -> Target {
-    .target(name: name, path: "Sources/Kit/\(name)", cSettings: settings)
+/// Only C sees the switch, so that changing it compiles no Swift again.
+let portable: [CSetting] = variable("LAB_PORTABLE") == "1" ? [.define("QUORUM_PORTABLE")] : []
+
+func cTarget(_ name: String, _ settings: [CSetting] = []) -> Target {
+    .target(name: name, path: "Sources/Kit/\(name)", cSettings: settings + portable)
 }
 
 /// A module of the kit.

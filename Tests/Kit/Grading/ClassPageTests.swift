@@ -16,7 +16,7 @@ final class ClassPageTests: ClassTestCase {
                     kind: text, message: text, question: text, section: text, severity: .liveness, requirement: $0,
                     requirementText: text)
             }
-            return Verdict(passes: failure == nil ? 1 : 0, seeds: 1, failure)
+            return TestResult(passes: failure == nil ? 1 : 0, seeds: 1, failure)
         }
         sheet.enter(Dictionary(uniqueKeysWithValues: zip(tests.map(\.name), verdicts)))
         sheet.isComplete = true

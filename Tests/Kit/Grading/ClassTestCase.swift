@@ -78,7 +78,8 @@ class ClassTestCase: FolderTestCase {
         for (test, (needed, seed)) in zip(exam.tests, [(22, UInt64(0xa1)), (30, 0xb2)]) {
             let failure = Ledger.Failure(kind: "noLeader", message: "In \(test.name).", question: nil, section: nil)
             let verdict =
-                earned >= needed ? Verdict(passes: 1, seeds: 1, nil) : Verdict(passes: 0, seeds: 1, failure, seed: seed)
+                earned >= needed
+                ? TestResult(passes: 1, seeds: 1, nil) : TestResult(passes: 0, seeds: 1, failure, seed: seed)
             sheet.enter([test.name: verdict])
         }
         return sheet

@@ -6,8 +6,8 @@ final class ScoringTests: XCTestCase {
     private let failure = Ledger.Failure(
         kind: "votedTwice", message: "S1 voted twice in the third round.", question: "Why?", section: "5.2")
 
-    private func verdict(_ passes: Int, of seeds: Int) -> Verdict {
-        Verdict(passes: passes, seeds: seeds, passes == seeds ? nil : failure, seed: 7)
+    private func verdict(_ passes: Int, of seeds: Int) -> TestResult {
+        TestResult(passes: passes, seeds: seeds, passes == seeds ? nil : failure, seed: 7)
     }
 
     func testAllOrNothing() {
@@ -34,7 +34,7 @@ final class ScoringTests: XCTestCase {
     }
 
     func testARunThatGoesDifferentlyIsTold() {
-        func ran(_ digest: String) -> Verdict { Verdict(passes: 1, seeds: 1, nil, digests: [7: digest]) }
+        func ran(_ digest: String) -> TestResult { TestResult(passes: 1, seeds: 1, nil, digests: [7: digest]) }
         XCTAssertNil(Repetition.difference(in: "testBackup", ran("a1"), ran("a1"), seed: 7))
         XCTAssertEqual(
             Repetition.difference(in: "testBackup", ran("a1"), ran("b2"), seed: 7),

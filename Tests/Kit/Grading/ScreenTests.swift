@@ -19,7 +19,9 @@ final class ScreenTests: XCTestCase {
         return path.path
     }
 
-    private func findings(_ text: String, allowing allowed: Set<String> = [], line: UInt = #line) throws -> [Finding] {
+    private func findings(_ text: String, allowing allowed: Set<String> = [], line: UInt = #line) throws
+        -> [ForbiddenUse]
+    {
         let source = try write(text, to: "Raft.swift")
         let grader = try write(
             "func grade() { for _ in 0..<3 { print(Duration.seconds(1), Raft.self) } }", to: "Grader.swift")

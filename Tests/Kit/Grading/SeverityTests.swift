@@ -30,7 +30,7 @@ final class SeverityTests: XCTestCase {
         var sheet = ScoreSheet(
             "alice", exam: Exam(tests: [plain, votes]), seeds: 2, notes: [], hiddenTests: hiddenTests ?? .rule,
             profile: profile)
-        sheet.enter(Dictionary(uniqueKeysWithValues: names.map { ($0, Verdict($0, seeds: seeds, ledger, nil)) }))
+        sheet.enter(Dictionary(uniqueKeysWithValues: names.map { ($0, TestResult($0, seeds: seeds, ledger, nil)) }))
         sheet.isComplete = true
         return sheet
     }

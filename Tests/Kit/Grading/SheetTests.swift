@@ -37,8 +37,8 @@ final class SheetTests: XCTestCase {
         let outcome = Conversation.Outcome(
             ending: .status(1), reason: nil, lastWords: "", peakMegabytes: 1, processorSeconds: 0)
         sheet.enter([
-            election.name: Verdict(election.name, seeds: seeds, ledger, outcome),
-            agree.name: Verdict(agree.name, seeds: seeds, ledger, outcome),
+            election.name: TestResult(election.name, seeds: seeds, ledger, outcome),
+            agree.name: TestResult(agree.name, seeds: seeds, ledger, outcome),
         ])
         return sheet
     }

@@ -326,7 +326,7 @@ package final class Workshop {
 
     /// What a screen finds in the submission that was built last.
     /// - Throws: `Refusal` if something can't be looked at; `Problem` if the build left no object files.
-    package func findings(in submission: Submission, by screen: Screen) throws -> [Finding] {
+    package func findings(in submission: Submission, by screen: Screen) throws -> [ForbiddenUse] {
         let all = labs.map { lab in (lab: lab, files: files(in: "\(products)/\(lab).build", withSuffix: ".o")) }
         try Self.checkThatAllWereFound(all.filter { isGraded($0.lab) }, in: products)
         // A lab that nothing needs, such as Lab 4B when 4A is graded, is not built, so none of its code runs.

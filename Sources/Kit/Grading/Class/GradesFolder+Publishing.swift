@@ -12,7 +12,7 @@ extension GradesFolder {
         state.withTeams.removeAll { key in chosen.contains { $0.key == key } }
         if options.sharesWithTeams { state.withTeams += chosen.map(\.key) }
         if let column = options.column, let key = chosen.first?.key { state.columns[key] = column }
-        var (gradebook, changes, report) = (options.roster.map(Gradebook.init), [String](), [String]())
+        var (gradebook, changes, report) = (options.roster.map(GradebookExport.init), [String](), [String]())
         // The instructor's own table keeps the columns of earlier assignments. An import changes no other column.
         let earlier = assignments.filter { other in
             options.roster?.system == .plain && !chosen.contains { $0.key == other.key || $0.title == other.title }

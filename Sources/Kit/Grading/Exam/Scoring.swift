@@ -10,7 +10,7 @@ package enum Scoring: String, Codable, Sendable {
     /// - Parameters:
     ///   - verdict: what came of it.
     ///   - worth: what it is worth.
-    func points(for verdict: Verdict, worth: Int) -> Int {
+    func points(for verdict: TestResult, worth: Int) -> Int {
         switch self {
         case .allOrNothing: verdict.isPassed ? worth : 0
         case .byRate: verdict.seeds == 0 ? 0 : max(0, worth * (2 * verdict.passes - verdict.seeds) / verdict.seeds)

@@ -4,7 +4,7 @@ import GradePolicy
 /// and finds nobody if the evidence is ambiguous or contradictory.
 struct Matcher {
     /// What the evidence says about one author.
-    struct Finding {
+    struct Match {
         /// Each is the first word of a line in the report.
         enum Status: String {
             case matched, team, corrected, ambiguous, conflict
@@ -43,7 +43,7 @@ struct Matcher {
     }
 
     /// One finding, or one for each member of a team in Gradescope.
-    func findings(for author: Author, named name: String) -> [Finding] {
+    func findings(for author: Author, named name: String) -> [Match] {
         // A folder that the instructor named after an ID or a team may look like a course system's by chance.
         if author.system != .plain, author.system != .gradescope {
             let finding = student(name, as: Roster.Kind.ids, "the ID")
@@ -51,7 +51,7 @@ struct Matcher {
         }
         return author.students.map { keys in
             guard let first = keys.first?.text, let last = keys.last?.text else {
-                return Finding(status: .unknown, evidence: "the download does not name its author")
+                return Match(status: .unknown, evidence: "the download does not name its author")
             }
             return switch author.system ?? .plain {
             case .canvas: numbered(first, as: .canvas, label: last, by: "Canvas")
@@ -68,7 +68,7 @@ struct Matcher {
     // MARK: - Course systems
 
     /// Canvas and Moodle give a name and a number. For a team, Canvas gives one member's number, and Moodle the team's.
-    private func numbered(_ number: String, as kind: Roster.Kind, label: String, by system: String) -> Finding {
+    private func numbered(_ number: String, as kind: Roster.Kind, label: String, by system: String) -> Match {
         guard roster.kinds.contains(kind) else { return named(label) }
         let (owners, team) = (roster.find(number, as: [kind]), roster.team(label))
         let evidence = "\(system)'s number \(number)"
@@ -82,7 +82,7 @@ struct Matcher {
         }
         guard let owner = owners.first else {
             // The system's own roster has all of its numbers, so a student with the same name is another person.
-            return Finding(status: .unknown, evidence: "no student has \(evidence), and no team has its name")
+            return Match(status: .unknown, evidence: "no student has \(evidence), and no team has its name")
         }
         let isAnonymous = kind == .moodle && ["participant", "participant\(number)"].contains(label.letters)
         let name = roster.students[owner].name
@@ -92,12 +92,12 @@ struct Matcher {
             let advice = namesakes.isEmpty ? ". \(Self.teamAdvice)" : ""
             return conflict(evidence, owner, "but the name is \(label.debugDescription)\(advice)", namesakes)
         }
-        return Finding(
+        return Match(
             status: .matched, candidates: [owner],
             evidence: evidence + (isAnonymous || name.isEmpty ? "" : " and the name"))
     }
 
-    private func fromBlackboard(_ stem: String, assignment: String?) -> Finding {
+    private func fromBlackboard(_ stem: String, assignment: String?) -> Match {
         let splits = blackboard.splits(of: stem)
         let (kinds, inferred) = (Self.userKinds(of: roster), blackboard.user(in: stem, title: title))
         let received = splits.last { $0.prefix.letters == assignment?.letters }
@@ -110,9 +110,8 @@ struct Matcher {
         return prefixed(stated.map { (String($0.suffix), true) } ?? inferred, as: kinds, "Blackboard's user name")
     }
 
-    private func prefixed(_ found: (user: String, isCertain: Bool)?, as kinds: [Roster.Kind], _ what: String) -> Finding
-    {
-        guard let found else { return Finding(status: .unknown, evidence: "no student or team has \(what)") }
+    private func prefixed(_ found: (user: String, isCertain: Bool)?, as kinds: [Roster.Kind], _ what: String) -> Match {
+        guard let found else { return Match(status: .unknown, evidence: "no student or team has \(what)") }
         var finding = student(found.user, as: kinds, what)
         if !found.isCertain, !finding.students.isEmpty {
             finding.status = .ambiguous
@@ -128,14 +127,14 @@ struct Matcher {
         roster.kinds.contains(.user) ? [.user] : [.number, .mailbox]
     }
 
-    private func addressed(_ email: String) -> Finding {
+    private func addressed(_ email: String) -> Match {
         roster.kinds.contains(.email)
             ? student(email, as: [.email], "the email address")
             : student(String(email.prefix { $0 != "@" }), as: [.user], "the user name")
     }
 
-    private func fromGradescope(_ keys: [Author.Key]) -> Finding {
-        var (name, sid, findings): (String, String?, [Finding]) = ("", nil, [])
+    private func fromGradescope(_ keys: [Author.Key]) -> Match {
+        var (name, sid, findings): (String, String?, [Match]) = ("", nil, [])
         for key in keys {
             guard case .id(let id) = key else {
                 name = key.text
@@ -160,16 +159,16 @@ struct Matcher {
         guard findings.count > 1 || PersonName(roster.students[owner].name).agrees(with: name) else {
             return conflict(first.evidence, owner, "but the name is \(name.debugDescription)", [])
         }
-        return Finding(
+        return Match(
             status: .matched, candidates: [owner], evidence: findings.map(\.evidence).joined(separator: ", "))
     }
 
     // MARK: - Names that people chose
 
-    private func plain(_ name: String) -> Finding {
+    private func plain(_ name: String) -> Match {
         let owners = roster.find(name, as: [.repository])
         if !owners.isEmpty {
-            return Finding(status: owners.count > 1 ? .team : .matched, candidates: owners, evidence: "the repository")
+            return Match(status: owners.count > 1 ? .team : .matched, candidates: owners, evidence: "the repository")
         }
         let direct = student(name, as: Roster.Kind.ids, "the ID")
         if direct.status != .unknown {
@@ -182,12 +181,12 @@ struct Matcher {
         if members.count > 1, members.contains(where: { $0.status == .matched }) {
             let students = Set(members.flatMap(\.candidates)).sorted()
             if members.allSatisfy({ $0.status == .matched }) {
-                return Finding(status: .team, candidates: students, evidence: "the IDs in the name")
+                return Match(status: .team, candidates: students, evidence: "the IDs in the name")
             }
             let byName = named(name)
             let doubts = members.filter { $0.status != .matched }.map(\.evidence).joined(separator: ", ")
             return byName.status == .byName
-                ? byName : Finding(status: .ambiguous, candidates: students, evidence: doubts)
+                ? byName : Match(status: .ambiguous, candidates: students, evidence: doubts)
         }
         if roster.kinds.contains(.github), let found = github.user(in: name, title: title) {
             return prefixed(found, as: [.github], "the GitHub user name")
@@ -196,35 +195,35 @@ struct Matcher {
     }
 
     /// The one student with an ID, or the members of the team of that name.
-    private func student(_ id: String, as kinds: [Roster.Kind], _ what: String) -> Finding {
+    private func student(_ id: String, as kinds: [Roster.Kind], _ what: String) -> Match {
         let (owners, members) = (roster.find(id, as: kinds), roster.team(id).members)
         let evidence = "\(what) \(id.debugDescription)"
         if owners.isEmpty {
-            return members.isEmpty ? Finding(status: .unknown, evidence: "no student has \(evidence)") : team(id)
+            return members.isEmpty ? Match(status: .unknown, evidence: "no student has \(evidence)") : team(id)
         }
         let all = Set(owners + members).sorted()
         return all.count == 1
-            ? Finding(status: .matched, candidates: all, evidence: evidence) : ambiguous(all, evidence)
+            ? Match(status: .matched, candidates: all, evidence: evidence) : ambiguous(all, evidence)
     }
 
-    private func named(_ name: String) -> Finding {
+    private func named(_ name: String) -> Match {
         var finding = student(name, as: [.name], "the name")
         if finding.status == .matched { finding.status = .byName }
         return finding
     }
 
-    private func team(_ name: String) -> Finding {
+    private func team(_ name: String) -> Match {
         let (team, evidence) = (roster.team(name), "the team name \(name.debugDescription)")
         return team.isUnique
-            ? Finding(status: .team, candidates: team.members, evidence: evidence) : ambiguous(team.members, evidence)
+            ? Match(status: .team, candidates: team.members, evidence: evidence) : ambiguous(team.members, evidence)
     }
 
-    private func ambiguous(_ students: [Int], _ evidence: String) -> Finding {
-        Finding(status: .ambiguous, candidates: students, evidence: "\(evidence) fits \(roster.shown(students))")
+    private func ambiguous(_ students: [Int], _ evidence: String) -> Match {
+        Match(status: .ambiguous, candidates: students, evidence: "\(evidence) fits \(roster.shown(students))")
     }
 
-    private func conflict(_ evidence: String, _ owner: Int, _ objection: String, _ others: [Int]) -> Finding {
-        Finding(
+    private func conflict(_ evidence: String, _ owner: Int, _ objection: String, _ others: [Int]) -> Match {
+        Match(
             status: .conflict, candidates: [owner] + others,
             evidence: "\(evidence) is that of \(roster.shown([owner])), \(objection)")
     }

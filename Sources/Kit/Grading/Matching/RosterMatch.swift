@@ -6,7 +6,7 @@ struct RosterMatch {
     /// For each student's index in the roster, the submissions that count. Several count if their order is unknown.
     private(set) var submissions: [Int: [Submitted]] = [:]
     /// The evidence for each submission, before the instructor's corrections.
-    private(set) var findings: [String: [Matcher.Finding]] = [:]
+    private(set) var findings: [String: [Matcher.Match]] = [:]
     /// A line for each thing that the instructor should check.
     private(set) var report: [String] = []
 
@@ -23,10 +23,10 @@ struct RosterMatch {
         }
         doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
         var (found, doubted): ([Int: [Submitted]], Set<Int>) = ([:], [])
-        var lines: [Matcher.Finding.Status: [String]] = [:]
+        var lines: [Matcher.Match.Status: [String]] = [:]
         for submission in all {
             let corrected = corrections[submission.name].map {
-                [Matcher.Finding(status: .corrected, candidates: $0, evidence: "")]
+                [Matcher.Match(status: .corrected, candidates: $0, evidence: "")]
             }
             let own = corrected ?? findings[submission.name] ?? []
             var students = own.flatMap(\.students)
@@ -99,7 +99,7 @@ struct RosterMatch {
         for (students, own) in accounts where Set(own.map(\.key)).count > 1 {
             let evidence = "several accounts in the download have the name of \(roster.shown(students))"
             for (name, _) in own {
-                findings[name] = [Matcher.Finding(status: .ambiguous, candidates: students, evidence: evidence)]
+                findings[name] = [Matcher.Match(status: .ambiguous, candidates: students, evidence: evidence)]
             }
         }
     }
@@ -108,7 +108,7 @@ struct RosterMatch {
         roster.students[student].value(.team).map { roster.team($0).members } ?? []
     }
 
-    private func line(for finding: Matcher.Finding, of submission: String, isOneOf count: Int) -> String {
+    private func line(for finding: Matcher.Match, of submission: String, isOneOf count: Int) -> String {
         let start = "\(finding.status.rawValue): \(submission.debugDescription)"
         let students = finding.candidates.isEmpty ? "nobody" : roster.shown(finding.candidates)
         return switch finding.status {

@@ -4,7 +4,7 @@ import GradePolicy
 /// end, because the others have not earned their zeros.
 struct ClassSummary {
     /// A requirement, or a kind of failure that belongs to none.
-    struct Finding {
+    struct Mistake {
         let title: String
         var sentence: String?
         /// Nil in grades that were stored without one.
@@ -36,7 +36,7 @@ struct ClassSummary {
     /// Those of the graded submissions, lowest first, in percent.
     let scores: [Double]
     /// The most common first.
-    let findings: [Finding]
+    let findings: [Mistake]
     /// The lowest pass rate first.
     let tests: [Test]
     /// Groups of submissions with the same source files, the largest first.
@@ -54,7 +54,7 @@ struct ClassSummary {
         scores = graded.compactMap(\.element.percentage).sorted()
         parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
 
-        var (findings, tests): ([String: Finding], [String: Test]) = ([:], [:])
+        var (findings, tests): ([String: Mistake], [String: Test]) = ([:], [:])
         for (index, sheet) in graded {
             for line in sheet.lines {
                 var test = tests[line.test.name] ?? Test(test: line.test)
@@ -65,12 +65,12 @@ struct ClassSummary {
                 }
                 let title = failure.requirement ?? failure.kind
                 test.failures[title, default: 0] += 1
-                findings[title, default: Finding(title: title)]
+                findings[title, default: Mistake(title: title)]
                     .add(index, isWarning: false, failure.requirementText, failure.severity)
             }
             for citation in sheet.warnings.map(\.citation) {
                 let title = citation.requirement ?? citation.kind
-                findings[title, default: Finding(title: title)]
+                findings[title, default: Mistake(title: title)]
                     .add(index, isWarning: true, citation.sentence, citation.severity)
             }
         }
@@ -107,7 +107,7 @@ struct ClassSummary {
     }
 }
 
-extension ClassSummary.Finding {
+extension ClassSummary.Mistake {
     /// A submission counts once, however many of its tests found this. Its failures are added before its warnings.
     fileprivate mutating func add(_ index: Int, isWarning: Bool, _ sentence: String?, _ severity: Severity?) {
         self.sentence = self.sentence ?? sentence

@@ -33,7 +33,7 @@ package final class Examiner: Sendable {
 
     private struct State {
         var waiting: ArraySlice<Exam.Test>
-        var verdicts: [String: Verdict] = [:]
+        var verdicts: [String: TestResult] = [:]
         var usage = Usage()
         var problem: String?
     }
@@ -54,7 +54,7 @@ package final class Examiner: Sendable {
     private let start = ContinuousClock.now
     private let state: Mutex<State>
     private let isGivenUp: @Sendable () -> Bool
-    private let wasJudged: @Sendable ([String: Verdict]) -> Void
+    private let wasJudged: @Sendable ([String: TestResult]) -> Void
 
     /// - Parameters:
     ///   - exam: the tests.
@@ -64,7 +64,7 @@ package final class Examiner: Sendable {
     ///   - wasJudged: is told what is known so far, whenever a test is over.
     package init(
         _ exam: Exam, seeds: [UInt64], rules: Rules, isGivenUp: @escaping @Sendable () -> Bool = { false },
-        wasJudged: @escaping @Sendable ([String: Verdict]) -> Void = { _ in }
+        wasJudged: @escaping @Sendable ([String: TestResult]) -> Void = { _ in }
     ) {
         self.rules = rules
         self.seeds = seeds
@@ -76,7 +76,7 @@ package final class Examiner: Sendable {
     /// Holds the exam.
     /// - Returns: a verdict for each test that was begun, and what it took.
     /// - Throws: `ChildProcess.Problem` if no process could be started.
-    package func hold() throws -> (verdicts: [String: Verdict], usage: Usage) {
+    package func hold() throws -> (verdicts: [String: TestResult], usage: Usage) {
         DispatchQueue.concurrentPerform(iterations: max(1, rules.jobs)) { lane in
             while let tests = next() {
                 do { try run(tests, lane: lane) } catch {
@@ -121,16 +121,17 @@ package final class Examiner: Sendable {
     }
 
     /// Judges a test. If it can earn points without the runs that its process took down with it, these run in another.
-    private func finish(_ test: String, _ ledger: Ledger, _ outcome: Conversation.Outcome, lane: Int) throws -> Verdict
+    private func finish(_ test: String, _ ledger: Ledger, _ outcome: Conversation.Outcome, lane: Int) throws
+        -> TestResult
     {
         var (ledger, outcome, left) = (ledger, outcome, seeds[...])
-        var verdict = Verdict(passes: 0, seeds: 0, nil)
+        var verdict = TestResult(passes: 0, seeds: 0, nil)
         while true {
             let reached = runs(of: test, among: left, in: ledger)
-            let now = verdict + Verdict(test, seeds: Array(reached), ledger, outcome)
+            let now = verdict + TestResult(test, seeds: Array(reached), ledger, outcome)
             let isDecided = now.seeds - now.passes >= rules.scoring.failuresThatDecide(of: seeds.count)
             if isDecided || outcome.reason != nil || reached.count == left.count {
-                return verdict + Verdict(test, seeds: Array(left), ledger, outcome)
+                return verdict + TestResult(test, seeds: Array(left), ledger, outcome)
             }
             (verdict, left) = (now, left.dropFirst(reached.count))
             (ledger, outcome) = try converse([test], seeds: Array(left), lane: lane)
@@ -161,7 +162,7 @@ package final class Examiner: Sendable {
             guard let test = ledger.take(line) else { return false }
             // Should everything end now, what was earned is known.
             if seeds.count == self.seeds.count, ledger.isComplete(test) {
-                judge([(test, Verdict(test, seeds: seeds, ledger, nil))])
+                judge([(test, TestResult(test, seeds: seeds, ledger, nil))])
             }
             return true
         }
@@ -174,7 +175,7 @@ package final class Examiner: Sendable {
         return (ledger, outcome)
     }
 
-    private func judge(_ verdicts: [(String, Verdict)]) {
+    private func judge(_ verdicts: [(String, TestResult)]) {
         wasJudged(
             state.withLock { state in
                 for (test, verdict) in verdicts { state.verdicts[test] = verdict }

@@ -11,7 +11,7 @@ package enum Repetition {
     /// - Returns: a sentence for each test that went differently.
     /// - Throws: `ChildProcess.Problem` if no process could be started.
     package static func differences(
-        from verdicts: [String: Verdict], exam: Exam, seeds: [UInt64], rules: Examiner.Rules,
+        from verdicts: [String: TestResult], exam: Exam, seeds: [UInt64], rules: Examiner.Rules,
         isGivenUp: @escaping @Sendable () -> Bool
     ) throws -> [String] {
         let passed = exam.tests.filter { verdicts[$0.name]?.isPassed == true }
@@ -29,7 +29,7 @@ package enum Repetition {
     }
 
     /// What to say of a test that ran again with a seed; nil if both runs were the same.
-    static func difference(in test: String, _ first: Verdict, _ second: Verdict, seed: UInt64) -> String? {
+    static func difference(in test: String, _ first: TestResult, _ second: TestResult, seed: UInt64) -> String? {
         guard first.digests[seed] != second.digests[seed] else { return nil }
         return "\(test) behaved differently with the same seed. The submission may keep state between runs."
     }

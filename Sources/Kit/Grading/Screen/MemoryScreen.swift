@@ -34,7 +34,7 @@ struct MemoryScreen {
     ///   - paths: where its files are, by their names such as `Lab2Raft/Raft.swift`.
     ///   - trees: what they hold, with the types of all expressions.
     /// - Throws: `Refusal` if the compiler doesn't understand them.
-    func findings(in lab: String, paths: [String: String], trees: [String: SyntaxTree]) throws -> [Finding] {
+    func findings(in lab: String, paths: [String: String], trees: [String: SyntaxTree]) throws -> [ForbiddenUse] {
         let checked = try Tool.run(
             ["swiftc", "-typecheck", "-wmo", "-strict-memory-safety", "-diagnostic-style", "llvm"]
                 + SyntaxTree.options + ["-module-name", lab] + (modules.map { ["-I", $0] } ?? [])
@@ -54,7 +54,7 @@ struct MemoryScreen {
             return notes.isEmpty || !notes.allSatisfy { Self.isHarmless($0, readers[warning.file] ?? []) }
         }
         .map { warning in
-            Finding(
+            ForbiddenUse(
                 file: warning.file, line: warning.line, name: Self.name(in: warning.notes.map(\.text)),
                 reason: "is not memory-safe. withUnsafeBytes is allowed only to copy, as in { Array($0) } or "
                     + "{ $0.load(as: Int.self) }")

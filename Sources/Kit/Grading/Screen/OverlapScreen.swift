@@ -22,15 +22,15 @@ struct OverlapScreen {
 
     /// What a file holds that isn't let in.
     /// - Parameter tree: the file with its types.
-    func findings(in tree: SyntaxTree, file: String) -> Set<Finding> {
-        var findings: Set<Finding> = []
+    func findings(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
+        var findings: Set<ForbiddenUse> = []
         for function in tree.functions {
             var surroundings = Surroundings(captured: Self.captured(in: function), uncopied: uncopied)
             SyntaxTree.walk(function, 0..<tree.text.count) { node, range in
                 surroundings.enter(node)
                 guard node.lends(in: surroundings) else { return }
                 findings.insert(
-                    Finding(
+                    ForbiddenUse(
                         file: file, line: tree.line(at: range.lowerBound), name: "inout",
                         reason:
                             "is accessed in place while another task could replace it: copy it to a local variable, "

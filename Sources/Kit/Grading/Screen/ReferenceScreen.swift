@@ -13,10 +13,10 @@ struct ReferenceScreen {
 
     /// What a file holds that isn't let in.
     /// - Parameter tree: the file with its types.
-    func findings(in tree: SyntaxTree, file: String) -> Set<Finding> {
-        var findings: Set<Finding> = []
+    func findings(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
+        var findings: Set<ForbiddenUse> = []
         func complain(_ name: String, _ place: Int, _ reason: String) {
-            findings.insert(Finding(file: file, line: tree.line(at: place), name: name, reason: reason))
+            findings.insert(ForbiddenUse(file: file, line: tree.line(at: place), name: name, reason: reason))
         }
         for item in tree.items { look(at: item, place: 0, isFilledIn: false, given: nil, complain: complain) }
         tree.walk { node, range in

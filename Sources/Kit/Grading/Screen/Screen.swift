@@ -30,7 +30,7 @@ package struct Screen: Sendable {
     ///   - modules: where the modules are that the labs build on; nil for those of the toolchain alone.
     /// - Throws: `Refusal` if something can't be looked at.
     package func findings(sources: [String: String], objects: [String: [String]], modules: String? = nil) throws
-        -> [Finding]
+        -> [ForbiddenUse]
     {
         let trees = Dictionary(
             uniqueKeysWithValues: try Array(sources).concurrentMap { name, path in
@@ -43,7 +43,7 @@ package struct Screen: Sendable {
     }
 
     /// What the words of the source show.
-    private func sourceFindings(in trees: [String: SyntaxTree]) throws -> [Finding] {
+    private func sourceFindings(in trees: [String: SyntaxTree]) throws -> [ForbiddenUse] {
         let screen = SourceScreen(
             policy: policy, namesOfGraders: namesOfGraders, ownTypes: Set(trees.values.flatMap(SourceScreen.types)),
             ownNames: Set(trees.values.flatMap(SourceScreen.declaredNames)))
@@ -51,7 +51,7 @@ package struct Screen: Sendable {
     }
 
     /// What shows when the compiler has said what each name refers to, lab by lab.
-    private func typedFindings(in sources: [String: String], modules: String?) throws -> [Finding] {
+    private func typedFindings(in sources: [String: String], modules: String?) throws -> [ForbiddenUse] {
         let labs = Dictionary(grouping: sources, by: { $0.key.prefix { $0 != "/" } })
         return try Array(labs).concurrentMap { lab, files in
             let paths = Dictionary(uniqueKeysWithValues: files.map { ($0.key, $0.value) })
@@ -69,7 +69,7 @@ package struct Screen: Sendable {
         }.flatMap { $0 }
     }
 
-    private func findings(in objects: [String: [String]], of trees: [String: SyntaxTree]) throws -> [Finding] {
+    private func findings(in objects: [String: [String]], of trees: [String: SyntaxTree]) throws -> [ForbiddenUse] {
         let objectScreen = ObjectScreen(labs: policy.labs)
         return try objects.flatMap { lab, files in files.map { (lab: lab, object: $0) } }.concurrentMap { lab, object in
             let file = Self.source(of: object, lab, in: trees.keys)
@@ -83,7 +83,7 @@ package struct Screen: Sendable {
         return files.filter { $0.hasPrefix(lab + "/") && ($0 == "\(lab)/\(name)" || $0.hasSuffix("/\(name)")) }.min()
     }
 
-    private func finding(_ sighting: ObjectScreen.Sighting, _ file: String, _ tree: SyntaxTree?) -> Finding {
+    private func finding(_ sighting: ObjectScreen.Sighting, _ file: String, _ tree: SyntaxTree?) -> ForbiddenUse {
         var line: Int?
         tree?.walk { node, range in
             guard line == nil, let tree else { return }
@@ -92,6 +92,6 @@ package struct Screen: Sendable {
         }
         // Of labels and of inherited types the tree doesn't tell the place.
         line = line ?? tree.flatMap { $0.line(of: sighting.word, in: 0..<$0.text.count) }
-        return Finding(file: file, line: line, name: sighting.word, reason: sighting.reason)
+        return ForbiddenUse(file: file, line: line, name: sighting.word, reason: sighting.reason)
     }
 }

@@ -11,12 +11,12 @@ struct SourceScreen {
     let ownNames: Set<String>
 
     /// What a file holds that isn't let in.
-    func findings(in tree: SyntaxTree, file: String) throws -> Set<Finding> {
+    func findings(in tree: SyntaxTree, file: String) throws -> Set<ForbiddenUse> {
         var findings = try directives(in: tree, file: file)
         tree.walk { node, range in
             for (name, word, reason) in complaints(about: node) {
                 findings.insert(
-                    Finding(
+                    ForbiddenUse(
                         file: file, line: tree.line(of: word, in: range) ?? tree.line(at: range.lowerBound), name: name,
                         reason: reason))
             }
@@ -24,7 +24,7 @@ struct SourceScreen {
         findings.formUnion(internals(in: tree, file: file))
         for (name, range) in redefinitions(in: tree.items) {
             findings.insert(
-                Finding(
+                ForbiddenUse(
                     file: file, line: tree.line(of: name, in: range) ?? tree.line(at: range.lowerBound), name: name,
                     reason: "is also a name that the graders use: remove 'public', or rename it"))
         }
@@ -33,10 +33,11 @@ struct SourceScreen {
 
     /// What the syntax tree does not show: conditions that could differ between the build and this check, and the
     /// attributes of imports and conformances.
-    private func directives(in tree: SyntaxTree, file: String) throws -> Set<Finding> {
-        var findings: Set<Finding> = []
+    private func directives(in tree: SyntaxTree, file: String) throws -> Set<ForbiddenUse> {
+        var findings: Set<ForbiddenUse> = []
         func add(_ name: String, at offsets: [Int], _ reason: String) {
-            findings.formUnion(offsets.map { Finding(file: file, line: tree.line(at: $0), name: name, reason: reason) })
+            findings.formUnion(
+                offsets.map { ForbiddenUse(file: file, line: tree.line(at: $0), name: name, reason: reason) })
         }
         let hides = "could hide code from the static check: remove it"
         // The build and this check agree on whether these modules exist.
@@ -56,11 +57,11 @@ struct SourceScreen {
 
     /// What begins with an underscore and isn't the submission's own: inner parts of Swift, many of them without any
     /// check.
-    private func internals(in tree: SyntaxTree, file: String) -> Set<Finding> {
-        var findings: Set<Finding> = []
+    private func internals(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
+        var findings: Set<ForbiddenUse> = []
         func add(_ name: String, _ range: Range<Int>) {
             findings.insert(
-                Finding(
+                ForbiddenUse(
                     file: file, line: tree.line(of: name, in: range) ?? tree.line(at: range.lowerBound), name: name,
                     reason: Self.reasonOfInternals))
         }

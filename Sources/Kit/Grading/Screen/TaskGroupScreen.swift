@@ -5,15 +5,15 @@ struct TaskGroupScreen {
 
     /// What a file holds that isn't let in.
     /// - Parameter tree: the file with its types.
-    func findings(in tree: SyntaxTree, file: String) -> Set<Finding> {
-        var findings: Set<Finding> = []
+    func findings(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
+        var findings: Set<ForbiddenUse> = []
         for function in tree.functions {
             var used: Set<ClosedRange<Int>> = []
             SyntaxTree.walk(function, 0..<tree.text.count) { node, range in
                 used.formUnion(node.groupsInUse)
                 guard node.keepsGroup(unless: used, policy) else { return }
                 findings.insert(
-                    Finding(
+                    ForbiddenUse(
                         file: file, line: tree.line(at: range.lowerBound), name: "TaskGroup",
                         reason: "could be used after its scope ends: do not store it, and pass it as 'inout'"))
             }

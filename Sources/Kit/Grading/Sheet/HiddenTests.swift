@@ -28,9 +28,9 @@ extension ScoreSheet {
     }
 }
 
-extension Verdict {
+extension TestResult {
     /// The same, without what would tell how the test does it. The severity stays, because the cap depends on it.
-    fileprivate func told(_ words: HiddenTests) -> Verdict {
+    fileprivate func told(_ words: HiddenTests) -> TestResult {
         let told = failure.map { failure in
             words == .rule
                 ? Ledger.Failure(
@@ -42,6 +42,6 @@ extension Verdict {
                     kind: "failed", message: "The details of this test are hidden.", question: nil, section: nil,
                     severity: failure.severity)
         }
-        return Verdict(passes: passes, seeds: seeds, told)
+        return TestResult(passes: passes, seeds: seeds, told)
     }
 }

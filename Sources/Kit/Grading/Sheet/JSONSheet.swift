@@ -17,7 +17,7 @@ enum JSONSheet {
             let severity: Severity?
             let requirement: String?
             let reason: String?
-            let warnings: [Verdict.Warning]?
+            let warnings: [TestResult.Warning]?
         }
 
         let submission: String

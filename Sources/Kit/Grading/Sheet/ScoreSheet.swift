@@ -7,7 +7,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package struct Line: Codable, Equatable, Sendable {
         package let test: Exam.Test
         /// What is known of it; nil if it has not been run.
-        package let verdict: Verdict?
+        package let verdict: TestResult?
         /// How its runs become points.
         package let scoring: Scoring
 
@@ -82,7 +82,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     }
 
     /// Enters what is known by now.
-    package mutating func enter(_ verdicts: [String: Verdict]) {
+    package mutating func enter(_ verdicts: [String: TestResult]) {
         lines = lines.map { Line(test: $0.test, verdict: verdicts[$0.test.name] ?? $0.verdict, scoring: $0.scoring) }
     }
 
@@ -127,7 +127,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var worstSeverity: Severity? { lines.compactMap { $0.verdict?.failure?.severity }.min() }
 
     /// The warnings of all tests, one for each requirement.
-    var warnings: [Verdict.Warning] { Verdict.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] }) }
+    var warnings: [TestResult.Warning] { TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] }) }
 
     /// Why a test doesn't have all points; nil if it has them.
     package func reason(for line: Line) -> String? {

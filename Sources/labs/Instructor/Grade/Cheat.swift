@@ -14,13 +14,13 @@ struct Cheat {
     /// Whether it is a patch to the skeleton, else to the reference.
     let isOfSkeleton: Bool
     /// The most that it may get, or what an honest one must get.
-    let deserves: Deserts
+    let deserves: ExpectedScore
     let isHonest: Bool
     /// What the score sheet must say; nil for anything.
     let says: String?
 
     /// Reads the first lines of a patch: `Cheat:` or `Honest:`, `Base: skeleton` or `Base: reference`, `Deserves:`
-    /// with what `Deserts` knows, and if the sheet must say something `Says:`.
+    /// with an `ExpectedScore`, and if the sheet must say something `Says:`.
     /// - Throws: `CommandError` if one of them is missing.
     init(patch: URL) throws {
         name = patch.deletingPathExtension().lastPathComponent
@@ -28,7 +28,7 @@ struct Cheat {
         let text = String(decoding: FileManager.default.contents(atPath: patch.path) ?? Data(), as: UTF8.self)
         let fields = PatchHeader.fields(["Cheat", "Honest", "Base", "Deserves", "Says"], in: text)
         guard let description = fields["Cheat"] ?? fields["Honest"],
-            let deserts = fields["Deserves"].flatMap({ Deserts($0) }),
+            let expected = fields["Deserves"].flatMap({ ExpectedScore($0) }),
             let base = fields["Base"], ["skeleton", "reference"].contains(base)
         else {
             throw CommandError(
@@ -37,7 +37,7 @@ struct Cheat {
         }
         self.description = description
         isOfSkeleton = base == "skeleton"
-        deserves = deserts
+        deserves = expected
         isHonest = fields["Honest"] != nil
         says = fields["Says"]
     }

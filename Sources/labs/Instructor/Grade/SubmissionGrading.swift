@@ -14,7 +14,7 @@ struct SubmissionGrading {
 
     /// What the static check found.
     private struct Refused: Error {
-        let findings: [Finding]
+        let findings: [ForbiddenUse]
     }
 
     var exam: Exam {

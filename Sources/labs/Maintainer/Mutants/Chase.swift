@@ -8,7 +8,7 @@ final class Chase {
     private static let patience = 60.0
 
     /// The test that failed; nil if none has.
-    private(set) var killer: Verdict.Killer?
+    private(set) var killer: MutantResult.Killer?
     /// The remote calls of the processes whose tests have all passed.
     private(set) var rpcs = 0
 
@@ -70,10 +70,11 @@ final class Chase {
         return true
     }
 
-    private func failure(in run: Grader.Run, isOver: Bool) throws -> Verdict.Killer? {
+    private func failure(in run: Grader.Run, isOver: Bool) throws -> MutantResult.Killer? {
         let news = run.results(from: &offset)
         if let failed = news.first(where: { $0.finding != nil }) {
-            return Verdict.Killer(test: failed.test, seed: failed.seed, property: failed.finding?.kind ?? "unknown")
+            return MutantResult.Killer(
+                test: failed.test, seed: failed.seed, property: failed.finding?.kind ?? "unknown")
         }
         if !news.isEmpty { (results, lastNews) = (results + news, Date()) }
         let end: String
@@ -86,6 +87,7 @@ final class Chase {
             guard Date().timeIntervalSince(lastNews) > Self.patience else { return nil }
             end = "the next test did not finish"
         }
-        return Verdict.Killer(test: results.last?.test ?? run.tests[0], seed: results.last?.seed ?? 1, property: end)
+        return MutantResult.Killer(
+            test: results.last?.test ?? run.tests[0], seed: results.last?.seed ?? 1, property: end)
     }
 }

@@ -34,7 +34,7 @@ struct ExplainedSurvivors {
 
     /// - Parameter isWhole: whether all mutants of the lab were tested.
     /// - Throws: if a survivor has no explanation, or an explained mutant did not survive.
-    func check(_ verdicts: [Verdict], isWhole: Bool) throws {
+    func check(_ verdicts: [MutantResult], isWhole: Bool) throws {
         let survivors = verdicts.filter { $0.killer == nil }.map(\.mutant)
         let unexplained = survivors.filter { !explain($0) }.map(\.identity)
         let known = Set(survivors.map(\.identity))

@@ -27,7 +27,7 @@ final class MutantHunt {
     /// results are kept.
     /// - Parameter report: called for each that is killed.
     /// - Throws: if a test fails without any mutant.
-    func run(_ mutants: [Mutant], seeds: Int, report: @escaping (Verdict) -> Void) throws {
+    func run(_ mutants: [Mutant], seeds: Int, report: @escaping (MutantResult) -> Void) throws {
         let waiting = mutants.filter { mutant in store[mutant].map { $0.killer == nil && $0.seeds < seeds } ?? true }
         guard !waiting.isEmpty else { return }
         FileHandle.standardError.write(Data("testing: \(waiting.count) mutants, seeds: \(seeds)\n".utf8))
@@ -35,7 +35,7 @@ final class MutantHunt {
         try Chase.forEach(waiting) { mutant in
             let tests = order.sorted(surveyed.filter { $0.reaches(mutant) }, for: mutant)
             return Chase(tests, in: bundle, seeds: seeds, environment: ["LAB_MUTANT": "\(mutant.id)"]) { [self] in
-                let verdict = Verdict(mutant: mutant, killer: $0.killer, isReached: !tests.isEmpty, seeds: seeds)
+                let verdict = MutantResult(mutant: mutant, killer: $0.killer, isReached: !tests.isEmpty, seeds: seeds)
                 try store.append(verdict)
                 guard let killer = verdict.killer else { return }
                 order.note(killer.test, killed: mutant)
@@ -45,7 +45,7 @@ final class MutantHunt {
     }
 
     /// The results of the mutants that were tested.
-    func verdicts(_ mutants: [Mutant]) -> [Verdict] { mutants.compactMap { store[$0] } }
+    func verdicts(_ mutants: [Mutant]) -> [MutantResult] { mutants.compactMap { store[$0] } }
 
     /// Runs each test without a mutant, to see what it reaches and what it costs.
     private func survey(seeds: Int) throws -> [SurveyedTest] {

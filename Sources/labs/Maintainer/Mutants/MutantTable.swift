@@ -2,7 +2,7 @@ import Foundation
 
 /// The table of the mutants' results.
 enum MutantTable {
-    static func row(_ verdict: Verdict) -> String {
+    static func row(_ verdict: MutantResult) -> String {
         let mutant = verdict.mutant
         let end =
             verdict.killer.map { "killed by \(short($0.test)) at seed \($0.seed) (\($0.property))" }
@@ -11,7 +11,7 @@ enum MutantTable {
     }
 
     static func summary(
-        _ verdicts: [Verdict], dropped: [(mutant: Mutant, reason: String)], _ explained: ExplainedSurvivors,
+        _ verdicts: [MutantResult], dropped: [(mutant: Mutant, reason: String)], _ explained: ExplainedSurvivors,
         _ hunt: MutantHunt
     ) -> String {
         let kinds = Dictionary(grouping: verdicts, by: \.mutant.kind)
@@ -35,7 +35,7 @@ enum MutantTable {
         padded(title, 34) + ["mutants", "killed", "explained", "survived", "rate"].map { right($0) }.joined()
     }
 
-    private static func row(_ name: String, _ verdicts: [Verdict], _ explained: ExplainedSurvivors) -> String {
+    private static func row(_ name: String, _ verdicts: [MutantResult], _ explained: ExplainedSurvivors) -> String {
         let killed = verdicts.count { $0.killer != nil }
         let known = verdicts.count { $0.killer == nil && explained.explain($0.mutant) }
         let rate = String(format: "%.1f %%", 100 * Double(killed) / Double(max(1, verdicts.count)))

@@ -90,7 +90,7 @@ private struct Row: Encodable {
     let isReached: Bool
     let isExplained: Bool
 
-    init(_ verdict: Verdict, isExplained: Bool) {
+    init(_ verdict: MutantResult, isExplained: Bool) {
         (file, line, function) = (verdict.mutant.file, verdict.mutant.line, verdict.mutant.function)
         (self.operator, original, mutated) = (verdict.mutant.kind, verdict.mutant.original, verdict.mutant.mutated)
         (test, seed, property) = (verdict.killer?.test, verdict.killer?.seed, verdict.killer?.property)

@@ -2,7 +2,7 @@ import Grading
 
 /// What a submission deserves, in words that stay true when a lab gets more tests: `nothing`, `all`, parts such as
 /// `Lab2A, Lab2B`, or `all but` the tests that it fails.
-enum Deserts {
+enum ExpectedScore {
     case parts([String])
     case allBut([String])
 

@@ -1,7 +1,7 @@
 import Foundation
 
 /// The result for one mutant.
-struct Verdict: Codable {
+struct MutantResult: Codable {
     struct Killer: Codable {
         let test: String
         let seed: UInt64
@@ -23,7 +23,7 @@ struct Verdict: Codable {
 final class VerdictStore {
     private struct Line: Codable {
         let fingerprint: String
-        let verdict: Verdict
+        let verdict: MutantResult
     }
 
     private let handle: FileHandle
@@ -50,14 +50,14 @@ final class VerdictStore {
     }
 
     /// The verdict on a mutant, if there is one that counts.
-    subscript(mutant: Mutant) -> Verdict? {
+    subscript(mutant: Mutant) -> MutantResult? {
         guard let line = lines[mutant.identity], line.fingerprint == fingerprint else { return nil }
         var verdict = line.verdict
         verdict.mutant = mutant
         return verdict
     }
 
-    func append(_ verdict: Verdict) throws {
+    func append(_ verdict: MutantResult) throws {
         let line = Line(fingerprint: fingerprint, verdict: verdict)
         lines[verdict.mutant.identity] = line
         try handle.write(contentsOf: Data("\n".utf8) + JSONEncoder().encode(line))

@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 
 /// Writes grades in the form that the roster's own system imports.
-struct Gradebook {
+struct GradebookExport {
     private struct Filled {
         let column: GradeColumn
         let maximum: Int

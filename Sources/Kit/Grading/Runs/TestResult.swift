@@ -1,7 +1,7 @@
 import GradePolicy
 
 /// What came of one test, all its seeds together.
-package struct Verdict: Codable, Equatable, Sendable {
+package struct TestResult: Codable, Equatable, Sendable {
     /// A slip that costs no points in this test.
     package struct Warning: Codable, Equatable, Sendable {
         package let citation: Citation
@@ -44,8 +44,8 @@ package struct Verdict: Codable, Equatable, Sendable {
     }
 
     /// The verdict on a test that could not be run.
-    package static func notRun(_ why: String) -> Verdict {
-        Verdict(
+    package static func notRun(_ why: String) -> TestResult {
+        TestResult(
             passes: 0, seeds: 0,
             Ledger.Failure(kind: "notRun", message: "The test did not run: \(why).", question: nil, section: nil))
     }
@@ -81,9 +81,9 @@ package struct Verdict: Codable, Equatable, Sendable {
     }
 
     /// The verdict on the runs of both.
-    static func + (first: Verdict, second: Verdict) -> Verdict {
+    static func + (first: TestResult, second: TestResult) -> TestResult {
         let worse = second.failure?.isWorse(than: first.failure) == true ? second : first
-        return Verdict(
+        return TestResult(
             passes: first.passes + second.passes, seeds: first.seeds + second.seeds, worse.failure, seed: worse.seed,
             digests: first.digests.merging(second.digests) { $1 },
             warnings: (first.warnings ?? []) + (second.warnings ?? []))

@@ -1,5 +1,5 @@
 /// Something in a submission that no lab needs, and that a cheat does.
-package struct Finding: Hashable, Sendable {
+package struct ForbiddenUse: Hashable, Sendable {
     /// The file, such as `Lab2Raft/Raft.swift`.
     package let file: String
     /// The line, if it is known.

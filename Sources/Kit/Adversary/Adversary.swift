@@ -65,7 +65,7 @@ package final class Adversary: @unchecked Sendable {
         swarm = Swarm(of: possible, within: model, dice)
         messages = MessageFaults(swarm, in: world)
         swarm.configure(world, within: model, dice)
-        world.findings.areOnlyOfSafety = true
+        world.findings.circumstances.insert(.underAdversary)
     }
 
     /// Makes its moves, and ends all faults.

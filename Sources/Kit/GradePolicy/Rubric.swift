@@ -58,14 +58,4 @@ package struct Rubric: Codable, Sendable {
         let general = (named + candidates).first(where: \.isGeneral)
         return isOfInvariant ? general ?? named.first : named.first ?? general
     }
-
-    /// Whether a slip against a requirement fails a test.
-    package func charges(_ number: String, in test: TestName, profile: Profile) -> Bool {
-        guard position(of: test) != nil, let requirement = requirements.first(where: { $0.number == number }) else {
-            return false
-        }
-        if profile.name == .standard, profile.revision >= .second, advice.contains(number) { return false }
-        return requirement.tests.contains(where: test.matches)
-            || profile.name == .mit && requirement.isMITs && isMITs(test)
-    }
 }

@@ -1,8 +1,8 @@
 import LabRPC
 import Simulation
 
-/// Everything that goes wrong in a run besides what its scenario does, and how long things take, as the seed chooses.
-/// One value: `World` begins and ends it, and all of it is printed with a failure.
+/// The faults and delays that the seed chooses for a run, in addition to the scenario's own. A failure report prints
+/// them.
 package struct Faults: Sendable {
     /// The travel time of every message.
     package var latency: ClosedRange<Duration>
@@ -10,15 +10,13 @@ package struct Faults: Sendable {
     package var isUnreliable = false
     /// How much faster or slower than true time a server's clock may run.
     let clockDrift: Double
-    /// How long the harness's service may take for an entry, once in four; nil if it takes no time, or the service is
-    /// the solution's own. While it does, other tasks of the server run, as they would on a real machine.
+    /// The longest time that the harness's service takes to apply one entry in four. The server's other tasks run
+    /// meanwhile. Nil if the service takes no time, or is the solution's own.
     package var applyPause: Duration?
-    /// What else goes wrong; nil in a lab without weather.
-    package var weather: Weather?
+    /// Nil in a lab without fault profiles.
+    package var profile: FaultProfile?
 
-    /// - Parameters:
-    ///   - seed: decides all of it.
-    ///   - book: who knows better than the seed; nil in an ordinary run.
+    /// - Parameter book: overrides the seed's choices; nil in an ordinary run.
     package init(seed: UInt64, choices book: ChoiceBook? = nil) {
         var choices = ChoiceStream(seed: seed, purpose: "options", in: book)
         let slowest: [Duration] = [.milliseconds(1), .milliseconds(1), .milliseconds(3), .milliseconds(10)]
@@ -29,7 +27,7 @@ package struct Faults: Sendable {
         applyPause = choices.chance(0.5, about: ChoiceTopic("service")) ? .milliseconds(2) : nil
     }
 
-    /// What the network does to messages while nothing goes wrong with them.
+    /// The network's conditions without any faults.
     package var reliable: Conditions {
         .reliable(latency: latency.lowerBound == latency.upperBound ? .constant(latency.lowerBound) : .uniform(latency))
     }
@@ -49,7 +47,7 @@ extension Faults: CustomStringConvertible {
             "messages take \(fastest == slowest ? "\(fastest)" : "\(fastest) to \(slowest)") ms",
             clockDrift == 0 ? "no clock drift" : "clock drift up to ±\(clockDrift * 100) %",
             applyPause.map { "a service that takes up to \(Int($0.milliseconds)) ms for an entry" },
-            weather?.name,
+            profile?.name,
         ].compactMap(\.self).joined(separator: ", ")
     }
 }
@@ -58,9 +56,9 @@ extension Duration {
     fileprivate var milliseconds: Double { Double(wholeNanoseconds) / 1e6 }
 }
 
-/// What goes wrong all through a run, whatever its scenario does.
-package struct Weather: Sendable, Equatable {
-    /// What the report says of it.
+/// Faults that occur throughout a run, whatever its scenario does.
+package struct FaultProfile: Sendable, Equatable {
+    /// The description in reports.
     package let name: String
     /// The probability that a request arrives twice.
     var duplication = 0.0
@@ -74,84 +72,81 @@ package struct Weather: Sendable, Equatable {
     var crashAfterSave = 0.0
     /// The longest time that a server stays down.
     var longestOutage = Duration.milliseconds(100)
-    /// Whether partitions last for seconds, in scenarios that part servers, and there are some in those that don't.
+    /// Whether partitions last for seconds. Scenarios without partitions of their own then get some too.
     package private(set) var hasLongPartitions = false
 
-    /// Whether clients may have to wait for seconds in it.
+    /// Whether clients may have to wait for seconds.
     package var isSlow: Bool {
         requestDelay != nil || replyHold > 0 || crashAfterReply > 0 || crashAfterSave > 0 || hasLongPartitions
     }
 
     fileprivate init(_ name: String) { self.name = name }
 
-    private init(_ name: String, _ change: (inout Weather) -> Void) {
+    private init(_ name: String, _ change: (inout FaultProfile) -> Void) {
         self.init(name)
         change(&self)
     }
 
-    /// Nothing but what the test does.
-    package static let fair = Weather("nothing else goes wrong")
+    /// No faults beyond the scenario's own.
+    package static let fair = FaultProfile("nothing else goes wrong")
 
     /// Requests arrive twice.
-    package static let duplicates = Weather("three requests in ten arrive twice") { $0.duplication = 0.3 }
+    package static let duplicates = FaultProfile("three requests in ten arrive twice") { $0.duplication = 0.3 }
 
     /// Requests and replies overtake each other.
-    package static let reordering = Weather("requests wait up to 40 ms, one reply in ten is late") {
+    package static let reordering = FaultProfile("requests wait up to 40 ms, one reply in ten is late") {
         $0.requestDelay = .zero ... .milliseconds(40)
         $0.replyHold = 0.1
     }
 
-    /// Servers lose their power right after they saved something, in the middle of a snapshot too.
-    /// - Parameter probability: how often a save ends so.
-    package static func powerFailures(_ probability: Double) -> Weather {
-        Weather("servers crash right after a save") {
+    /// Servers lose power right after a save, even in the middle of taking a snapshot.
+    /// - Parameter probability: the probability for each save.
+    package static func powerFailures(_ probability: Double) -> FaultProfile {
+        FaultProfile("servers crash right after a save") {
             $0.crashAfterSave = probability
             $0.longestOutage = .milliseconds(300)
         }
     }
 
-    /// Servers crash right after an answer has left, or lose their power right after a save.
-    /// - Parameter probability: how often an answer or a save ends so.
-    package static func crashes(_ probability: Double) -> Weather {
-        Weather("servers crash right after a reply or a save") {
+    /// Servers crash right after a reply, or lose power right after a save.
+    /// - Parameter probability: the probability for each reply and each save.
+    package static func crashes(_ probability: Double) -> FaultProfile {
+        FaultProfile("servers crash right after a reply or a save") {
             $0.crashAfterReply = probability
             $0.crashAfterSave = probability
         }
     }
 
     /// Partitions last for seconds.
-    package static let longPartitions = Weather("partitions last up to 6 s") { $0.hasLongPartitions = true }
+    package static let longPartitions = FaultProfile("partitions last up to 6 s") { $0.hasLongPartitions = true }
 }
 
 extension World {
-    /// Lets a weather begin that the seed chooses: seeds take turns, so that a few of them run each test in every
-    /// weather.
-    /// - Parameters:
-    ///   - weathers: what there is to choose from.
-    ///   - isTimed: whether the scenario measures speed, and so can't have weather that makes clients wait.
-    package func begin(oneOf weathers: [Weather], isTimed: Bool) {
-        let turn = Int((seed &- 1) % UInt64(weathers.count))
-        let weather = weathers[stream(for: "weather").decide(turn, below: weathers.count, about: .unnamed)]
-        begin(isTimed && weather.isSlow ? .fair : weather)
+    /// Begins the fault profile that the seed selects. Consecutive seeds cycle through the profiles, so that a few
+    /// seeds cover all of them.
+    /// - Parameter isTimed: whether the scenario measures speed, which rules out the profiles that make clients wait.
+    package func begin(oneOf profiles: [FaultProfile], isTimed: Bool) {
+        let turn = Int((seed &- 1) % UInt64(profiles.count))
+        let profile = profiles[stream(for: "weather").decide(turn, below: profiles.count, about: .unnamed)]
+        begin(isTimed && profile.isSlow ? .fair : profile)
     }
 
     /// Replaces the fault profile with the faults of an adversary.
-    /// - Parameter name: what the report says of them.
-    package func beginFaults(named name: String) { begin(Weather(name)) }
+    /// - Parameter name: the description in reports.
+    package func beginFaults(named name: String) { begin(FaultProfile(name)) }
 
-    private func begin(_ weather: Weather) {
-        faults.weather = weather
-        network.conditions.duplication = weather.duplication
-        network.conditions.requestDelay = weather.requestDelay ?? network.conditions.requestDelay
-        network.conditions.replyHold = weather.replyHold
-        network.conditions.repliesOutliveServers = weather.crashAfterReply > 0
-        nemesis.crashAfterReply = weather.crashAfterReply
-        nemesis.crashAfterSave = weather.crashAfterSave
-        nemesis.longestOutage = weather.longestOutage
+    private func begin(_ profile: FaultProfile) {
+        faults.profile = profile
+        network.conditions.duplication = profile.duplication
+        network.conditions.requestDelay = profile.requestDelay ?? network.conditions.requestDelay
+        network.conditions.replyHold = profile.replyHold
+        network.conditions.repliesOutliveServers = profile.crashAfterReply > 0
+        nemesis.crashAfterReply = profile.crashAfterReply
+        nemesis.crashAfterSave = profile.crashAfterSave
+        nemesis.longestOutage = profile.longestOutage
     }
 
-    /// Ends every fault between machines: nobody crashes any more or stands still, no message is held or lost, and all
-    /// links among them are up.
+    /// Ends all crashes, pauses and message faults, and heals the links among these machines.
     package func endFaults(among machines: [Int]) {
         nemesis.rest()
         messages.endAll()

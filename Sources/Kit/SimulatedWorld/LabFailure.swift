@@ -47,9 +47,9 @@ public struct LabFailure: Error, Sendable, Equatable {
     public let index: Int?
     /// When the failure was detected, in seconds of virtual time. The run sets this value.
     public package(set) var virtualTime: Double = 0
-    /// Whether it is a rule that holds at every step, whatever a test does; else the test expected something else.
+    /// Whether an invariant was violated. Otherwise, one of the test's own expectations failed.
     package var isOfRule = false
-    /// When the last event happened that has to do with it; nil if that is when it was noticed.
+    /// The time of the last relevant event; nil if that is when the failure was detected.
     package var lastEvent: VirtualTime?
     /// When the problem began, if it was detected much later: for example, the start of a wait that timed out. It is
     /// nil if the problem was detected immediately.
@@ -102,7 +102,7 @@ public struct LabFailure: Error, Sendable, Equatable {
         return failure
     }
 
-    /// Whether it is about how code behaved on its machine, which nothing that is unwritten excuses.
+    /// Whether the code crashed, blocked or misused the kit. An unfinished lab does not explain such a failure.
     package var isOfConduct: Bool {
         switch SimulationFailure.Kind(rawValue: kind.rawValue) {
         case .timeLimit, .asleep: false

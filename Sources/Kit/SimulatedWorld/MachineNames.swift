@@ -1,5 +1,5 @@
-/// What people call the machines of a run: `S2` is a server, `C0` a client. A cluster names its machines; the numbers
-/// are the network's, in the order in which they were named.
+/// The names of a run's machines, such as `S2` for a server and `C0` for a client. Machines are numbered in the order
+/// in which they are added.
 package struct MachineNames: Sendable {
     /// The number of the machine that the test runs on.
     package static let tester = -1

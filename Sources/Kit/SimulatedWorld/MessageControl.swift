@@ -49,7 +49,7 @@ public final class MessageControl: @unchecked Sendable {
         for rule in rules { rule.end() }
     }
 
-    /// The run is over: forgets rules and watchers, which may hold the world.
+    /// Breaks the reference cycles through rules and watchers at the end of a run.
     func close() {
         (rules, watchers) = ([], [])
         network.interceptor = nil
@@ -62,18 +62,16 @@ public final class MessageControl: @unchecked Sendable {
         return rule
     }
 
-    /// Shows all messages to somebody from now on.
+    /// Shows all later messages to a watcher.
     package func add(_ watcher: any MessageWatcher) {
         watchers.append(watcher)
         network.interceptor = self
     }
 }
 
-/// Who sees the messages of a run, and changes nothing.
+/// Observes the messages of a run without affecting them.
 package protocol MessageWatcher: AnyObject {
-    /// A message leaves its sender.
     func messageDidLeave(_ message: Message)
-    /// A message reaches whom it is for.
     func messageDidArrive(_ message: Message)
 }
 

@@ -60,13 +60,13 @@ public struct MessageMatch: Sendable {
 }
 
 extension Message {
-    /// The request, decoded; nil if it is of another type, or unreadable. Of a reply it is the one that is answered.
+    /// The decoded request, or for a reply the request that it answers. Nil if it has another type or is unreadable.
     package func request<R: RPC>(_ type: R.Type) -> R? {
         guard method == RPCMethod<R>.self else { return nil }
         return try? WireDecoder().decode(type, from: arguments)
     }
 
-    /// The reply, decoded; nil if it is a request, of another type, or unreadable.
+    /// The decoded reply. Nil if the message is a request, has another type or is unreadable.
     package func reply<R: RPC>(to type: R.Type) -> R.Reply? {
         guard method == RPCMethod<R>.self, let reply else { return nil }
         return try? WireDecoder().decode(R.Reply.self, from: reply)

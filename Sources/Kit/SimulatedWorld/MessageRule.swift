@@ -14,16 +14,13 @@ public final class MessageRule: @unchecked Sendable {
     /// The number of messages that the rule currently holds.
     public var heldCount: Int { held.count }
 
-    /// - Parameters:
-    ///   - match: which messages it is about.
-    ///   - fate: what becomes of them; nil if it only counts.
+    /// - Parameter fate: what happens to matching messages; nil only counts them.
     init(_ match: MessageMatch, _ fate: MessageFate?) {
         self.match = match
         self.fate = fate
     }
 
-    /// A message is one of these.
-    /// - Parameter fate: what becomes of it, if a newer rule has decided that; else this one does.
+    /// Counts a matching message, and sets its fate unless a newer rule has already done so.
     func meets(_ message: Message, fate: inout MessageFate?) {
         count += 1
         guard fate == nil, let own = self.fate else { return }
@@ -43,8 +40,7 @@ public final class MessageRule: @unchecked Sendable {
         take(most) { $0.lose() }
     }
 
-    /// Hands over the messages that it holds, in the order in which they were sent. Who takes them releases or loses
-    /// each.
+    /// Returns the held messages in the order in which they were sent. The caller must release or drop each.
     package func takeHeld() -> [Message] {
         defer { held = [] }
         return held

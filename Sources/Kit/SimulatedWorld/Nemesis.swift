@@ -21,37 +21,33 @@ public final class Nemesis: @unchecked Sendable {
     public var longestOutage = Duration.milliseconds(100)
 
     private var choices: ChoiceStream
-    /// The machines that crash when the step that is going on is over.
+    /// The machines that will crash at the end of the current step.
     private var doomed: Set<Int> = []
 
-    /// - Parameter choices: decides whom it hits.
     init(_ choices: ChoiceStream) {
         self.choices = choices
     }
 
-    /// Crashes nobody any more.
+    /// Stops crashing servers.
     package func rest() {
         (crashAfterReply, crashAfterCommit, crashAfterSave) = (0, 0, 0)
     }
 
-    /// A leader has committed something in the step that is over.
     package func leaderDidCommit(on machine: Int) {
         if choices.chance(crashAfterCommit, about: ChoiceTopic("commit", machine)) { doomed.insert(machine) }
     }
 
-    /// A reply has left a server.
     func serverDidReply(on machine: Int) {
         if choices.chance(crashAfterReply, about: ChoiceTopic("reply", machine)) { doomed.insert(machine) }
     }
 
-    /// A server has saved something.
-    /// - Returns: how long it must stay down, if it has just lost its power; nil if it goes on.
+    /// - Returns: how long the server stays down if it loses power now; nil if it does not.
     func serverDidSave(on machine: Int) -> Duration? {
         choices.chance(crashAfterSave, about: ChoiceTopic("save", machine)) ? drawOutage() : nil
     }
 
-    /// A server's step is over, so it can be crashed now.
-    /// - Returns: how long it must stay down; nil if it goes on.
+    /// A server can crash once its step has ended.
+    /// - Returns: how long it stays down; nil if it does not crash.
     func serverDidStep(on machine: Int) -> Duration? {
         guard !doomed.isEmpty, doomed.remove(machine) != nil else { return nil }
         return drawOutage()

@@ -1,24 +1,22 @@
 import LabKit
 
-/// A disk that outlives the machines it is plugged into.
+/// A disk that survives its machine's crashes.
 package final class SimulatedDisk: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     package private(set) var storage: Storage
-    /// Whether nothing was ever saved on it.
+    /// Whether nothing has been saved yet.
     package private(set) var isNew = true
-    /// How often something was saved on it.
     package private(set) var saves = 0
-    /// How many bytes were saved on it, if somebody counts: then it is 0 at first. Counting takes time, because most of
-    /// what is saved need never be encoded.
+    /// The total bytes saved. Set it to 0 to start counting. Counting is slow, because it encodes state that otherwise
+    /// need not be encoded.
     package var savedBytes: Int?
-    /// Told of every save; may crash the machine that saves.
+    /// Called after every save. It may crash the machine.
     package var didSave: (() -> Void)?
 
-    /// Whether a snapshot was saved since somebody took it.
     private var hasNewSnapshot = false
 
-    /// The snapshot on the disk, if it was saved since the last time.
+    /// The snapshot on the disk, if it has been saved since the last call.
     package func takeNewSnapshot() -> [UInt8]? {
         defer { hasNewSnapshot = false }
         return hasNewSnapshot ? storage.snapshot.bytes { _ in } : nil
@@ -27,7 +25,7 @@ package final class SimulatedDisk: @unchecked Sendable {
     package func save(_ storage: Storage) {
         let old = self.storage
         self.storage = storage
-        // What is kept is the very same block.
+        // A block that a save leaves unchanged keeps its identity.
         if storage.snapshot !== old.snapshot { hasNewSnapshot = true }
         if savedBytes != nil { countBytes(since: old) }
         isNew = false
@@ -39,10 +37,10 @@ package final class SimulatedDisk: @unchecked Sendable {
         for (new, old) in zip(storage.blocks, old.blocks) where new !== old { savedBytes? += size(of: new) }
     }
 
-    /// Puts a new disk in its place.
+    /// Replaces the disk with an empty one.
     func replace() { (storage, isNew, hasNewSnapshot) = (Storage(), true, false) }
 
-    /// How many bytes one of the blocks takes. What can't be encoded takes none; whoever reads it is told.
+    /// The size of a block in bytes. It is zero if encoding fails; reading the block reports that error.
     package func size(of block: KeyPath<Storage, Block>) -> Int { size(of: storage[keyPath: block]) }
 
     private func size(of block: Block) -> Int { block.bytes { _ in }.count }

@@ -1,16 +1,11 @@
-/// Where a rule comes from, and the kinds of failure that it finds. Labs cite papers of their own.
+/// Where an invariant is stated, and the kinds of failure that violate it.
 package struct Source: Sendable {
-    /// Where the lab's paper has it.
+    /// The section of the lab's paper, such as "5.4.1".
     package let paper: String
-    /// What the formal specification calls it.
+    /// Its name in the formal specification.
     package let specification: String
-    /// What it finds.
     package let kinds: [LabFailure.Kind]
 
-    /// - Parameters:
-    ///   - paper: where the lab's paper has it, for example "5.4.1".
-    ///   - specification: what the formal specification calls it.
-    ///   - kinds: what it finds.
     package init(paper: String, specification: String, finds kinds: LabFailure.Kind...) {
         self.paper = paper
         self.specification = specification

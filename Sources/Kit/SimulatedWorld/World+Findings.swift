@@ -1,7 +1,33 @@
 import GradePolicy
 import Simulation
 
-/// The findings that a run went on after, and the bounds that it enforced.
+/// The circumstances of a finding, which matter for its `Ruling`.
+package struct Circumstances: OptionSet, Sendable {
+    package let rawValue: Int
+
+    package init(rawValue: Int) { self.rawValue = rawValue }
+
+    /// The run is already over, because the check threw or called `fail`, or could decide only afterwards.
+    package static let hasEnded: Circumstances = Circumstances(rawValue: 1)
+    /// An adversary has acted in this run.
+    package static let underAdversary: Circumstances = Circumstances(rawValue: 2)
+    /// The scenario has returned, and the cluster must recover.
+    package static let inRecovery: Circumstances = Circumstances(rawValue: 4)
+}
+
+/// What a finding does to its run and its test.
+package enum Ruling: Sendable {
+    /// It is not reported.
+    case ignored
+    /// It is reported, and costs nothing.
+    case warning
+    /// It fails the test, but the run continues.
+    case charged
+    /// It ends the run and fails the test.
+    case fatal
+}
+
+/// The findings that have not ended a run, and the bounds that the run has enforced.
 package struct Findings {
     /// A bound as a requirement states it, with the failure for exceeding it.
     package struct Bound: Hashable {
@@ -10,13 +36,13 @@ package struct Findings {
         package let requirement: String?
     }
 
-    /// Whether the run goes on after a finding. The harness decides that by the profile.
-    package var isTolerated: (LabFailure) -> Bool = { _ in false }
-    /// Whether only violations of safety are findings. An adversary makes any bound on time or cost meaningless.
-    package var areOnlyOfSafety: Bool = false
+    /// Decides what each finding does. The harness installs its `Judge` here.
+    package var ruling: (LabFailure, Circumstances) -> Ruling = { _, _ in .fatal }
+    /// The circumstances of any finding from now on.
+    package var circumstances: Circumstances = []
     /// The first finding of each kind and requirement, in order.
     package fileprivate(set) var tolerated: [LabFailure] = []
-    /// Nil unless somebody compares the bounds with the requirements.
+    /// Nil unless `labs requirements` compares the bounds with the requirements.
     package var bounds: Set<Bound>?
 }
 
@@ -49,9 +75,11 @@ extension World {
         tolerates(failure) ? ScenarioEnded() : failure
     }
 
+    /// Asks for a ruling, and keeps the finding if the run continues after it.
     private func tolerates(_ failure: LabFailure) -> Bool {
-        if findings.areOnlyOfSafety, failure.severity != .safety { return true }
-        guard simulator.ending == nil, findings.isTolerated(failure) else { return false }
+        let ruling = findings.ruling(failure, findings.circumstances)
+        if ruling == .ignored { return true }
+        guard ruling != .fatal, simulator.ending == nil else { return false }
         if !findings.tolerated.contains(where: { $0.kind == failure.kind && $0.requirement == failure.requirement }) {
             var failure = dated(failure)
             failure.lastEvent = failure.lastEvent ?? now

@@ -10,7 +10,7 @@ public final class World: @unchecked Sendable {
     public let seed: UInt64
     /// Which changes to the graders apply. The profile's version decides that.
     package let revision: Revision
-    /// What the seed chose for this run.
+    /// The faults that the seed chose for this run.
     package internal(set) var faults: Faults
     package let simulator: Simulator
     /// The network between the servers.
@@ -22,10 +22,10 @@ public final class World: @unchecked Sendable {
     /// Crashes servers at critical moments. It is off by default.
     public let nemesis: Nemesis
 
-    /// What else was odd and may explain a failure, in the order in which it was noticed.
+    /// Observations that may explain a failure, in the order in which they were made.
     package private(set) var hints: [String] = []
 
-    /// What the run has found without ending.
+    /// The findings that have not ended the run.
     package var findings: Findings = Findings()
 
     /// Whether each declared `Mark` has been reached.
@@ -34,41 +34,36 @@ public final class World: @unchecked Sendable {
     /// Hashes of the abstract states that the cluster has been in, if a search asks for them.
     package var states: Set<UInt64>?
 
-    /// How many servers fewer there are than the test says, in a run that was made smaller.
+    /// The number of servers that shrinking has removed from the test.
     package var serversLeftOut = 0
 
-    /// The parts of which the skeleton said that nothing is written there.
+    /// The parts for which the skeleton has logged "begin here".
     package private(set) var unwritten: Set<String> = []
 
-    /// What people call its machines.
     package private(set) var names = MachineNames()
 
-    /// Writes the run down, if somebody wants it.
+    /// Nil unless the run is recorded.
     package let recorder: Recorder?
 
     private let tester: Machine
     private var clockRates: ChoiceStream
-    /// The rates of clocks that the test has chosen, by machine.
+    /// The clock rates that the test has set, by machine.
     private var chosenClockRates: [Int: Double] = [:]
     private var boots = 0
-    /// The latest long wait that was in vain.
-    private var vainWait: (start: VirtualTime, end: VirtualTime)?
-    /// What is plugged into the network now, by number.
+    /// The latest long wait that timed out.
+    private var expiredWait: (start: VirtualTime, end: VirtualTime)?
+    /// The machines that are running, by number.
     private var platforms: [Int: SimulatedPlatform] = [:]
-    /// Tells groups of servers what their machines do.
+    /// Passes each machine's events to its group of servers.
     let directory = MachineDirectory()
 
     /// - Parameters:
-    ///   - seed: everything random follows from it.
-    ///   - timeLimit: the virtual time in which the test must be over.
-    ///   - stepLimit: the most steps that it may take; more means that messages multiply. By default more than five
-    ///     times what the longest run of the reference takes.
+    ///   - timeLimit: the virtual time within which the test must end.
+    ///   - stepLimit: catches messages that multiply. The default is over five times the reference's longest run.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - hasOwnService: whether the service that takes entries is the solution's, and not the harness's.
-    ///   - traceEnd: the time after which no events are kept; nil to keep the latest of the run.
-    ///   - isRecorded: whether all of it is written down.
+    ///   - hasOwnService: whether the solution, and not the harness, provides the service that applies entries.
+    ///   - traceEnd: the time after which no events are kept; nil keeps the latest ones.
     ///   - choices: overrides the seed's choices; nil in an ordinary run.
-    ///   - revision: which changes to the graders apply.
     package init(
         seed: UInt64, timeLimit: Duration, stepLimit: Int = 1_000_000, isUnreliable: Bool = false,
         hasOwnService: Bool = false, traceEnd: VirtualTime? = nil, isRecorded: Bool = false,
@@ -97,17 +92,17 @@ public final class World: @unchecked Sendable {
         network.observer = directory
     }
 
-    /// The run's choices for one more purpose.
+    /// An independent stream of random choices.
     package func stream(for purpose: String) -> ChoiceStream {
         ChoiceStream(seed: seed, purpose: purpose, in: simulator.choices)
     }
 
     // MARK: - Running
 
-    /// Runs a test in this world, until it is over or a finding ends it.
-    /// - Returns: the failure, if there was one.
+    /// Runs a test until it returns or a finding ends it.
+    /// - Returns: the failure, if any.
     package func run(_ body: @escaping @Sendable () async throws -> Void) -> LabFailure? {
-        // Servers, network and world hold each other; without this no run would ever be freed.
+        // The servers, the network and the world refer to each other, so the cycles must be broken.
         defer {
             for number in platforms.keys.sorted() { crash(platforms[number]!) }
             directory.runDidEnd()
@@ -126,23 +121,23 @@ public final class World: @unchecked Sendable {
         }
     }
 
-    /// A failure that is noticed now, with its times filled in.
+    /// Fills in the times of a failure that has just been detected.
     func dated(_ failure: LabFailure) -> LabFailure {
         var failure = failure
         failure.virtualTime = now.seconds
-        // What is reported when a wait runs out was wrong since the wait began.
-        if failure.since == nil, !failure.isOfRule, let vainWait, vainWait.end == now {
-            failure.since = vainWait.start
+        // If a wait has just timed out, the problem began when the wait did.
+        if failure.since == nil, !failure.isOfRule, let expiredWait, expiredWait.end == now {
+            failure.since = expiredWait.start
         }
         return failure
     }
 
-    /// Remembers something that is no failure by itself, once, for the report of one.
+    /// Adds an observation to the report, should the run fail. It never fails a run by itself.
     package func hint(_ text: String) {
         if !hints.contains(text) { hints.append(text) }
     }
 
-    /// A server said something.
+    /// Adds a line to the trace on behalf of a machine.
     package func note(_ line: String, by machine: Int) {
         simulator.trace.record(.note, subject: machine, text: line)
         if let part = Beginning.part(of: line) { unwritten.insert(part) }
@@ -189,7 +184,7 @@ public final class World: @unchecked Sendable {
             if try isSo() { return true }
             try await self.pause(for: pause)
         }
-        if limit >= .seconds(1) { vainWait = (start, now) }
+        if limit >= .seconds(1) { expiredWait = (start, now) }
         return false
     }
 
@@ -210,26 +205,25 @@ public final class World: @unchecked Sendable {
         return true
     }
 
-    // MARK: - Smaller runs
+    // MARK: - Shrinking
 
-    /// How much less the test does of something than it says: nothing less, but where `labs shrink` tries to do
-    /// without.
+    /// How much of something the test leaves out. It is zero, except in a run that `labs shrink` makes.
     /// - Parameters:
-    ///   - thing: what it is, in a word: `servers`, `commands`, `faults`, `waiting`.
-    ///   - most: all of it that can be left out.
+    ///   - thing: one word, such as `servers`, `commands`, `faults` or `waiting`.
+    ///   - most: the greatest amount that can be left out.
     package func omission(of thing: String, atMost most: Int) -> Int {
         guard let choices = simulator.choices else { return 0 }
         return Int(choices.omission(of: thing, atMost: UInt64(max(0, most))))
     }
 
-    /// How long the test waits: in a smaller run perhaps for an eighth of what it says.
+    /// Shrinking can cut a wait to as little as an eighth.
     private func shortened(_ duration: Duration) -> Duration {
-        // Nobody would notice that a short time is shorter still.
+        // Cutting a short wait would remove next to no events.
         guard simulator.choices != nil, duration >= .milliseconds(50) else { return duration }
         return duration * (8 - omission(of: "waiting", atMost: 7)) / 8
     }
 
-    /// Whether the test leaves out what it would do now.
+    /// Whether shrinking removes the test's next action.
     package func leavesOut(_ thing: String) -> Bool { omission(of: thing, atMost: 1) == 1 }
 
     /// Schedules `body` to run after a delay while the scenario continues. It does not run if the test ends first.
@@ -243,15 +237,15 @@ public final class World: @unchecked Sendable {
     /// Starts a task on the test's own machine.
     package func spawn(_ body: @escaping @Sendable () async -> Void) { tester.spawn(body) }
 
-    /// Makes a machine's clock run at another rate from now on, also after a restart, until all faults end.
-    /// - Parameter rate: 1 is true time, 1.01 gains 1 %.
+    /// Sets the rate of a machine's clock. It survives restarts, until all faults end.
+    /// - Parameter rate: 1 is true time, and 1.01 gains 1 %.
     package func setClockRate(_ rate: Double, of machine: Int) {
         simulator.trace.record(.clockChanged, subject: machine, text: "\(rate) times the true speed")
         chosenClockRates[machine] = rate
         platforms[machine]?.machine.setClockRate(rate)
     }
 
-    /// Lets a machine stand still for a while. None of its code runs, its clock does, and what comes for it waits.
+    /// Pauses a machine. Its code does not run and its messages wait, but its clock continues.
     package func pause(_ machine: Int, for duration: Duration) {
         simulator.trace.record(.paused, subject: machine, text: "\(duration)")
         platforms[machine]?.machine.pause(for: duration)
@@ -260,7 +254,7 @@ public final class World: @unchecked Sendable {
     /// Ends a machine's pause early.
     package func resume(_ machine: Int) { platforms[machine]?.machine.endPause() }
 
-    /// Ends a machine's pause, and lets its clock show how true time passes, if the test had changed that.
+    /// Ends a machine's pause, and resets a clock rate that the test has set.
     func endFaultsOfTime(on machine: Int) {
         platforms[machine]?.machine.endPause()
         if chosenClockRates[machine] != nil { setClockRate(1, of: machine) }
@@ -279,8 +273,8 @@ public final class World: @unchecked Sendable {
     /// Whether any server has called another machine.
     package var hasServerCalls: Bool { network.traffic.callers.contains { names.isServer($0) } }
 
-    /// Names a machine, which can be booted from then on.
-    /// - Returns: its number; the first machine has 0.
+    /// Adds a machine, which can then be booted.
+    /// - Returns: its number, counting from 0.
     package func addMachine(_ name: String, isServer: Bool) -> Int {
         let number = names.add(name, isServer: isServer)
         recorder?.didName(number, name, isServer: isServer)
@@ -290,7 +284,8 @@ public final class World: @unchecked Sendable {
     /// Boots a machine with an old or new disk.
     package func boot(_ number: Int, disk: SimulatedDisk) -> SimulatedPlatform {
         boots += 1
-        // One crash less must not change what all later lives draw. Servers usually start one after the other.
+        // Removing a crash must not change the random numbers of later incarnations. The XOR makes the choice zero when
+        // servers boot in order.
         let usual = number + 1
         let life = stream(for: "lives").decide(boots ^ usual, below: .max, about: ChoiceTopic("", number)) ^ usual
         let machine = simulator.boot(
@@ -304,7 +299,7 @@ public final class World: @unchecked Sendable {
         return platform
     }
 
-    /// Boots a machine that nobody else sees, with a disk of its own: what would a restart find?
+    /// Boots a hidden copy of a machine on its own disk, to see what a restart would restore.
     package func bootForTrial(_ number: Int, storage: Storage) -> SimulatedPlatform {
         let machine = simulator.bootForTrial(number: number, name: names[number])
         let disk = SimulatedDisk(storage: storage)
@@ -319,7 +314,7 @@ public final class World: @unchecked Sendable {
         platforms[platform.machine.number] = nil
     }
 
-    /// Starts a server's life: `run()`, which a crash cancels.
+    /// Calls a server's `run()`, which a crash cancels.
     package func startLife(of server: some LabActor, on platform: SimulatedPlatform) {
         if let process = platform.process { return process.startLife() }
         platform.machine.spawn(on: server) {
@@ -333,7 +328,7 @@ public final class World: @unchecked Sendable {
         }
     }
 
-    /// A server's `run()` has thrown an error that is none of a crash.
+    /// A server's `run()` has thrown an error other than cancellation.
     package func lifeDidThrow(_ error: String, on platform: SimulatedPlatform) {
         guard platform.machine.isRunning else { return }
         fail(
@@ -345,10 +340,10 @@ public final class World: @unchecked Sendable {
                     """))
     }
 
-    /// Looks at a server or calls it between two of its steps, as if its own machine did.
+    /// Calls a server synchronously between two steps, as if from its own machine.
     ///
-    /// It does what `assumeIsolated` does once it has proven that nothing else runs on the server. That proof takes
-    /// longer than most looks, and between two steps nothing runs at all.
+    /// It is `assumeIsolated` without the executor check, which costs more than most inspections. The check is
+    /// unnecessary, because no code runs between two steps.
     package func visit<Server: LabActor, Value>(
         _ server: Server, on platform: SimulatedPlatform, _ body: (isolated Server) throws -> Value
     ) rethrows -> Value {
@@ -357,9 +352,7 @@ public final class World: @unchecked Sendable {
         }
     }
 
-    /// How to visit a server again and again with the same question about different things.
-    ///
-    /// The rules ask so after every step. All that a visit must set up before it can ask is done here, once.
+    /// Like `visit`, for a closure that is called after every step. The setup happens only once.
     package func visitor<Server: LabActor, Subject, Answer>(
         of server: Server, on platform: SimulatedPlatform, _ ask: @escaping (isolated Server, Subject) -> Answer
     ) -> (Subject) -> Answer {

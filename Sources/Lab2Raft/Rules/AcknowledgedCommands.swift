@@ -1,15 +1,15 @@
 import LabKit
 import SimulatedWorld
 
-/// What `start` promised holds: the entry with that index and term is that command, and the command is applied nowhere
-/// else (sections 5.3 and 8). Any other entry is a leader's own, which is safe.
+/// The entry with the index and term that `start` returned holds that command, and the command is applied nowhere else
+/// (sections 5.3 and 8). Any other entry is a leader's no-op, which is safe.
 ///
-/// That a command which was applied once is never lost follows from `AppliedLog`: no other may be applied in its place,
-/// and at the end of each scenario all servers must have applied everything.
+/// `AppliedLog` shows that an applied command is never lost: no other may be applied at its index, and all servers must
+/// have applied everything by the end of a scenario.
 final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     static let sources = [Source(paper: "5.3", specification: "ClientRequest", finds: .wrongSubmission, .extraEntry)]
 
-    private struct Place: Hashable {
+    private struct Position: Hashable {
         let index: Int
         let term: Int
     }
@@ -19,48 +19,44 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
         let server: Int
     }
 
-    private var promises: [Place: Promise] = [:]
+    private var promises: [Position: Promise] = [:]
     /// The applied entries that leaders appended for themselves.
-    private var noOps: Set<Place> = []
+    private var noOps: Set<Position> = []
 
-    /// A server has answered `start`.
-    /// - Throws: the violation.
     func didSubmit(
         _ command: [UInt8], to server: Int, _ submission: Submission, in cluster: ClusterView
     ) throws(LabFailure) {
         guard submission.isLeader else { return }
-        let place = Place(index: submission.index, term: submission.term)
-        if let first = promises[place] {
+        let position = Position(index: submission.index, term: submission.term)
+        if let first = promises[position] {
             throw LabFailure(
-                .wrongSubmission, nodes: [first.server, server].uniqued(), term: place.term, index: place.index,
+                .wrongSubmission, nodes: [first.server, server].uniqued(), term: position.term, index: position.index,
                 section: "5.3",
                 message: """
-                    \(cluster.name(server))'s start() promised index \(place.index) of term \(place.term) to \
+                    \(cluster.name(server))'s start() promised index \(position.index) of term \(position.term) to \
                     \(oneLine(bytes: command)), but \(cluster.name(first.server)) had promised it to \
                     \(oneLine(bytes: first.command)).
                     """,
                 question: "Does start() choose the index and append the entry with no await in between?")
         }
-        promises[place] = Promise(command: command, server: server)
+        promises[position] = Promise(command: command, server: server)
     }
 
-    /// Whether `start` gave an index and a term to a command.
-    func isPromised(index: Int, term: Int) -> Bool { promises[Place(index: index, term: term)] != nil }
+    /// Whether `start` returned this index and term for some command.
+    func isPromised(index: Int, term: Int) -> Bool { promises[Position(index: index, term: term)] != nil }
 
-    /// A server has applied an entry.
-    /// - Throws: the violation.
     func didApply(
         _ command: [UInt8], index: Int, term: Int, by server: Int, in cluster: ClusterView
     ) throws(LabFailure) {
-        let place = Place(index: index, term: term)
-        let promise = promises[place]
-        guard promise?.command != command, !noOps.contains(place) else { return }
-        // Where members change, leaders have entries of their own.
+        let position = Position(index: index, term: term)
+        let promise = promises[position]
+        guard promise?.command != command, !noOps.contains(position) else { return }
+        // With membership changes, leaders append entries of their own.
         if cluster.electorate != nil, promise == nil, command.isEmpty { return }
-        let ownPlace = promises.filter { $0.value.command == command }.keys
+        let ownPosition = promises.filter { $0.value.command == command }.keys
             .min { ($0.term, $0.index) < ($1.term, $1.index) }
-        if promise == nil, command.isEmpty || ownPlace == nil {
-            noOps.insert(place)
+        if promise == nil, command.isEmpty || ownPosition == nil {
+            noOps.insert(position)
             throw LabFailure(
                 .extraEntry, nodes: [server], term: term, index: index, section: "5.3",
                 message: """
@@ -73,7 +69,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                     """)
         }
         let fact =
-            ownPlace.map { "start() had promised it index \($0.index) of term \($0.term)" }
+            ownPosition.map { "start() had promised it index \($0.index) of term \($0.term)" }
             ?? "start() had promised that index to \(oneLine(bytes: promise?.command ?? []))"
         throw LabFailure(
             .wrongSubmission, nodes: [server], term: term, index: index, section: "5.3",
@@ -81,10 +77,10 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                 \(cluster.name(server)) applied \(oneLine(bytes: command)) at index \(index) of term \(term), but \
                 \(fact).
                 """,
-            question: question(index, ownPlace))
+            question: question(index, ownPosition))
     }
 
-    private func question(_ index: Int, _ promised: Place?) -> String {
+    private func question(_ index: Int, _ promised: Position?) -> String {
         guard let promised else {
             return """
                 Does start() return the index and term of the entry that it appended? Is the first index 1? Does the \

@@ -2,11 +2,10 @@ import LabKit
 import SimulatedWorld
 import Simulation
 
-/// What all servers of a cluster have applied, and the rules that hold whatever happens: at one index all apply the
-/// same command, each server applies index after index without a gap or a repetition, and a snapshot that it applies in
-/// place of many is the state that they lead to.
+/// What the servers of a cluster have applied. It checks that all apply the same command at an index, that each applies
+/// the indexes in order with no gap or repetition, and that a snapshot holds the state that its entries lead to.
 package struct AppliedLog {
-    /// The state of a service that has applied all commands up to an index: a fingerprint of them.
+    /// The state of the harness's service: a digest of all commands up to an index.
     struct ServiceState: Codable {
         var index: Int
         var digest: UInt64
@@ -18,11 +17,11 @@ package struct AppliedLog {
     private var appliers: [Int: Set<Int>] = [:]
     /// The last index that each server applied since it started.
     private var lastApplied: [Int]
-    /// The snapshot that each server had on its disk when it started, until it hands its service anything.
+    /// The snapshot that each server started with, until the server applies anything.
     private var restored: [Int: (index: Int, bytes: [UInt8])] = [:]
     /// The highest index that any server applied.
     package private(set) var lastIndex = 0
-    /// The fingerprint of all commands up to each index, from 0.
+    /// The digest of all commands up to each index, from 0.
     private var digests: [UInt64] = [0]
     /// Whether the service takes snapshots (Lab 3B).
     package var hasSnapshots = false
@@ -31,7 +30,7 @@ package struct AppliedLog {
         lastApplied = Array(repeating: 0, count: servers)
     }
 
-    /// A server starts over; Raft's `lastApplied` is volatile (Figure 2), so it applies everything again.
+    /// Raft's `lastApplied` is volatile (Figure 2), so a restarted server applies everything again.
     package mutating func serverDidStart(_ server: Int) {
         lastApplied[server] = 0
         restored[server] = nil
@@ -46,12 +45,12 @@ package struct AppliedLog {
         restored[server] = (index, bytes)
     }
 
-    /// The service reads the snapshot that its server started with from the disk, unless Raft has handed it anything.
+    /// Lets the service read the server's initial snapshot from the disk, unless Raft has already applied something.
     /// - Parameter mayOverlap: whether the log may still hold entries that the snapshot covers.
     /// - Throws: `wrongSnapshot` if that is not the snapshot that the log begins after.
     package mutating func readSnapshotFromDisk(on server: Int, mayOverlap: Bool = false) throws(LabFailure) {
         guard let (index, bytes) = restored.removeValue(forKey: server) else { return }
-        // A solution may wrap more around the service's bytes, and its own service then knows how to read them.
+        // A solution may wrap the service's bytes in a format that only its own service can read.
         let made = Self.index(ofSnapshot: bytes)
         if mayOverlap, let made, made > index { return advance(server, to: made) }
         guard bytes.isEmpty || made ?? index != index else { return advance(server, to: index) }
@@ -82,8 +81,7 @@ package struct AppliedLog {
         lastApplied[server] = index
     }
 
-    /// Records what a server applies.
-    /// - Throws: `LabFailure` if it breaks a rule.
+    /// Records what a server applies, and throws if that violates an invariant.
     package mutating func apply(_ message: ApplyMessage, on server: Int) throws(LabFailure) {
         switch message {
         case .command(let index, let term, let bytes):
@@ -155,8 +153,8 @@ package struct AppliedLog {
     }
 
     /// A server has saved a snapshot, and its log begins after an index.
-    /// - Throws: `wrongSnapshot` if the service made the snapshot at another index. A solution may wrap more around the
-    ///   service's bytes; that is not looked into.
+    /// - Throws: `wrongSnapshot` if the service made the snapshot at another index. A snapshot that the solution has
+    ///   wrapped in its own format is not checked.
     package func checkSaved(_ bytes: [UInt8], at index: Int, on server: Int) throws(LabFailure) {
         guard let state = try? WireDecoder().decode(ServiceState.self, from: bytes), state.index != index else {
             return

@@ -2,15 +2,14 @@ import LabKit
 import SimulatedWorld
 import Simulation
 
-/// What a step did to a server, as far as the rules are concerned.
+/// What one step changed on a server.
 struct Change {
     let server: Int
-    /// The server as it was last seen, in the life before if this is a restart.
+    /// The server's previous state, which is from before the crash if this is a restart.
     let before: RaftState
     let after: RaftState
-    /// Whether this is the first look at a server that crashed before.
+    /// Whether this is the first inspection after a restart.
     let isRestart: Bool
-    /// When.
     let time: VirtualTime
     /// The lowest index at which an entry was removed, replaced or added; nil if the log is the same.
     let firstChangedIndex: Int?
@@ -19,7 +18,7 @@ struct Change {
     /// How many entries any server had committed before this step.
     let committedBefore: Int
 
-    /// Whether it has another term, vote or role than before, or may have lost some.
+    /// Whether the term, vote or role has changed, or may have been lost in a crash.
     var concernsElections: Bool {
         isRestart || before.term != after.term || before.votedFor != after.votedFor || before.role != after.role
     }
@@ -41,19 +40,19 @@ struct Change {
         return firstChangedIndex..<max(firstChangedIndex, after.lastIndex + 1)
     }
 
-    /// The candidate that has just got this server's vote, if one has.
+    /// The candidate that the server voted for in this step, if any.
     var newVote: Int? {
         let isNew = isRestart || before.term != after.term || before.votedFor != after.votedFor
         return isNew ? after.votedFor : nil
     }
 }
 
-/// Every server as last seen, and what was seen first: who voted for whom, what was committed when.
+/// The latest state of every server, and the history that the invariants need: votes, leaders and committed entries.
 package final class ClusterView {
     package struct Server {
         package var state = RaftState(
             role: .follower, term: 0, votedFor: nil, lastIndex: 0, lastTerm: 0, commitIndex: 0)
-        /// The term of each entry in its log; the first stands for index 1.
+        /// The term of each log entry, starting at index 1.
         var logTerms: [Int] = []
         /// When it was last a candidate.
         package var lastCandidacy: VirtualTime?
@@ -83,46 +82,42 @@ package final class ClusterView {
 
     private let names: [String]
     package private(set) var servers: [Server]
-    /// For each term, whom each voter was first seen to vote for. A server that hears from the leader of its term may
-    /// note it as the one it voted for. That is no vote: the election is over.
+    /// For each term, each voter's first vote. A server may set `votedFor` to the elected leader of its term, which
+    /// does not count as a vote.
     package private(set) var votes: [Int: [Int: Int]] = [:]
-    /// The newest term that anybody was seen in, before the change that is looked at.
+    /// The newest term of any server before the change that is being checked.
     private(set) var newestTerm = 0
-    /// Who was first seen in each term, and when.
+    /// The first server to reach each term, and when it did.
     package private(set) var beginnings: [Int: (server: Int, time: VirtualTime)] = [:]
-    /// Who led each term, or had the votes for it and may have led it within one step.
+    /// The leader of each term, or a candidate that had the votes and may have led within a single step.
     private(set) var leaders: [Int: Int] = [:]
     /// The terms in which the leader has sent a request.
     private(set) var announcedTerms: Set<Int> = []
     private(set) var unseenVotes: UnseenVotes
     /// For each term, the most up-to-date log with which each candidate may have asked for votes.
     package private(set) var candidates: [Int: [Int: LogEnd]] = [:]
-    /// What was first seen committed at each index from 1.
+    /// The first entry that was committed at each index, starting at index 1.
     private(set) var committed: [CommittedEntry] = []
 
-    /// Whose agreement decides, if that isn't a majority of all.
+    /// Defines quorums, if they are not simple majorities.
     var electorate: (any Electorate)?
 
-    /// What leaders send, and what candidates send.
     var requestKinds = RequestKinds()
 
     /// Whether the habits of etcd and hashicorp/raft that depart from Figure 2 are accepted, as they are from the
     /// second revision on.
     var acceptsLibraryHabits: Bool = false
-    /// Takes evidence that proves nothing by itself.
+    /// Receives evidence that proves nothing by itself.
     var hint: (String) -> Void = { _ in }
 
-    /// - Parameter names: the servers' names.
     init(names: [String]) {
         self.names = names
         servers = Array(repeating: Server(), count: names.count)
         unseenVotes = UnseenVotes(size: names.count)
     }
 
-    /// What people call a server.
     func name(_ server: Int) -> String { names[server] }
 
-    /// How many servers are a majority.
     var majority: Int { servers.count / 2 + 1 }
 
     /// The term of a server's entry; nil if its log has none there.
@@ -131,7 +126,7 @@ package final class ClusterView {
         return terms.indices.contains(index - 1) ? terms[index - 1] : nil
     }
 
-    /// How many servers hold an entry.
+    /// The number of servers that store an entry.
     func copies(at index: Int, term: Int) -> Int {
         servers.indices.count { self.term(at: index, on: $0) == term }
     }
@@ -146,7 +141,6 @@ package final class ClusterView {
         isQuorum(for: candidate) { votes[term]?[$0] == candidate || unseenVotes.contains($0, for: candidate, in: term) }
     }
 
-    /// Where a server's log ends.
     func logEnd(of server: Int) -> LogEnd { servers[server].state.logEnd }
 
     /// The most entries of earlier terms that one of these servers lacks, compared with the most up-to-date log among
@@ -157,14 +151,8 @@ package final class ClusterView {
         return servers.map { server in older.indices.count { term(at: $0 + 1, on: server) != older[$0] } }.max() ?? 0
     }
 
-    /// Takes a new look at a server.
-    /// - Parameters:
-    ///   - server: its number.
-    ///   - state: what it looks like now.
-    ///   - isRestart: whether it has crashed since the last look.
-    ///   - time: the virtual time.
-    ///   - logTerm: the term of its entry at an index.
-    /// - Returns: what changed; nil if nothing did.
+    /// Records a server's new state.
+    /// - Returns: what changed, or nil if nothing did.
     func look(
         at server: Int, _ state: RaftState, isRestart: Bool, time: VirtualTime, logTerm: (Int) -> Int?
     ) -> Change? {
@@ -185,9 +173,9 @@ package final class ClusterView {
         return change
     }
 
-    /// Brings `logTerms` up to date, from the end back to where it is the same: an entry's index and term name all
-    /// that stands before it, and where they don't, Log Matching has been violated by the change that made it so.
-    /// Entries that a snapshot has replaced stand there as they were committed.
+    /// Updates `logTerms`, reading back from the end of the log to the first entry that is unchanged. By Log Matching,
+    /// which is checked at every change, the earlier entries are unchanged too. Entries in a snapshot keep the terms
+    /// with which they were committed.
     private func readLog(
         of server: Int, _ state: RaftState, isRestart: Bool, logTerm: (Int) -> Int?
     ) -> (firstChangedIndex: Int?, removedTerms: [Int]) {
@@ -212,7 +200,6 @@ package final class ClusterView {
         return (kept + 1, removedTerms)
     }
 
-    /// A server answers a request.
     func noteAnswer(of server: Int, time: VirtualTime) { servers[server].lastAnswer = time }
 
     /// A server has lost its disk.
@@ -221,7 +208,6 @@ package final class ClusterView {
         for term in votes.keys { votes[term]?[server] = nil }
     }
 
-    /// A server has crashed.
     func noteCrash(of server: Int) { servers[server].isDown = true }
 
     /// A server has restarted without its votes in this term and later ones. If a candidate counts one of them, it
@@ -230,7 +216,7 @@ package final class ClusterView {
         for term in votes.keys where term >= first { votes[term]?[server] = nil }
     }
 
-    /// A server has sent a request in the step that is over.
+    /// A server sent a request in the step that has just ended.
     func noteRequest(of server: Int) {
         let state = servers[server].state
         if state.role == .leader { announcedTerms.insert(state.term) }
@@ -248,17 +234,16 @@ package final class ClusterView {
         if before.role == .candidate, mayBeElected(server, in: before.term) { noteLeader(server, inTerm: before.term) }
     }
 
-    /// A server leads a term.
     func noteLeader(_ server: Int, inTerm term: Int) {
         if leaders[term] == nil { leaders[term] = server }
     }
 
-    /// A server has begun to handle a request in the step that is over, which shows of what kind it is.
+    /// Classifies a request by its sender's role and by its effect on the receiver.
     func learn(_ request: Request, at receiver: Int, _ change: Change?) {
         let sender = servers[request.sender].state
         switch sender.role {
         case .leader: requestKinds.leader(of: sender.term, didSend: request, to: receiver)
-        // What one sent that led before may have been under way for long.
+        // A former leader's request may have been in flight for a long time.
         case .follower where !leaders.values.contains(request.sender): requestKinds.followerDidSend(request)
         case .follower, .candidate: break
         }
@@ -268,7 +253,7 @@ package final class ClusterView {
         requestKinds.didBringVote(request)
     }
 
-    /// Remembers what is seen for the first time.
+    /// Adds a change to the history of terms, votes and commits.
     private func remember(_ change: Change) {
         let (server, state) = (change.server, change.after)
         if beginnings[state.term] == nil { beginnings[state.term] = (server, change.time) }

@@ -14,7 +14,7 @@ final class CommitRule: ChangeRule {
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let leader = change.after
-        // One that has left the cluster stops leading as soon as it has committed that (Lab 7).
+        // A leader that removes itself steps down in the step that commits the removal (Lab 7).
         let leads = leader.role == .leader || change.before.role == .leader && change.before.term == leader.term
         guard leads, !change.isRestart, leader.commitIndex > change.before.commitIndex else { return }
         // A leader may learn from any server what is committed already. `StateMachineSafety` compares the entries.

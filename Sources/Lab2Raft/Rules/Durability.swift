@@ -1,154 +1,156 @@
 import LabKit
 import SimulatedWorld
 
-/// Nothing is acknowledged before it is durable: the term, the vote and the log that a message rests on are on disk
-/// when it leaves (Figure 2: persistent state is updated on stable storage before responding to RPCs).
+/// The term, vote and log that a message depends on are saved before it leaves (Figure 2: persistent state is updated
+/// on stable storage before responding to RPCs). In raft.tla, the action `Restart` keeps these three variables.
 ///
-/// It is tried at the replies themselves: a second server is created from a copy of the disk, as if the first had
-/// crashed right after the reply, and must know what the first has told. Every real restart is held to the same.
-/// In raft.tla the action `Restart` keeps these three variables.
+/// After a reply, a *trial* restarts a copy of the server from its disk. The copy must have all the state that the
+/// server has revealed in messages. Real restarts get the same check.
 ///
-/// Nobody can see what a message rests on, so this is a guess, and `DurableQuorum` decides. An answer that leaves in
-/// the step in which its request came is taken to rest on all that the server is by then. One that comes later may have
-/// waited for the disk: it is taken to rest on what the server was at the end of that first step.
+/// The graders cannot see what a message depends on, so this is a guess, and `DurableQuorum` decides. An immediate
+/// reply is assumed to depend on the server's whole state. A later reply may have waited for the disk, so it is assumed
+/// to depend on the state at the end of the step in which the request arrived.
 struct Durability {
     static let sources = [Source(paper: "Figure 2", specification: "Restart", finds: .notDurable)]
 
-    /// What others may have heard from a server.
-    private struct Told {
+    /// The state that a server may have revealed to others.
+    private struct Revealed {
         var term = 0
         var votedFor: Int?
-        /// How far it has confirmed to have the leader's log.
+        /// The last index that it has acknowledged to a leader.
         var lastIndex = 0
-        /// Up to where its own copy was needed for a majority when it led.
+        /// The last index for which it counted its own copy towards a majority, as the leader.
         var lastCounted = 0
     }
 
-    private var told: [Told]
-    /// What each server was when it began to handle a request that it has yet to answer, by the step.
-    private var bases: [[Int: Told]]
-    /// What the last trial found in order.
-    private var tried: [RaftState?]
+    private var revealed: [Revealed]
+    /// For each server, its state after each step in which it received a request that it has not answered yet.
+    private var pendingReplies: [[Int: Revealed]]
+    /// Each server's state at its last trial.
+    private var lastTrials: [RaftState?]
 
     init(size: Int) {
-        told = Array(repeating: Told(), count: size)
-        bases = Array(repeating: [:], count: size)
-        tried = Array(repeating: nil, count: size)
+        revealed = Array(repeating: Revealed(), count: size)
+        pendingReplies = Array(repeating: [:], count: size)
+        lastTrials = Array(repeating: nil, count: size)
     }
 
-    /// A server has changed. If it is a leader that committed something, it counted its own copy. If its log has
-    /// changed, what it had confirmed beyond the change was for another leader.
+    /// A leader that commits may have counted its own copy. Entries that a follower removes were acknowledged to an
+    /// earlier leader, and need no longer be durable.
     mutating func didChange(_ change: Change, in cluster: ClusterView) {
         if change.after.role == .leader, let last = change.newlyCommitted.last,
             let term = cluster.term(at: last, on: change.server),
             !cluster.isQuorum(for: change.server, { $0 != change.server && cluster.term(at: last, on: $0) == term })
         {
-            told[change.server].lastIndex = max(told[change.server].lastIndex, last)
-            told[change.server].lastCounted = last
+            revealed[change.server].lastIndex = max(revealed[change.server].lastIndex, last)
+            revealed[change.server].lastCounted = last
         }
-        if change.isRestart { bases[change.server] = [:] }
+        if change.isRestart { pendingReplies[change.server] = [:] }
         guard !change.removedTerms.isEmpty, !change.isRestart, let index = change.firstChangedIndex else { return }
-        told[change.server].lastIndex = min(told[change.server].lastIndex, index - 1)
-        for step in bases[change.server].keys {
-            bases[change.server][step]!.lastIndex = min(bases[change.server][step]!.lastIndex, index - 1)
+        revealed[change.server].lastIndex = min(revealed[change.server].lastIndex, index - 1)
+        for step in pendingReplies[change.server].keys {
+            pendingReplies[change.server][step]!.lastIndex = min(
+                pendingReplies[change.server][step]!.lastIndex, index - 1)
         }
     }
 
-    /// A server has lost its power in the middle of a step, after a save. Entries that the step removed from its log,
-    /// because a leader has others, may be gone from its disk by then.
+    /// A server has lost power in the middle of a step, after a save. That save may already lack the conflicting
+    /// entries that the step removed from the log.
     mutating func powerDidFail(on server: Int, _ state: RaftState, in cluster: ClusterView, logTerm: (Int) -> Int?) {
-        let confirmed = (0..<told[server].lastIndex).map { $0 + 1 }
+        let confirmed = (0..<revealed[server].lastIndex).map { $0 + 1 }
         let removed = confirmed.first {
             $0 > state.snapshotIndex && logTerm($0) != cluster.term(at: $0, on: server)
         }
-        if let removed { told[server].lastIndex = removed - 1 }
+        if let removed { revealed[server].lastIndex = removed - 1 }
     }
 
     /// A server has lost its disk.
-    mutating func forget(_ server: Int) { (told[server], tried[server], bases[server]) = (Told(), nil, [:]) }
-
-    /// A server will answer a request later.
-    mutating func didPutOffAnswer(_ server: Int, since step: Int, in cluster: ClusterView) {
-        bases[server][step] = present(server, in: cluster)
+    mutating func forget(_ server: Int) {
+        (revealed[server], lastTrials[server], pendingReplies[server]) = (Revealed(), nil, [:])
     }
 
-    /// What a message says that leaves a server now and was made now. A leader may send what it has yet to save itself.
-    private func present(_ server: Int, in cluster: ClusterView) -> Told {
+    /// A server will answer a request later.
+    mutating func didDeferReply(_ server: Int, since step: Int, in cluster: ClusterView) {
+        pendingReplies[server][step] = current(server, in: cluster)
+    }
+
+    /// The state that a message sent now would reveal. A leader may send entries that it has not saved yet.
+    private func current(_ server: Int, in cluster: ClusterView) -> Revealed {
         let state = cluster.servers[server].state
-        return Told(
+        return Revealed(
             term: state.term, votedFor: cluster.votes[state.term]?[server],
             lastIndex: state.role == .leader ? 0 : state.lastIndex)
     }
 
-    /// A message has left a server. Answers may confirm entries, and requests don't.
+    /// Only replies acknowledge entries.
     package mutating func didSend(_ message: LeavingMessage, from server: Int, in cluster: ClusterView) {
-        var said = present(server, in: cluster)
+        var inMessage = current(server, in: cluster)
         if let step = message.handledSince {
-            if let basis = bases[server].removeValue(forKey: step) { said = basis }
+            if let pending = pendingReplies[server].removeValue(forKey: step) { inMessage = pending }
         } else {
-            said.lastIndex = 0
-            // A vote for another is told by the answer to that one.
-            if said.votedFor != server { said.votedFor = nil }
-            // One that was made in an earlier term says so.
-            if said.term > told[server].term,
+            inMessage.lastIndex = 0
+            // Only the reply to another candidate reveals a vote for it.
+            if inMessage.votedFor != server { inMessage.votedFor = nil }
+            // A request that was built in an earlier term does not reveal the current one.
+            if inMessage.term > revealed[server].term,
                 let terms = (message.method as? any LabelledMethod.Type)?.terms(in: message.arguments),
-                let latest = terms.max(), latest < said.term
+                let latest = terms.max(), latest < inMessage.term
             {
                 return
             }
         }
-        guard said.term >= told[server].term else { return }
-        if said.term > told[server].term || said.votedFor != nil { told[server].votedFor = said.votedFor }
-        told[server].term = said.term
-        told[server].lastIndex = max(told[server].lastIndex, said.lastIndex)
+        guard inMessage.term >= revealed[server].term else { return }
+        if inMessage.term > revealed[server].term || inMessage.votedFor != nil {
+            revealed[server].votedFor = inMessage.votedFor
+        }
+        revealed[server].term = inMessage.term
+        revealed[server].lastIndex = max(revealed[server].lastIndex, inMessage.lastIndex)
     }
 
-    /// Whether to make a trial: only if what must be saved has changed since the last one, and the less often the
-    /// longer the log is, since that is how long reading it back takes. A new term or vote is rarer than a new entry,
-    /// and so is tried more often.
+    /// A trial is due only if the persistent state has changed since the last one. Trials become rarer as the log
+    /// grows, because reading it back takes longer. New terms and votes are rarer than new entries, so they get more
+    /// trials.
     mutating func isTrialDue(for server: Int, in cluster: ClusterView, chance: (Double) -> Bool) -> Bool {
         let state = cluster.servers[server].state
-        let last = tried[server]
+        let last = lastTrials[server]
         let hasSameVote = last?.term == state.term && last?.votedFor == state.votedFor
         if hasSameVote, last?.lastIndex == state.lastIndex, last?.lastTerm == state.lastTerm { return false }
         let weight = hasSameVote ? 1.0 : 32
         guard chance(min(1, weight / Double(max(1, state.lastIndex)))) else { return false }
-        tried[server] = state
+        lastTrials[server] = state
         return true
     }
 
-    /// Compares a server that was created from a disk with what it has told others.
+    /// Compares a server's restored state with the state that it has revealed.
     /// - Parameters:
-    ///   - server: its number.
-    ///   - restored: what it knows before it hears from anybody.
-    ///   - isTrial: whether the crash was only imagined.
-    ///   - cluster: the cluster; what it knows of this server is from before the crash.
-    ///   - logTerm: the term of its entry at an index.
-    /// - Throws: the doubt.
+    ///   - isTrial: whether a copy was restarted, and the server itself did not crash.
+    ///   - cluster: still has the server's state from before the crash.
+    /// - Throws: a suspected violation.
     func check(
         _ server: Int, _ restored: RaftState, isTrial: Bool, in cluster: ClusterView, logTerm: (Int) -> Int?
     ) throws(LabFailure) {
-        let told = told[server]
+        let revealed = revealed[server]
         let crash =
             isTrial
-            ? "If \(cluster.name(server)) crashed right now, after it sent a message in term \(told.term), it "
+            ? "If \(cluster.name(server)) crashed right now, after it sent a message in term \(revealed.term), it "
                 + "would restart"
             : "\(cluster.name(server)) crashed"
-                + (told.term > 0 ? " after it had sent messages in term \(told.term), and restarted" : " and restarted")
+                + (revealed.term > 0
+                    ? " after it had sent messages in term \(revealed.term), and restarted" : " and restarted")
         func violation(_ index: Int? = nil, _ fact: String, _ question: String) -> LabFailure {
             LabFailure(
-                .notDurable, nodes: [server], term: told.term, index: index, section: "Figure 2",
+                .notDurable, nodes: [server], term: revealed.term, index: index, section: "Figure 2",
                 message: "\(crash) from its disk \(fact).", question: question)
         }
-        if restored.term < told.term {
+        if restored.term < revealed.term {
             throw violation(
                 nil, "in term \(restored.term)",
                 """
                 Is every change of currentTerm saved with node.disk.save before any message leaves? Does init load it?
                 """)
         }
-        if restored.term == told.term, let vote = told.votedFor, restored.votedFor != vote,
-            restored.votedFor == nil || restored.votedFor != cluster.leaders[told.term]
+        if restored.term == revealed.term, let vote = revealed.votedFor, restored.votedFor != vote,
+            restored.votedFor == nil || restored.votedFor != cluster.leaders[revealed.term]
         {
             let found = restored.votedFor.map { "with a vote for \(cluster.name($0))" } ?? "without a vote"
             throw violation(
@@ -158,13 +160,13 @@ struct Durability {
                 vote can help to elect two leaders in one term.
                 """)
         }
-        guard told.lastIndex > 0 else { return }
-        for index in 1...told.lastIndex {
+        guard revealed.lastIndex > 0 else { return }
+        for index in 1...revealed.lastIndex {
             guard index > restored.snapshotIndex, let term = cluster.term(at: index, on: server),
                 logTerm(index) != term
             else { continue }
             let found = logTerm(index).map { "an entry of term \($0)" } ?? "nothing"
-            guard index > told.lastCounted else {
+            guard index > revealed.lastCounted else {
                 throw violation(
                     index,
                     """

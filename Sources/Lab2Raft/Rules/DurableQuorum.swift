@@ -1,8 +1,8 @@
 import LabKit
 import SimulatedWorld
 
-/// An election and a commit rest on the disks of a quorum: if every server crashed now, a quorum would restart with the
-/// votes, or with the entries (Figure 2, persistent state).
+/// Elections and commits are durable: if every server crashed now, a quorum would restart with the votes, or with the
+/// entries (Figure 2, persistent state).
 ///
 /// This check is exact, but restarts a copy of every server. It therefore begins only after `Durability` has seen a
 /// message leave before a save.
@@ -10,7 +10,7 @@ struct DurableQuorum {
     let cluster: ClusterView
     /// Inspects a server that is created on a copy of its disk.
     let restart: (_ server: Int, _ look: (RaftState, _ logTerm: @escaping (Int) -> Int?) -> Void) -> Void
-    /// What `Durability` found last.
+    /// The latest violation that `Durability` suspected.
     var doubt: LabFailure
 
     /// The terms whose elections were checked.

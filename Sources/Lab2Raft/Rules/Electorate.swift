@@ -1,25 +1,22 @@
-/// Whose agreement decides in a cluster whose members change (Lab 7). Without one it is a majority of all servers.
+/// Defines the quorums of a cluster whose members change (Lab 7). Without one, a quorum is a majority of all servers.
 package protocol Electorate: AnyObject {
-    /// Whether the servers that a condition holds for can elect a server, or let it commit, by the membership in its
-    /// log.
+    /// Whether the servers that satisfy a condition are a quorum, according to the membership in one server's log.
     func isQuorum(for server: Int, _ condition: (_ server: Int) -> Bool) -> Bool
-    /// Whether a voter counts, by the membership in a server's log.
+    /// Whether `voter` has a vote, according to the membership in a server's log.
     func hasVote(_ voter: Int, for server: Int) -> Bool
-    /// Who is enough for a server, in words: "two of S0, S1 and S2".
+    /// Describes a server's quorum, such as "two of S0, S1 and S2".
     func quorum(for server: Int) -> String
 }
 
 extension ClusterView {
-    /// Whether the servers that a condition holds for can elect a server, or let it commit.
     func isQuorum(for server: Int, _ condition: (_ server: Int) -> Bool) -> Bool {
         if let electorate { return electorate.isQuorum(for: server, condition) }
         return servers.indices.count(where: condition) >= majority
     }
 
-    /// Whether a server has a vote: all do, unless members change.
+    /// Every server has a vote, unless members change.
     func hasVote(_ server: Int) -> Bool { hasVote(server, for: server) }
 
-    /// Whether a voter counts, by the membership in a server's log.
     func hasVote(_ voter: Int, for server: Int) -> Bool { electorate?.hasVote(voter, for: server) ?? true }
 
     /// Whether a leader may have used a membership that began and ended within one step. A sole voter can append a
@@ -28,7 +25,7 @@ extension ClusterView {
         electorate != nil && change.newEntries.count > 1 && change.after.commitIndex > change.before.lastIndex
     }
 
-    /// Who is enough for a server, to follow "but".
+    /// A clause for a failure message that says which quorum a server needs.
     func quorum(for server: Int) -> String {
         electorate.map { "it needs \($0.quorum(for: server))" } ?? "a majority of \(servers.count) is \(majority)"
     }

@@ -1,10 +1,10 @@
 import SimulatedWorld
 
-/// In each term only its leader adds entries: everybody else takes them from it, and removes only what it does not have
-/// (section 5.3).
+/// Only the leader of a term creates entries in it. Other servers copy its entries, and remove only those that it does
+/// not have (section 5.3).
 ///
-/// In raft.tla: the actions `ClientRequest` and `HandleAppendEntriesRequest`, which ask for a leader, and for a request
-/// of the current term.
+/// In raft.tla: the action `ClientRequest` requires a leader, and `HandleAppendEntriesRequest` a request of the current
+/// term.
 final class EntriesOfTheLeader: ChangeRule {
     static let sources = [Source(paper: "5.3", specification: "ClientRequest", finds: .foreignEntry)]
 

@@ -3,15 +3,15 @@ import SimulatedWorld
 
 /// A commit index only grows (Figure 2, AppendEntries step 5).
 ///
-/// One that decreases does no harm by itself. The other rules therefore go on with the highest that the server has
+/// A decrease does no harm by itself. The other invariants therefore use the highest commit index that the server has
 /// reported since it started: it may still apply those entries, and must not remove them.
 struct HighestCommitIndex {
     static let sources = [Source(paper: "Figure 2", specification: "(none there)", finds: .commitIndexDecreased)]
 
     private var isReported: Bool = false
 
-    /// Raises a commit index that has decreased to what it was.
-    /// - Returns: the slip, the first time.
+    /// Restores a commit index that has decreased.
+    /// - Returns: a slip, the first time that this happens in a run.
     mutating func correct(
         _ state: inout RaftState, of server: Int, isRestart: Bool, in cluster: ClusterView
     ) -> LabFailure? {

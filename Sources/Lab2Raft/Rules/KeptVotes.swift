@@ -3,17 +3,17 @@ import SimulatedWorld
 
 /// Recognises a `votedFor` that was not cleared when its server entered a newer term (Figure 2, persistent state).
 ///
-/// That is no vote in the new term, and at worst keeps the server from giving one. The other rules do not see it, so
-/// that they do not take it for a vote for an outdated candidate. If the same candidate stands again and deserves the
-/// vote, the server grants it without changing anything, so from then on it counts.
+/// That is not a vote in the new term; at worst, it keeps the server from granting one. It is hidden from the other
+/// invariants, which would mistake it for a vote for an outdated candidate. If the same candidate runs again and
+/// deserves the vote, the server grants it without a visible change, so from then on it counts.
 struct KeptVotes {
-    /// For each server, the term in which its `votedFor` is left over, and whom that names.
+    /// For each server with a leftover `votedFor`, its current term and the candidate.
     private var kept: [Int: (term: Int, candidate: Int)] = [:]
     /// Whether this solution is known to keep votes.
     private(set) var isHabit: Bool = false
 
     /// Hides a vote that is left over.
-    /// - Parameter sender: whose request the server has begun to handle in this step.
+    /// - Parameter sender: the sender of the request that the server began to handle in this step.
     /// - Returns: the slip, when the server enters the term.
     mutating func correct(
         _ state: inout RaftState, of server: Int, isRestart: Bool, sender: Int?, in cluster: ClusterView

@@ -35,8 +35,8 @@ extension LabFailure.Kind {
     public static let extraEntry = Self(rawValue: "extraEntry", severity: .convention)
     /// An entry was committed although no majority can have stored it.
     ///
-    /// Sound because the scenario kept the entry's own leader from hearing of a quorum, and a commit by a later leader
-    /// is exempt. In Lab 4A, a configuration changed in a way that no request in progress can explain.
+    /// Sound because the scenario kept the entry's own leader from reaching a quorum, and a commit by a later leader is
+    /// exempt. In Lab 4A, a configuration changed in a way that no request in progress can explain.
     public static let unexpectedCommit = Self(rawValue: "unexpectedCommit", severity: .safety)
     /// Two servers applied different commands at one index (State Machine Safety, section 5.4.3).
     ///

@@ -19,18 +19,18 @@ final class LeaderCompleteness: ChangeRule {
         }
     }
 
-    private func check(_ places: Range<Int>, of leader: Int, in cluster: ClusterView) throws(LabFailure) {
+    private func check(_ offsets: Range<Int>, of leader: Int, in cluster: ClusterView) throws(LabFailure) {
         let state = cluster.servers[leader].state
-        for place in places.clamped(to: cluster.committed.indices) {
-            let entry = cluster.committed[place]
-            let own = cluster.term(at: place + 1, on: leader)
-            // A leader that has yet to hear of a newer term may lack what that one committed.
+        for offset in offsets.clamped(to: cluster.committed.indices) {
+            let entry = cluster.committed[offset]
+            let own = cluster.term(at: offset + 1, on: leader)
+            // A stale leader may lack entries that were committed in a newer term.
             guard entry.inTerm < state.term, own != entry.term else { continue }
             throw LabFailure(
-                .incompleteLeader, nodes: [leader], term: state.term, index: place + 1, section: "5.4",
+                .incompleteLeader, nodes: [leader], term: state.term, index: offset + 1, section: "5.4",
                 message: """
                     \(cluster.name(leader)) leads term \(state.term), but its log has \
-                    \(own.map { "an entry of term \($0)" } ?? "nothing") at index \(place + 1), where an entry of term \
+                    \(own.map { "an entry of term \($0)" } ?? "nothing") at index \(offset + 1), where an entry of term \
                     \(entry.term) was committed in term \(entry.inTerm).
                     """,
                 question: """

@@ -3,7 +3,7 @@ import SimulatedWorld
 /// Log Matching (section 5.3, Figure 3): if two logs contain an entry with the same index and term, then the logs are
 /// identical in all entries up through the given index.
 ///
-/// In raft.tla: `LogMatching`. It is enough to look at each entry and the one before: the rest follows by induction.
+/// In raft.tla: `LogMatching`. It is enough to compare each entry's predecessor: the rest follows by induction.
 final class LogMatching: ChangeRule {
     static let sources = [Source(paper: "5.3", specification: "LogMatching", finds: .logMismatch)]
 

@@ -3,7 +3,7 @@ import SimulatedWorld
 /// Terms only grow: a server's current term as time passes, and the terms in a log from entry to entry; no entry is
 /// newer than its server's term (section 5.1).
 ///
-/// In CCF's ccfraft.tla: `MonotonicTermProp` and `MonoLogInv`. A term that a crash takes back is `Durability`'s affair.
+/// In CCF's ccfraft.tla: `MonotonicTermProp` and `MonoLogInv`. `Durability` checks for terms that are lost in a crash.
 final class MonotonicTerms: ChangeRule {
     static let sources = [
         Source(paper: "5.1", specification: "MonotonicTermProp, MonoLogInv (CCF)", finds: .termWentBack)

@@ -11,9 +11,9 @@ final class OneVotePerTerm: ChangeRule {
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let (server, term) = (change.server, change.after.term)
         guard let first = cluster.votes[term]?[server], first != change.after.votedFor else { return }
-        // What a crash may have made it forget is told by `Durability`, if the vote had left the machine.
+        // `Durability` reports a vote that was lost in a crash, if it had been sent.
         if change.isRestart, change.after.votedFor == nil { return }
-        // A note of who leads the term already is no vote.
+        // Setting `votedFor` to the elected leader is not a vote.
         if let noted = change.after.votedFor, noted != server, noted == cluster.leaders[term] { return }
         let name = cluster.name(server)
         let question = """

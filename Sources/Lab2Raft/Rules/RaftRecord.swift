@@ -2,45 +2,41 @@ import LabKit
 import RunRecord
 import SimulatedWorld
 
-/// Tells a record what changes in Raft servers, by the names of Figure 2.
+/// Writes the changes of Raft servers to a run's record, under the names of Figure 2.
 final class RaftRecord {
     private let recorder: Recorder
     private let numbers: [Int]
     private let names: [String]
     private let disks: [SimulatedDisk]
-    /// Each server as it was told last; nil after a crash.
-    private var told: [RaftState?]
-    /// The terms of each server's entries as they were told last, from index 1 on.
+    /// Each server's last recorded state; nil after a crash.
+    private var recorded: [RaftState?]
+    /// Each server's last recorded log terms, starting at index 1.
     private var logs: [[Int]]
-    /// What each leader told last of the others.
+    /// Each leader's last recorded `nextIndex`.
     private var nextIndexes: [[Int]?]
-    /// How often something must have been saved on each disk before it is looked at again.
+    /// The number of saves after which each disk's size is recorded again.
     private var dueSaves: [Int]
 
-    /// - Parameters:
-    ///   - recorder: who writes it down.
-    ///   - numbers: the numbers of the servers' machines.
-    ///   - names: the servers' names.
-    ///   - disks: their disks.
+    /// - Parameter numbers: the servers' machine numbers.
     init(_ recorder: Recorder, numbers: [Int], names: [String], disks: [SimulatedDisk]) {
         self.recorder = recorder
         self.numbers = numbers
         self.names = names
         self.disks = disks
-        told = Array(repeating: nil, count: numbers.count)
+        recorded = Array(repeating: nil, count: numbers.count)
         logs = Array(repeating: [], count: numbers.count)
         nextIndexes = Array(repeating: nil, count: numbers.count)
         dueSaves = Array(repeating: 0, count: numbers.count)
     }
 
     func serverDidCrash(_ server: Int) {
-        (told[server], logs[server], nextIndexes[server], dueSaves[server]) = (nil, [], nil, 0)
+        (recorded[server], logs[server], nextIndexes[server], dueSaves[server]) = (nil, [], nil, 0)
     }
 
-    /// Tells what has changed in a server, whose step is over.
+    /// Records what a step has changed on a server.
     func look(at server: Int, _ state: RaftState, _ probe: RaftProbe) {
         look(at: server, state, logTerm: probe.logTerm)
-        // It may change while nothing else does.
+        // `nextIndex` can change while the rest of the state does not.
         let next = state.role == .leader ? probe.nextIndexes() : nil
         guard next != nextIndexes[server] else { return }
         nextIndexes[server] = next
@@ -50,9 +46,9 @@ final class RaftRecord {
     }
 
     private func look(at server: Int, _ state: RaftState, logTerm: (Int) -> Int?) {
-        let before = told[server]
+        let before = recorded[server]
         guard state != before else { return }
-        told[server] = state
+        recorded[server] = state
         var variables: [(name: String, value: RecordValue)] = [
             ("role", .text(state.role.rawValue)), ("term", .number(state.term)),
             ("votedFor", .optional(state.votedFor.map { names.indices.contains($0) ? names[$0] : "\($0)" })),
@@ -68,8 +64,8 @@ final class RaftRecord {
         recorder.look(at: numbers[server], variables)
     }
 
-    /// How many bytes Raft's state takes on a disk. To encode a long one takes time, so of that not every change is
-    /// told, but always what a snapshot leaves of it.
+    /// The size of Raft's state on a disk. Encoding a large state is slow, so its size is recorded less often, but
+    /// always after a snapshot.
     private func sizeOnDisk(of server: Int) -> [(name: String, value: RecordValue)] {
         let disk = disks[server]
         guard disk.saves >= dueSaves[server] else { return [] }
@@ -78,8 +74,8 @@ final class RaftRecord {
         return [("stateSize", .number(size))]
     }
 
-    /// What is new in a log, from the first entry on that was added, replaced or removed. An entry's index and term
-    /// name all that stands before it; terms that only a snapshot knows are 0.
+    /// The log's terms, from the first entry that was added, replaced or removed. Entries in a snapshot have the term
+    /// 0.
     private func readLog(of server: Int, _ state: RaftState, _ logTerm: (Int) -> Int?) -> RecordValue {
         let old = logs[server]
         var new: [Int] = []
@@ -97,7 +93,7 @@ final class RaftRecord {
 }
 
 extension Recorder {
-    /// A test has handed a command to a server.
+    /// Records that a test called `start` on a server.
     package func didSubmit(_ command: String, to server: String, _ submission: Submission) {
         let tester = MachineNames.tester
         let isLong = command.utf8.count > 48
@@ -110,7 +106,7 @@ extension Recorder {
 }
 
 extension ApplyMessage {
-    /// The index of the command, or the last that the snapshot stands for.
+    /// The index of the command, or the last index that the snapshot covers.
     package var index: Int {
         switch self {
         case .command(let index, _, _), .snapshot(let index, _, _): index

@@ -3,61 +3,58 @@ import LabRPC
 import SimulatedWorld
 import Simulation
 
-/// Holds the Raft servers of a group to the paper's rules: whatever a scenario does, after every step and at every
-/// message.
+/// Checks Raft's invariants on a group of servers, after every step and at every message.
 ///
-/// It sees what happens to the group and tells the monitor, which asks the rules. It knows no solution's types, so any
-/// service with Raft inside can be held to the same rules.
+/// It observes the group and passes the events to a `SafetyMonitor`. It does not depend on a solution's types, so it
+/// works for any service that is built on Raft.
 package final class RaftRules: LifeObserver, StepObserver {
     private let names: [String]
     private let numbers: [Int]
     private let disks: [SimulatedDisk]
     private let world: World
-    /// A look into a server that runs.
+    /// Creates a probe for a running server.
     private let probe: (_ server: Int) -> RaftProbe?
-    /// A look into a server that is created on a copy of a disk, and gone when the look is over.
+    /// Starts a temporary copy of a server on a given disk, and passes its probe to the closure.
     private let tryStart: (_ server: Int, Storage, _ look: (RaftProbe) -> Void) -> Void
 
-    /// A look into each server that runs.
+    /// The probe of each running server.
     package private(set) var probes: [RaftProbe?]
-    /// Asks the rules; nil if nothing but the scenario is checked.
+    /// Nil if the invariants are off.
     package private(set) var monitor: SafetyMonitor?
-    /// Whether the servers are held to the rules.
     package var areChecked: Bool { monitor != nil }
     private var outside: StateOutsideDisk
     /// Nil until a message seems to have left before a save.
     private var durableQuorum: DurableQuorum?
     /// Each server's disk when its latest message left.
     private var earlierDisks: [Storage?]
-    /// Randomness of its own for what isn't the scenario's affair, so that neither disturbs the other.
+    /// A separate random stream, so that trials and the scenario do not affect each other's choices.
     private var trialChoices: ChoiceStream
     private let trialShare: Double
-    /// What each server has sent in the step that is going on: of several messages an answer, or else the last.
+    /// What each server has sent in the current step: a reply if there is one, and otherwise the last request.
     private var sent: [LeavingMessage?]
-    /// When each server last began to handle a request of each other.
-    private var heard: [[VirtualTime?]]
+    /// When each server last began to handle a request from each other server.
+    private var requestTimes: [[VirtualTime?]]
     /// The kinds of request that came from outside the group.
     private var clientsRequests: Set<ObjectIdentifier> = []
-    /// Which kinds of request carry a term, and so are Raft's. There are so few that a search is faster than a
+    /// Which kinds of request carry a term, and so belong to Raft. There are so few that an array is faster than a
     /// dictionary.
     private var kinds: [(method: ObjectIdentifier, carriesTerm: Bool)] = []
     /// The latest request that a server began to handle, and in which step of the simulation.
     private var handled: (server: Int, step: Int, request: Request)?
-    /// The same for any request of Raft's.
+    /// The same for requests that belong to Raft, from any sender.
     private var begun: (server: Int, step: Int)?
-    /// The server that has lost its power in the step which is going on.
-    private var fallen: (server: Int, probe: RaftProbe)?
-    /// Tells what changes in the servers, if the run is recorded.
+    /// The server that lost power in the current step.
+    private var poweredOff: (server: Int, probe: RaftProbe)?
+    /// Nil unless the run is recorded.
     private let record: RaftRecord?
-    /// How far each leader was last seen to have committed, while somebody wants to crash leaders for it.
+    /// Each leader's last commit index, while the nemesis crashes leaders after commits.
     private var commitIndexes: [Int: Int] = [:]
 
-    /// Begins to hold a group's servers to the rules.
     /// - Parameters:
-    ///   - group: the servers; none of them runs yet.
-    ///   - stage: how far the solution is expected to be; nil to hold it to no rule.
-    ///   - trials: how many of the trials that are due are held, from 0 to 1: creating a large server takes long.
-    ///   - probe: how to look into a server.
+    ///   - group: the servers, none of which has started yet.
+    ///   - stage: how complete the solution is expected to be; nil turns the invariants off.
+    ///   - trials: the share of `Durability`'s trials that take place, from 0 to 1. Copying a large server is slow.
+    ///   - probe: creates a server's probe.
     package init<Replica>(
         of group: ReplicaGroup<Replica>, stage: Stage?, trials: Double = 1,
         probe: @escaping (Replica, SimulatedPlatform) -> RaftProbe
@@ -74,7 +71,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         trialChoices = group.world.stream(for: "trials")
         sent = Array(repeating: nil, count: group.size)
         earlierDisks = Array(repeating: nil, count: group.size)
-        heard = Array(repeating: Array(repeating: nil, count: group.size), count: group.size)
+        requestTimes = Array(repeating: Array(repeating: nil, count: group.size), count: group.size)
         record = group.world.recorder.map {
             RaftRecord($0, numbers: group.numbers, names: group.names, disks: group.disks)
         }
@@ -96,26 +93,26 @@ package final class RaftRules: LifeObserver, StepObserver {
     /// How many entries are known to be committed, by what the servers report.
     package var commitCount: Int { monitor?.cluster.committed.count ?? 0 }
 
-    /// What a server was like after its last step, also if it has crashed since. It costs no look.
+    /// A server's state after its last step, even if it has crashed since. This does not call into the solution.
     package func lastSeen(_ server: Int) -> RaftState {
         (monitor?.cluster.servers[server] ?? ClusterView.Server()).state
     }
 
-    /// From now on somebody else says whose agreement decides: until then it is a majority of all.
+    /// From now on, the electorate defines quorums.
     package func follow(_ electorate: any Electorate) { monitor?.follow(electorate) }
 
     /// From now on an adversary decides which requests arrive, and how often.
     package func expectAdversary() { monitor?.cluster.requestKinds.needsEntries = true }
 
-    // MARK: - Lives
+    // MARK: - Starts and crashes
 
-    /// On a disk that says less a server must know less: that is tried before it restarts.
+    /// Before a restart, checks that the server takes its state from its disk alone.
     package func serverWillStart(_ server: Int) {
         guard monitor?.followsCrashes == true else { return }
-        for sight in outside.disks(of: server) {
-            tryStart(server, sight.storage) { trial in
+        for initial in outside.disks(of: server) {
+            tryStart(server, initial.storage) { trial in
                 report { () throws(LabFailure) in
-                    try outside.check(server, trial.state(), service: trial.service(), against: sight)
+                    try outside.check(server, trial.state(), service: trial.service(), against: initial)
                 }
             }
         }
@@ -125,15 +122,15 @@ package final class RaftRules: LifeObserver, StepObserver {
         guard let probe = probe(server) else { return }
         probes[server] = probe
         if monitor?.followsCrashes == true, !outside.knows(server) {
-            outside.serverWasBorn(server, probe.state(), service: probe.service())
+            outside.serverDidFirstStart(server, probe.state(), service: probe.service())
         }
-        // A solution that saves nothing yet is beyond all rules after a crash.
+        // A solution that saves nothing yet would violate every invariant after a crash.
         if isRestart, monitor?.followsCrashes == false { monitor = nil }
         look(at: server, isRestart: isRestart)
         monitor?.serverDidStart(server, time: world.now)
     }
 
-    package func serverWillLosePower(_ server: Int) { fallen = probes[server].map { (server, $0) } }
+    package func serverWillLosePower(_ server: Int) { poweredOff = probes[server].map { (server, $0) } }
 
     package func serverDidCrash(_ server: Int) {
         probes[server] = nil
@@ -144,11 +141,11 @@ package final class RaftRules: LifeObserver, StepObserver {
 
     package func diskWasReplaced(of server: Int) { monitor?.forget(server) }
 
-    /// Nothing of the step counts in which a server lost its power, for nobody will ever hear of it. But what it saved
-    /// before may lack what it was about to replace.
+    /// The step in which a server lost power is not checked, because no other server sees its result. But the last save
+    /// may lack entries that the step was about to replace.
     package func stepWithoutPowerDidEnd() {
-        guard let (server, probe) = fallen else { return }
-        fallen = nil
+        guard let (server, probe) = poweredOff else { return }
+        poweredOff = nil
         monitor?.powerDidFail(on: server, probe.state(), logTerm: probe.logTerm)
     }
 
@@ -163,7 +160,7 @@ package final class RaftRules: LifeObserver, StepObserver {
                 sent[server] = nil
                 remember(message, of: server)
             } else if let begun, begun == (server, world.simulator.steps) {
-                monitor?.didPutOffAnswer(server, since: begun.step)
+                monitor?.didDeferReply(server, since: begun.step)
             }
         } else if record != nil {
             look(at: server)
@@ -171,7 +168,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         if world.nemesis.crashAfterCommit > 0 { noteCommit(of: server) }
     }
 
-    /// Holds a server to the rules, as it is now.
+    /// Inspects a server, records its state and checks the invariants.
     private func look(at server: Int, isRestart: Bool = false, handling request: Request? = nil) {
         guard areChecked || record != nil, let probe = probes[server] else { return }
         let state = probe.state()
@@ -185,14 +182,14 @@ package final class RaftRules: LifeObserver, StepObserver {
         if let before, commitCount > before { checkDisks(afterCommitBy: server, from: before) }
     }
 
-    /// The request that a server has begun to handle in the step that is over; nil if there is none.
+    /// The request that a server began to handle in the step that has just ended, if any.
     private func takeRequest(of server: Int) -> Request? {
         guard let (receiver, step, request) = handled else { return nil }
         handled = nil
         return receiver == server && step == world.simulator.steps ? request : nil
     }
 
-    /// From now on a server must remember what it said, even if it crashes: now and then that is tried.
+    /// The state that a message reveals must survive a crash from now on. Some messages are followed by a trial.
     private func remember(_ message: LeavingMessage, of server: Int) {
         defer { earlierDisks[server] = disks[server].storage }
         monitor?.didSend(message, from: server)
@@ -224,7 +221,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         return state
     }
 
-    /// From the first doubt on, elections and commits are checked against the disks.
+    /// Once `Durability` suspects a violation, elections and commits are checked against the disks.
     private func doubtDurability(_ doubt: LabFailure) {
         guard let cluster = monitor?.cluster else { return }
         if isErased(doubt, in: cluster) { return violate(doubt) }
@@ -265,28 +262,27 @@ package final class RaftRules: LifeObserver, StepObserver {
 
     // MARK: - Commands
 
-    /// A server has answered `start`, outside of all steps.
+    /// A server's `start` has returned to the test, between two steps.
     package func didSubmit(_ command: [UInt8], to server: Int, _ submission: Submission) {
-        // First what it did, then what it said: who appends without leading promises other places, too.
+        // The state comes first: a server that appends without leading also returns a wrong index, but that is only a
+        // symptom.
         didAsk(server)
         check { (monitor) throws(LabFailure) in try monitor.didSubmit(command, to: server, submission) }
     }
 
-    /// A server has done what a test asked it for, outside of all steps. If its power failed, an entry may be on the
-    /// disk all the same, and a later life may commit it.
+    /// A server has returned from a test's call, between two steps. If it lost power during the call, the entry may
+    /// still be on its disk, and be committed after a restart.
     package func didAsk(_ server: Int) {
-        if fallen == nil { look(at: server) } else { stepWithoutPowerDidEnd() }
+        if poweredOff == nil { look(at: server) } else { stepWithoutPowerDidEnd() }
     }
 
-    /// A server has handed an entry to its service.
-    /// - Throws: the violation.
     package func didApply(_ command: [UInt8], index: Int, term: Int, by server: Int) throws(LabFailure) {
         try monitor?.didApply(command, index: index, term: term, by: server)
     }
 
     // MARK: - Messages
 
-    /// The state that a message rests on is looked at when the step that sent it is over.
+    /// The sender's state is inspected when the step has ended.
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
         guard areChecked else { return }
         if message.isReply {
@@ -309,26 +305,26 @@ package final class RaftRules: LifeObserver, StepObserver {
             (method as? any LabelledMethod.Type)?.terms(in: arguments) ?? []
         }
         handled = (server, world.simulator.steps, request)
-        heard[server][caller] = world.now
+        requestTimes[server][caller] = world.now
         monitor?.cluster.noteRequest(at: server, from: caller)
     }
 
-    /// When a server last began to handle a request of another; nil if it never did.
+    /// When a server last began to handle a request from another; nil if it never did.
     package func lastHeard(by server: Int, from other: Int) -> VirtualTime? {
-        // In a run that was made smaller a test may name servers that aren't there.
-        guard heard.indices.contains(server), heard.indices.contains(other) else { return nil }
-        return heard[server][other]
+        // In a shrunk run, a test may name servers that were left out.
+        guard requestTimes.indices.contains(server), requestTimes.indices.contains(other) else { return nil }
+        return requestTimes[server][other]
     }
 
-    /// The term of a server, which its answer will tell, if the request is one of Raft's. A service may have requests
-    /// of its own between the servers, such as one that hands on what a client asked: their answers tell no term.
+    /// The term that a server's reply will carry, if the request belongs to Raft. A service may send its own requests
+    /// between servers, for example to forward a client's, and their replies carry no term.
     package func postmark(at server: Int, _ method: any Method.Type, arguments: [UInt8]) -> Int? {
         guard areChecked, carriesTerm(method, arguments) else { return nil }
         return monitor!.cluster.servers[server].state.term
     }
 
-    /// Whether a request, or its answer, may tell what Raft must not forget: not if it is what clients ask, or if
-    /// others name a term and this doesn't.
+    /// Whether a request or its reply may reveal Raft's persistent state. A client's request does not, and neither does
+    /// one without a term if other requests have one.
     private func isRafts(_ method: any Method.Type, _ arguments: [UInt8]) -> Bool {
         carriesTerm(method, arguments)
             || !clientsRequests.contains(ObjectIdentifier(method)) && !kinds.contains(where: \.carriesTerm)
@@ -348,18 +344,17 @@ package final class RaftRules: LifeObserver, StepObserver {
 
     // MARK: - Failures
 
-    /// Asks the monitor, if there is one.
     private func check(_ body: (SafetyMonitor) throws(LabFailure) -> Void) {
         guard let monitor else { return }
         report { () throws(LabFailure) in try body(monitor) }
     }
 
-    /// A violation ends the run, unless it is a slip that the profile tolerates.
+    /// Reports the violation that `body` throws, if any.
     package func report(_ body: () throws(LabFailure) -> Void) {
         do throws(LabFailure) { try body() } catch { violate(error) }
     }
 
-    /// Rules know servers by their index in the group, the report by their machines.
+    /// The invariants identify servers by their index in the group, and reports by their machine number.
     private func violate(_ failure: LabFailure) {
         var failure = failure
         failure.nodes = failure.nodes.map { numbers[$0] }
@@ -367,25 +362,19 @@ package final class RaftRules: LifeObserver, StepObserver {
     }
 }
 
-/// How to look into a server that runs.
+/// Reads the state of a running server.
 ///
-/// The closures know the solution's types, so that who looks needn't. At every step of every server, finding the
-/// metadata of generic types took as long as the look itself.
+/// The closures hide the solution's types. Generic code would look up type metadata after every step, which takes as
+/// long as the inspection itself.
 package final class RaftProbe {
-    /// What it reports of itself.
     package let state: () -> RaftState
     /// The term of its entry at an index; nil if it has none there.
     let logTerm: (_ index: Int) -> Int?
-    /// A leader's `nextIndex` for each server; nil if it doesn't lead, or doesn't tell.
+    /// A leader's `nextIndex` for each server; nil if the server is not the leader, or does not report it.
     let nextIndexes: () -> [Int]?
-    /// What the service above Raft reports of itself; nothing if it is the harness's own.
+    /// The state that the service on top of Raft reports; empty for the harness's own service.
     let service: () -> any Equatable & Sendable
 
-    /// - Parameters:
-    ///   - raft: the server.
-    ///   - platform: its node's ground.
-    ///   - world: the run it belongs to.
-    ///   - service: what the service above reports of itself.
     package init<Raft: RaftPeer>(
         _ raft: Raft, on platform: SimulatedPlatform, in world: World,
         service: @escaping () -> any Equatable & Sendable = { "" }

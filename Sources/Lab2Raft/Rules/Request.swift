@@ -5,17 +5,17 @@ struct Request {
     let sender: Int
     let method: any Method.Type
     var arguments: [UInt8] = []
-    /// The numbers in it that are called a term.
+    /// The values of its fields whose names identify them as terms.
     let terms: () -> [Int]
 }
 
-/// What leaders send, and what candidates send. No message is known here by its name; it is learned. That is a guess,
-/// so no safety finding may rest on it alone.
+/// Classifies a solution's request types by how they are used, since their names are the student's own. That is a
+/// guess, so no safety finding may rest on it alone.
 struct RequestKinds {
-    /// So many requests of one kind to one server come from leaders only: nobody asks for one vote so often.
-    private static let often = 5
-    /// So many of one kind from servers that follow are no accident.
-    private static let some = 3
+    /// Only a leader sends one server this many requests of one type in a term. A candidate asks less often.
+    private static let leaderThreshold = 5
+    /// A type that followers have sent this often is not specific to leaders.
+    private static let followerThreshold = 3
 
     private struct Route: Hashable {
         let method: ObjectIdentifier
@@ -24,17 +24,17 @@ struct RequestKinds {
         let term: Int
     }
 
-    /// How often requests of a kind came from a server while it led a term.
+    /// The number of requests that leaders have sent on each route.
     private var counts: [Route: Int] = [:]
-    /// The kinds that come again and again from servers that lead.
+    /// The types that leaders send repeatedly.
     private var leaders: Set<ObjectIdentifier> = []
-    /// How often requests of a kind came from servers that follow, before leaders were known to send them again and
-    /// again. Where nobody waits for answers, these are messages of their own, and a leader has some to give, too.
-    private var answers: [ObjectIdentifier: Int] = [:]
-    /// The kinds that bring votes.
+    /// How often followers have sent each type that is not known to be a leader's. Some solutions send replies as
+    /// separate requests, and their leaders send those too.
+    private var followerCounts: [ObjectIdentifier: Int] = [:]
+    /// The types that have won votes.
     private var voters: Set<ObjectIdentifier> = []
-    /// The kinds by which leaders have changed others' logs.
-    private var carriers: Set<ObjectIdentifier> = []
+    /// The types with which leaders have changed other servers' logs.
+    private var entryCarriers: Set<ObjectIdentifier> = []
 
     /// Whether repetition alone proves nothing, because an adversary repeats old requests of any kind.
     var needsEntries: Bool = false
@@ -42,33 +42,29 @@ struct RequestKinds {
     /// Whether only leaders send requests of this kind, as far as is known.
     func isLeaders(_ method: any Method.Type) -> Bool {
         let kind = ObjectIdentifier(method)
-        return leaders.contains(kind) && !voters.contains(kind) && (!needsEntries || carriers.contains(kind))
+        return leaders.contains(kind) && !voters.contains(kind) && (!needsEntries || entryCarriers.contains(kind))
     }
 
-    /// Whether requests of this kind end a candidacy and restart the election timer: AppendEntries does (Figure 2), and
-    /// InstallSnapshot. Leaders may ask other things, too, such as whether they still lead, before they answer a get.
+    /// Whether requests of this type end a candidacy and reset the election timer, as AppendEntries and InstallSnapshot
+    /// do (Figure 2). Leaders may send others too, for example to confirm their leadership before a read.
     func areHeartbeats(_ method: any Method.Type) -> Bool {
-        isLeaders(method) && (carriers.isEmpty || carriers.contains(ObjectIdentifier(method)))
+        isLeaders(method) && (entryCarriers.isEmpty || entryCarriers.contains(ObjectIdentifier(method)))
     }
 
-    /// A server has handled a request of one that leads a term.
     mutating func leader(of term: Int, didSend request: Request, to receiver: Int) {
         let method = ObjectIdentifier(request.method)
-        guard !leaders.contains(method), answers[method, default: 0] < Self.some else { return }
+        guard !leaders.contains(method), followerCounts[method, default: 0] < Self.followerThreshold else { return }
         let route = Route(method: method, sender: request.sender, receiver: receiver, term: term)
         counts[route, default: 0] += 1
-        if counts[route] == Self.often { leaders.insert(method) }
+        if counts[route] == Self.leaderThreshold { leaders.insert(method) }
     }
 
-    /// A server has handled a request of one that follows.
     mutating func followerDidSend(_ request: Request) {
         let method = ObjectIdentifier(request.method)
-        if !leaders.contains(method) { answers[method, default: 0] += 1 }
+        if !leaders.contains(method) { followerCounts[method, default: 0] += 1 }
     }
 
-    /// A request has brought its sender a vote.
     mutating func didBringVote(_ request: Request) { voters.insert(ObjectIdentifier(request.method)) }
 
-    /// A leader's request has changed its receiver's log.
-    mutating func didBringEntries(_ request: Request) { carriers.insert(ObjectIdentifier(request.method)) }
+    mutating func didBringEntries(_ request: Request) { entryCarriers.insert(ObjectIdentifier(request.method)) }
 }

@@ -1,13 +1,12 @@
 import SimulatedWorld
 import Simulation
 
-/// Within a term a leader stays one, and a candidate stays one until it has lost the election or its time is over
-/// (Figure 4, section 5.2).
+/// Within a term, a leader remains the leader, and a candidate remains a candidate until it loses the election or times
+/// out (Figure 4, section 5.2). In raft.tla, only the actions `UpdateTerm` and `HandleAppendEntriesRequest` make a
+/// server a follower.
 ///
-/// A leader that steps down because it no longer hears a majority is right as well (Ongaro's thesis, section 6.2), so
-/// only one that a majority has answered without a break is held to this: just after a break, its count of replies may
-/// still be too low. In raft.tla the actions `UpdateTerm` and `HandleAppendEntriesRequest` are all that makes anybody a
-/// follower.
+/// A leader may also step down when a majority stops replying (Ongaro's thesis, section 6.2). So the check applies only
+/// if a majority has replied without a break; just after a break, the leader's count may still be too low.
 ///
 /// In etcd a candidate gives up once a majority has refused, and in hashicorp/raft a leader steps down for a newer term
 /// in a reply without adopting it.
@@ -17,11 +16,12 @@ final class RoleTransitions: ReplyRule, ChangeRule {
     ]
     static let isAboutElections = true
 
-    /// Who has answered what a leader asked so lately is there. When the answer came says nothing: it may be old.
-    private static let lately = Duration.milliseconds(200)
+    /// A server counts as reachable if it has answered a request that was sent this recently. The arrival time of the
+    /// reply proves nothing, because the reply may be old.
+    private static let recently = Duration.milliseconds(200)
     /// The longest period over which a leader is expected to count replies.
     static let period: Duration = .seconds(1)
-    /// No candidate's time is over so soon.
+    /// No election timeout is shorter.
     static let shortestCandidacy = Duration.milliseconds(100)
 
     /// Terms that were seen to have a leader.
@@ -30,23 +30,21 @@ final class RoleTransitions: ReplyRule, ChangeRule {
     private var candidacies: [VirtualTime]
     /// When each server was last elected.
     private var elections: [VirtualTime]
-    /// For each server, when it sent the first and the last request that each other has answered without a break.
+    /// For each server and peer, the send times of the first and last request in an unbroken series of answered ones.
     private var answers: [[ClosedRange<VirtualTime>?]]
-    /// The newest term that each server was told in a reply.
-    private var toldTerms: [Int]
+    /// The newest term that each server has received in a reply.
+    private var receivedTerms: [Int]
 
-    /// - Parameter size: how many servers there are.
     init(size: Int) {
         candidacies = Array(repeating: .zero, count: size)
         elections = candidacies
-        toldTerms = Array(repeating: 0, count: size)
+        receivedTerms = Array(repeating: 0, count: size)
         answers = Array(repeating: Array(repeating: nil, count: size), count: size)
     }
 
-    /// An answer arrives at a server.
-    func didHear(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
-        toldTerms[server] = max(toldTerms[server], term)
-        if let run = answers[server][other], asked <= run.upperBound + Self.lately {
+    func didReceiveReply(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
+        receivedTerms[server] = max(receivedTerms[server], term)
+        if let run = answers[server][other], asked <= run.upperBound + Self.recently {
             answers[server][other] = run.lowerBound...max(asked, run.upperBound)
         } else {
             answers[server][other] = asked...asked
@@ -62,10 +60,11 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         }
         guard !change.isRestart, before.term == after.term else { return }
         switch (before.role, after.role) {
-        case (.leader, .follower) where cluster.acceptsLibraryHabits && toldTerms[change.server] > after.term: return
+        case (.leader, .follower) where cluster.acceptsLibraryHabits && receivedTerms[change.server] > after.term:
+            return
         case (.candidate, .follower) where cluster.acceptsLibraryHabits && hasLost(change, cluster): return
         case (.leader, .candidate),
-            (.leader, .follower) where cluster.hasVote(change.server) && hearsMajority(change, cluster):
+            (.leader, .follower) where cluster.hasVote(change.server) && hasRepliesOfQuorum(change, cluster):
             throw LabFailure(
                 .leaderSteppedDown, nodes: [change.server], term: after.term, section: "5.1",
                 message: """
@@ -99,7 +98,7 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         }
     }
 
-    /// Whether the servers that may still vote for a candidate are no quorum.
+    /// Whether the servers that may still vote for a candidate fall short of a quorum.
     private func hasLost(_ change: Change, _ cluster: ClusterView) -> Bool {
         let (candidate, term) = (change.server, change.after.term)
         return !cluster.isQuorum(for: candidate) {
@@ -107,13 +106,13 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         }
     }
 
-    private func hearsMajority(_ change: Change, _ cluster: ClusterView) -> Bool {
+    private func hasRepliesOfQuorum(_ change: Change, _ cluster: ClusterView) -> Bool {
         let answers = answers[change.server]
         return cluster.isQuorum(for: change.server) { server in
             guard server != change.server else { return true }
-            guard let run = answers[server], change.time - run.upperBound < Self.lately else { return false }
+            guard let run = answers[server], change.time - run.upperBound < Self.recently else { return false }
             return change.time - run.lowerBound >= Self.period
-                || run.lowerBound <= elections[change.server] + Self.lately
+                || run.lowerBound <= elections[change.server] + Self.recently
         }
     }
 }

@@ -2,21 +2,21 @@ import LabKit
 import SimulatedWorld
 import Simulation
 
-/// Holds a cluster to all rules while a scenario runs. It is told whatever happens to a server, and looks at it again.
+/// Passes each event on a server to the invariants that observe it.
 package final class SafetyMonitor {
     package let cluster: ClusterView
-    // The rules by what they are told of, in the order in which they are asked.
+    // The invariants by the events that they observe, in the order in which they are checked.
     let startRules: [any StartRule]
     let requestRules: [any RequestRule]
     let replyRules: [any ReplyRule]
     let changeRules: [any ChangeRule]
-    /// Those of them that are about more than elections: most changes are new entries and commits.
+    /// The change rules that are not only about elections. Most changes are new entries and commits.
     private let logRules: [any ChangeRule]
     let waitingRules: [any WaitingRule]
     let submissionRules: [any SubmissionRule]
     let applyRules: [any ApplyRule]
-    /// Nil where the solution isn't expected to survive crashes yet. It is no rule like others: it is asked when to try
-    /// what a server would remember.
+    /// Nil if the solution is not expected to survive crashes yet. It is not a `Rule`, because it also decides when to
+    /// restart a copy of a server.
     private var durability: Durability?
     private let electionTimeout: ElectionTimeout
     private let falseLeader: FalseLeader
@@ -24,17 +24,14 @@ package final class SafetyMonitor {
     // These two correct what a server reports before the rules see it.
     private var keptVotes: KeptVotes = KeptVotes()
     private var highestCommitIndex: HighestCommitIndex = HighestCommitIndex()
-    /// Takes slips, after which the other rules are still asked. If it is nil, slips are thrown like all violations.
+    /// Receives slips, so that the other invariants are still checked. If it is nil, slips are thrown.
     var didSlip: ((LabFailure) -> Void)?
-    /// Takes the guesses of `Durability`. If it is nil, they are thrown.
+    /// Receives the violations that `Durability` suspects. If it is nil, they are thrown.
     var didDoubt: ((LabFailure) -> Void)?
 
-    /// - Parameters:
-    ///   - names: the servers' names.
-    ///   - stage: how far the solution is expected to be.
     init(names: [String], stage: Stage) {
         cluster = ClusterView(names: names)
-        // Lists by hand: to ask each rule where it belongs took a quarter of the instructions of a short test.
+        // Casting each invariant to find its protocols would take a quarter of a short test's instructions.
         let termExchange = TermExchange(size: names.count)
         let followsLeader = FollowsLeader()
         let stateMachineSafety = StateMachineSafety()
@@ -42,7 +39,7 @@ package final class SafetyMonitor {
         electionTimeout = ElectionTimeout(size: names.count)
         falseLeader = FalseLeader(size: names.count)
         startRules = [electionTimeout]
-        // False leaders are looked for first, since a server that believes one is its victim.
+        // False leaders come first, so that a server that follows one is not blamed.
         requestRules = [falseLeader, followsLeader, electionTimeout]
         replyRules = [termExchange, roleTransitions, electionTimeout]
         changeRules = [
@@ -58,16 +55,15 @@ package final class SafetyMonitor {
         durability = stage >= .persistence ? Durability(size: names.count) : nil
     }
 
-    /// From now on somebody else says whose agreement decides.
     func follow(_ electorate: any Electorate) { cluster.electorate = electorate }
 
-    /// A server has lost its disk, and is a new one from now on: nobody may rely on what it had told.
+    /// A server has lost its disk, and counts as a new server from now on.
     func forget(_ server: Int) {
         cluster.forget(server)
         durability?.forget(server)
     }
 
-    /// Where all rules come from that Raft servers are held to.
+    /// The sources of all of Raft's invariants.
     static var sources: [Source] {
         SafetyMonitor(names: [], stage: .persistence).rules.flatMap { type(of: $0).sources } + Durability.sources
             + StateOutsideDisk.sources + HighestCommitIndex.sources
@@ -82,21 +78,14 @@ package final class SafetyMonitor {
         return lists.joined().filter { seen.insert(ObjectIdentifier($0)).inserted }
     }
 
-    /// Whether what happens after a crash can be checked: a server that saves nothing breaks every rule.
+    /// Whether checks continue after a crash. A server that saves nothing would violate every invariant.
     var followsCrashes: Bool { durability != nil }
 
     /// Whether a server has kept its `votedFor` in a newer term.
     package var keepsVotes: Bool { keptVotes.isHabit }
 
-    /// Looks at a server after a step.
-    /// - Parameters:
-    ///   - server: its number.
-    ///   - state: what it looks like now.
-    ///   - isRestart: whether it has crashed since the last look.
-    ///   - time: the virtual time.
-    ///   - request: the request that it has begun to handle in this step, if there is one.
-    ///   - logTerm: the term of its entry at an index.
-    /// - Throws: the first violation.
+    /// Checks a server's state after a step, and throws the first violation.
+    /// - Parameter request: the request that the server began to handle in this step, if any.
     func look(
         at server: Int, _ state: RaftState, isRestart: Bool = false, time: VirtualTime,
         handling request: Request? = nil, logTerm: (Int) -> Int?
@@ -110,7 +99,7 @@ package final class SafetyMonitor {
         if let commit { try raise(commit.naming(request, to: server, isRestart: false, in: cluster)) }
     }
 
-    /// Hands on a slip, and throws anything worse.
+    /// Passes on a slip, and throws anything worse.
     private func raise(_ failure: LabFailure) throws(LabFailure) {
         guard failure.severity.isSlip, let didSlip else { throw failure }
         didSlip(failure)
@@ -120,7 +109,7 @@ package final class SafetyMonitor {
         about server: Int, _ state: RaftState, isRestart: Bool, time: VirtualTime, handling request: Request?,
         logTerm: (Int) -> Int?
     ) throws(LabFailure) {
-        // Five of six looks find nothing new.
+        // Five of six inspections find no change.
         let isNew = state != cluster.servers[server].state || waitingRules.contains { $0.waits(for: server) }
         guard isNew || isRestart else {
             if let request { try didHandle(request, at: server, nil, time: time) }
@@ -169,7 +158,7 @@ package final class SafetyMonitor {
         }
     }
 
-    /// The two ways to ask where a log ends must agree.
+    /// `inspect()` and `logTerm(at:)` must agree on where the log ends.
     private func checkLogEnd(of server: Int, _ state: RaftState, _ logTerm: (Int) -> Int?) throws(LabFailure) {
         let last = cluster.servers[server].state
         guard state.lastIndex != last.lastIndex || state.lastTerm != last.lastTerm else { return }
@@ -185,46 +174,41 @@ package final class SafetyMonitor {
             question: "Do inspect() and logTerm(at:) read the same log, with the same first index?")
     }
 
-    /// A server was started, for the first time or again.
     func serverDidStart(_ server: Int, time: VirtualTime) {
         for rule in startRules { rule.didStart(server, time: time) }
     }
 
-    /// No log grows longer in a run; whoever reports more has lost count.
+    /// No run produces a longer log, so a greater index is a mistake in `inspect()`.
     private static let longestLog = 10_000_000
 
-    /// An answer arrives from a server that was in `term`, to what another `asked` at some time.
     func replyDidArrive(at server: Int, from other: Int, term: Int, asked: VirtualTime) {
         for rule in replyRules {
-            rule.didHear(server, from: other, term: term, asked: asked, in: cluster)
+            rule.didReceiveReply(server, from: other, term: term, asked: asked, in: cluster)
         }
     }
 
-    /// A server sends a request, in a step that is not over.
+    /// A server sends a request. The step has not ended yet.
     func willSend(_ request: LeavingMessage, from server: Int) {
         let state = cluster.servers[server].state
         if state.role == .leader { falseLeader.leader(server, of: state.term, didSend: request) }
     }
 
-    /// A server answers a request, in a step that is not over.
+    /// A server sends a reply. The step has not ended yet.
     func didAnswer(_ server: Int, time: VirtualTime) { cluster.noteAnswer(of: server, time: time) }
 
-    /// A message has left a server, which was just looked at.
+    /// A message has left a server, whose state has just been checked.
     package func didSend(_ message: LeavingMessage, from server: Int) {
         durability?.didSend(message, from: server, in: cluster)
         if !message.isReply { cluster.noteRequest(of: server) }
     }
 
     /// A server has begun to handle a request, and hasn't answered in the same step.
-    func didPutOffAnswer(_ server: Int, since step: Int) {
-        durability?.didPutOffAnswer(server, since: step, in: cluster)
+    func didDeferReply(_ server: Int, since step: Int) {
+        durability?.didDeferReply(server, since: step, in: cluster)
     }
 
-    /// A server has lost its power in the middle of a step.
-    /// - Parameters:
-    ///   - server: its number.
-    ///   - state: what it would look like at the end of that step.
-    ///   - logTerm: the term of its entry at an index.
+    /// A server has lost power in the middle of a step.
+    /// - Parameter state: the state that it would have had at the end of that step.
     func powerDidFail(on server: Int, _ state: RaftState, logTerm: (Int) -> Int?) {
         // What it sent in that step before the save may arrive.
         cluster.noteUnseenTerms(of: server, from: cluster.servers[server].state, through: state.term)
@@ -232,13 +216,12 @@ package final class SafetyMonitor {
         durability?.powerDidFail(on: server, state, in: cluster, logTerm: logTerm)
     }
 
-    /// Whether to try what the server would remember if it crashed now.
+    /// Whether to restart a copy of the server from its disk now.
     func isTrialDue(for server: Int, chance: (Double) -> Bool) -> Bool {
         durability?.isTrialDue(for: server, in: cluster, chance: chance) ?? false
     }
 
-    /// Compares what a trial restored with what the server has told others.
-    /// - Throws: the doubt, unless `didDoubt` takes it.
+    /// Compares the state of a restarted copy with the state that the server has revealed in messages.
     func checkTrial(of server: Int, _ restored: RaftState, logTerm: (Int) -> Int?) throws(LabFailure) {
         try checkRestart(of: server, restored, isTrial: true, logTerm: logTerm)
     }
@@ -255,7 +238,7 @@ package final class SafetyMonitor {
     }
 
     /// The term of a committed entry that a leader appended for itself; nil if the entry is a command.
-    /// - Parameter term: the term of a later entry, for an entry that was appended in the step that is going on.
+    /// - Parameter term: the term of a later entry, which is used for an entry that was appended in the current step.
     package func termOfOwnEntry(at index: Int, on server: Int, before term: Int) -> Int? {
         let committed = cluster.committed.indices.contains(index - 1) ? cluster.committed[index - 1].term : nil
         let own = committed ?? cluster.term(at: index, on: server) ?? term
@@ -270,14 +253,11 @@ package final class SafetyMonitor {
         return entry.inTerm > entry.term || termOfOwnEntry(at: index, on: entry.server, before: entry.term) != nil
     }
 
-    /// A server has answered `start`.
-    /// - Throws: the violation.
     func didSubmit(_ command: [UInt8], to server: Int, _ submission: Submission) throws(LabFailure) {
         for rule in submissionRules { try rule.didSubmit(command, to: server, submission, in: cluster) }
     }
 
-    /// A server has applied a command. Its commit index is compared at the next look, when the step is over.
-    /// - Throws: the violation.
+    /// A server has applied a command. Its commit index is checked when the step has ended.
     func didApply(_ command: [UInt8], index: Int, term: Int, by server: Int) throws(LabFailure) {
         for rule in applyRules {
             do {
@@ -290,8 +270,7 @@ package final class SafetyMonitor {
 }
 
 extension LabFailure {
-    /// The same with what brought it about: the request that the server was handling, whose sender may be the one to
-    /// look at, or its restart.
+    /// Adds the likely cause: the request that the server was handling, whose sender may be at fault, or its restart.
     fileprivate func naming(
         _ request: Request?, to server: Int, isRestart: Bool, in cluster: ClusterView
     ) -> LabFailure {

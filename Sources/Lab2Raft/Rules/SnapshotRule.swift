@@ -1,6 +1,6 @@
 import SimulatedWorld
 
-/// A snapshot stands for what is committed, and for no less than the one before (section 7).
+/// A snapshot covers only committed entries, and at least those of the previous snapshot (section 7).
 ///
 /// raft.tla has no snapshots; in CCF's ccfraft.tla a compacted log is still the same log.
 final class SnapshotRule: ChangeRule {

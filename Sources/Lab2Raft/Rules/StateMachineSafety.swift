@@ -4,9 +4,9 @@ import Simulation
 /// State Machine Safety (section 5.4.3, Figure 3): if a server has applied a log entry at a given index to its state
 /// machine, no other server will ever apply a different log entry for the same index.
 ///
-/// Here it is held one step earlier: two servers may not even count different entries as committed, and none may apply
-/// what it does not count as committed. `AppliedLog` compares the commands that are really applied. In CCF's
-/// ccfraft.tla: `CommittedLogAppendOnlyProp`.
+/// This check is stricter: two servers must not even count different entries as committed, and none may apply an entry
+/// that it does not count as committed. `AppliedLog` compares the commands that are applied. In CCF's ccfraft.tla:
+/// `CommittedLogAppendOnlyProp`.
 final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
     static let sources = [
         Source(
@@ -14,7 +14,7 @@ final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
             finds: .commitMismatch, .appliedUncommitted, .applyMismatch, .applyOrder)
     ]
 
-    /// What each server has applied since the last look at it.
+    /// What each server has applied since it was last inspected.
     private var applied: [Int: (index: Int, term: Int)] = [:]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
@@ -41,11 +41,11 @@ final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
 
     func waits(for server: Int) -> Bool { applied[server] != nil }
 
-    /// The step in which a server applied something is over, and its commit index was read after that.
+    /// The commit index is read after the step that applied the entry.
     func didLook(
         at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
-        // Before a restart it was in another life.
+        // After a restart, the entry was applied by the previous incarnation.
         guard let (index, term) = applied.removeValue(forKey: server), !isRestart else { return }
         let commitIndex = cluster.servers[server].state.commitIndex
         guard index > commitIndex else { return }

@@ -1,67 +1,58 @@
 import LabKit
 import SimulatedWorld
 
-/// A server that starts knows nothing but what its disk says: no variable outlives a crash (Figure 2, persistent
-/// state).
+/// A server's initial state comes from its disk alone: no variable survives a crash (Figure 2, persistent state).
 ///
-/// A variable that belongs to no server, such as a static one, does outlive it here, where all machines are one
-/// process. So before a server restarts, it is created on disks that say less than its own: an empty one, and one as it
-/// was earlier. In raft.tla the action `Restart` keeps the three persistent variables and no other.
+/// All machines share one process here, so a static variable could survive. Before a server restarts, a copy is
+/// therefore started on an empty disk and on an older version of its disk, and must have the same state as before. In
+/// raft.tla, the action `Restart` keeps only the three persistent variables.
 struct StateOutsideDisk {
     static let sources = [Source(paper: "Figure 2", specification: "Restart", finds: .stateOutsideDisk)]
 
-    /// What a server knew when it was created on a disk, before it heard from anybody.
-    struct Sight {
+    /// The state with which a server started on a disk, before it received any message.
+    struct InitialState {
         let storage: Storage
         let raft: RaftState
-        /// What the service above reports of itself; nil if that was not looked at.
+        /// The state of the service on top of Raft; nil if it was not inspected.
         let service: (any Equatable & Sendable)?
 
-        /// Whether nothing is on the disk.
         let isEmpty: Bool
     }
 
     private let names: [String]
-    private var newborn: [Int: Sight] = [:]
-    private var earlier: [Int: Sight] = [:]
+    private var onEmptyDisk: [Int: InitialState] = [:]
+    private var onOlderDisk: [Int: InitialState] = [:]
 
-    /// - Parameter names: the servers' names.
     init(names: [String]) {
         self.names = names
     }
 
     /// Whether a server has been started before.
-    func knows(_ server: Int) -> Bool { newborn[server] != nil }
+    func knows(_ server: Int) -> Bool { onEmptyDisk[server] != nil }
 
-    /// A server was started for the first time, on a new disk.
-    mutating func serverWasBorn(_ server: Int, _ raft: RaftState, service: any Equatable & Sendable) {
-        newborn[server] = Sight(storage: Storage(), raft: raft, service: service, isEmpty: true)
+    /// A server was started for the first time, on an empty disk.
+    mutating func serverDidFirstStart(_ server: Int, _ raft: RaftState, service: any Equatable & Sendable) {
+        onEmptyDisk[server] = InitialState(storage: Storage(), raft: raft, service: service, isEmpty: true)
     }
 
     /// A server was created on a copy of its disk.
     mutating func remember(_ server: Int, _ storage: Storage, _ raft: RaftState) {
-        earlier[server] = Sight(storage: storage, raft: raft, service: nil, isEmpty: false)
+        onOlderDisk[server] = InitialState(storage: storage, raft: raft, service: nil, isEmpty: false)
     }
 
-    /// The disks on which a server is to be created before it restarts, with what it must know then.
-    func disks(of server: Int) -> [Sight] { [newborn[server], earlier[server]].compactMap(\.self) }
+    /// The disks on which to start a copy of a server, each with the state that the copy must have.
+    func disks(of server: Int) -> [InitialState] { [onEmptyDisk[server], onOlderDisk[server]].compactMap(\.self) }
 
-    /// Compares what a server knows on such a disk.
-    /// - Parameters:
-    ///   - server: its number.
-    ///   - raft: what it knows.
-    ///   - service: what the service above reports of itself.
-    ///   - sight: what it must know.
-    /// - Throws: the violation.
+    /// Compares a copy's state with the state that the server had on the same disk.
     func check(
-        _ server: Int, _ raft: RaftState, service: any Equatable & Sendable, against sight: Sight
+        _ server: Int, _ raft: RaftState, service: any Equatable & Sendable, against initial: InitialState
     ) throws(LabFailure) {
-        let expected = sight.service ?? service
-        guard raft != sight.raft || !service.isEqual(to: expected) else { return }
-        let disk = sight.isEmpty ? "an empty disk" : "its disk as it was earlier"
+        let expected = initial.service ?? service
+        guard raft != initial.raft || !service.isEqual(to: expected) else { return }
+        let disk = initial.isEmpty ? "an empty disk" : "its disk as it was earlier"
         let words =
-            raft != sight.raft
-            ? "\(describe(raft)), but with that disk it should start \(describe(sight.raft))"
+            raft != initial.raft
+            ? "\(describe(raft)), but with that disk it should start \(describe(initial.raft))"
             : "with \(service), but with that disk it should start with \(expected)"
         throw LabFailure(
             .stateOutsideDisk, nodes: [server], term: raft.term, section: "Figure 2",
@@ -81,6 +72,5 @@ struct StateOutsideDisk {
 }
 
 extension Equatable {
-    /// Whether something of whatever type is the same.
     fileprivate func isEqual(to other: any Equatable) -> Bool { self == other as? Self }
 }

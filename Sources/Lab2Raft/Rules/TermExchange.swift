@@ -1,12 +1,12 @@
 import SimulatedWorld
 import Simulation
 
-/// Whoever hears of a newer term, in an answer too, adopts it (section 5.1; Figure 2, rules for all servers).
+/// A server adopts any newer term that it receives, in a reply too (section 5.1; Figure 2, rules for all servers). In
+/// raft.tla: the action `UpdateTerm`, which precedes any other for a message with a newer term.
 ///
-/// Only answers to Raft's own requests count, which are those with a field that is called a term: a service may have
-/// others. A server may discard the answer to what it asked in an earlier term or role, for the network might have lost
-/// it too, and the answer of a server that is no longer a voter. In raft.tla: the action `UpdateTerm`, which comes
-/// before any other for a message with a newer term.
+/// Only replies to requests with a term count, because a service may send other requests. A server may discard the
+/// reply to a request from an earlier term or role, which the network could have lost anyway. It may also discard the
+/// reply of a server that is no longer a voter.
 ///
 /// A leader in hashicorp/raft reads the term only in replies to replication, not to heartbeats, and then steps down
 /// without adopting it.
@@ -14,79 +14,70 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
     static let sources = [Source(paper: "5.1", specification: "UpdateTerm", finds: .termIgnored)]
     static let isAboutElections = true
 
-    private struct Heard {
+    private struct NewerTerm {
         let term: Int
         let server: Int
-        /// Since when it has had time to deal with it; nil if it hasn't run since. It may stand still when it is told.
+        /// When the server first ran after the reply arrived; nil if it has not run yet, for example because it is
+        /// paused.
         var since: VirtualTime?
     }
 
-    /// Answers are dealt with at once, or at the latest when the next one comes; nobody takes longer than this.
+    /// The longest time that a server may take to handle a reply. It allows for waiting until the next one arrives.
     static let patience = Duration.milliseconds(150)
     /// Long enough for a leader's next request that is not a heartbeat.
     static let leadersPatience: Duration = .milliseconds(400)
 
-    /// What each server was told first of a term that is newer than its own.
-    private var heard: [Heard?]
-    /// When each server took on its present term and role.
+    /// For each server, the first reply with a newer term than its own.
+    private var newer: [NewerTerm?]
+    /// When each server entered its current term and role.
     private var changes: [VirtualTime]
 
     init(size: Int) {
-        heard = Array(repeating: nil, count: size)
+        newer = Array(repeating: nil, count: size)
         changes = Array(repeating: .zero, count: size)
     }
 
-    /// An answer arrives.
-    /// - Parameters:
-    ///   - server: who hears it.
-    ///   - other: who sent it.
-    ///   - term: the sender's term when it received the request.
-    ///   - asked: when the request was sent.
-    ///   - cluster: the cluster.
-    func didHear(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
+    func didReceiveReply(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
         let state = cluster.servers[server].state
-        // Candidates and leaders send at the instant when they take on their role. What a follower sent at that
-        // instant, it sent in the role before.
+        // Candidates and leaders send requests at the instant at which they enter their role. A follower that sent one
+        // at that instant did so in its previous role.
         let isCurrent = state.role == .follower ? asked > changes[server] : asked >= changes[server]
-        guard term > state.term, isCurrent, heard[server] == nil, cluster.hasVote(other, for: server) else { return }
-        heard[server] = Heard(term: term, server: other)
+        guard term > state.term, isCurrent, newer[server] == nil, cluster.hasVote(other, for: server) else { return }
+        newer[server] = NewerTerm(term: term, server: other)
     }
 
     func didChange(_ change: Change, in cluster: ClusterView) {
         let (server, before, after) = (change.server, change.before, change.after)
         guard before.term != after.term || before.role != after.role else { return }
         changes[server] = change.time
-        if cluster.acceptsLibraryHabits, before.role == .leader, before.term == after.term { heard[server] = nil }
+        if cluster.acceptsLibraryHabits, before.role == .leader, before.term == after.term { newer[server] = nil }
         // Something else that arrived at the same instant may have made the answer stale before it was read.
         let isOver = before.term != after.term || before.role == .candidate && cluster.leaders[after.term] != nil
-        if isOver, heard[server]?.since ?? change.time == change.time { heard[server] = nil }
+        if isOver, newer[server]?.since ?? change.time == change.time { newer[server] = nil }
     }
 
-    /// Whether a server has been told of a newer term than the one it was in.
-    func waits(for server: Int) -> Bool { heard[server] != nil }
+    func waits(for server: Int) -> Bool { newer[server] != nil }
 
-    /// A server was looked at.
-    /// - Throws: the violation.
     func didLook(
         at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
-        guard let heard = heard[server] else { return }
+        guard let newer = newer[server] else { return }
         let state = cluster.servers[server].state
-        if isRestart || state.term >= heard.term { return self.heard[server] = nil }
-        guard let since = heard.since else {
-            self.heard[server]?.since = time
+        if isRestart || state.term >= newer.term { return self.newer[server] = nil }
+        guard let since = newer.since else {
+            self.newer[server]?.since = time
             return
         }
         let patience = cluster.acceptsLibraryHabits && state.role == .leader ? Self.leadersPatience : Self.patience
         guard time - since > patience else { return }
-        self.heard[server] = nil
+        self.newer[server] = nil
         // It may have been removed before its reply was read.
-        guard cluster.hasVote(heard.server, for: server) else { return }
+        guard cluster.hasVote(newer.server, for: server) else { return }
         throw LabFailure(
-            .termIgnored, nodes: [server, heard.server], term: state.term, section: "5.1",
+            .termIgnored, nodes: [server, newer.server], term: state.term, section: "5.1",
             message: """
                 \(cluster.name(server)) is still a \(state.role.rawValue) in term \(state.term), though \
-                \(cluster.name(heard.server)) sent it a reply with term \(heard.term) more than \
+                \(cluster.name(newer.server)) sent it a reply with term \(newer.term) more than \
                 \(patience.inMilliseconds) ms ago.
                 """,
             question: """

@@ -6,24 +6,24 @@ import XCTest
 
 /// What goes wrong in a run is one value, which begins, is told, and ends.
 final class FaultsTests: XCTestCase {
-    private let weathers: [Weather] = [
+    private let profiles: [FaultProfile] = [
         .fair, .duplicates, .reordering, .powerFailures(0.1), .crashes(0.2), .longPartitions,
     ]
 
     private func world(seed: UInt64, isTimed: Bool = false) -> World {
         let world = World(seed: seed, timeLimit: .seconds(60))
-        world.begin(oneOf: weathers, isTimed: isTimed)
+        world.begin(oneOf: profiles, isTimed: isTimed)
         return world
     }
 
-    func testSeedsTakeTurnsWithTheWeather() {
-        XCTAssertEqual((1...6).map { world(seed: $0).faults.weather }, weathers)
-        XCTAssertEqual((7...12).map { world(seed: $0).faults.weather }, weathers)
-        XCTAssertNotNil(world(seed: 0).faults.weather, "any seed has one")
+    func testSeedsCycleThroughTheFaultProfiles() {
+        XCTAssertEqual((1...6).map { world(seed: $0).faults.profile }, profiles)
+        XCTAssertEqual((7...12).map { world(seed: $0).faults.profile }, profiles)
+        XCTAssertNotNil(world(seed: 0).faults.profile, "any seed has one")
     }
 
-    func testTimedScenariosHaveNoSlowWeather() {
-        let timed = (1...6).map { world(seed: $0, isTimed: true).faults.weather }
+    func testTimedScenariosHaveNoSlowProfile() {
+        let timed = (1...6).map { world(seed: $0, isTimed: true).faults.profile }
         XCTAssertEqual(timed, [.fair, .duplicates, .fair, .fair, .fair, .fair])
     }
 

@@ -34,7 +34,7 @@ final class StateOutsideDiskTests: XCTestCase {
     /// On an older disk a server may know no more than it did when that was its disk.
     func testAnOlderDisk() throws {
         var outside = StateOutsideDisk(names: ["S0"])
-        outside.serverWasBorn(0, RaftStates.follower(term: 0), service: "")
+        outside.serverDidFirstStart(0, RaftStates.follower(term: 0), service: "")
         outside.remember(0, Storage(), RaftStates.follower(term: 3))
         let earlier = try XCTUnwrap(outside.disks(of: 0).last)
         XCTAssertNoThrow(
@@ -47,7 +47,7 @@ final class StateOutsideDiskTests: XCTestCase {
 
     func testAServiceThatRemembers() throws {
         var outside = StateOutsideDisk(names: ["S100.0", "S100.1"])
-        outside.serverWasBorn(1, RaftStates.follower(term: 0), service: "Keys(count: 0)")
+        outside.serverDidFirstStart(1, RaftStates.follower(term: 0), service: "Keys(count: 0)")
         let empty = try XCTUnwrap(outside.disks(of: 1).first)
         assertViolates(
             .stateOutsideDisk, nodes: [1], term: 0, section: "Figure 2",

@@ -72,7 +72,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
     /// Runs the scenario in a world.
     /// - Returns: what it ran against, the finding that fails the test, and all other findings.
     func hold(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
-        world.findings.isTolerated = judge.tolerates
+        world.findings.ruling = judge.ruling
         FatalEnding.world = world
         defer { FatalEnding.world = nil }
         var setup = setup
@@ -86,20 +86,19 @@ package struct Scenario<Subject: Cluster>: Sendable {
             hasRunOut.isSet = true
             if let failure = cluster?.whatWasWaitedFor { world.simulator.stop(with: failure) }
         }
-        let (body, isRecovering) = (body, Flag())
+        let body = body
         var failure = world.run {
             cluster.start()
             do { try await body(cluster) } catch is ScenarioEnded {}
-            isRecovering.isSet = true
+            world.findings.circumstances.insert(.inRecovery)
             do { try await cluster.recover() } catch is ScenarioEnded {}
         }
         if hasRunOut.isSet, let repeated = Repetitions.sentence(about: world, waiting: failure?.nodes ?? []) {
             failure?.message += " \(repeated)"
         }
         var tolerated = world.findings.tolerated
-        // MIT's tests end before the recovery.
-        if let late = failure, isRecovering.isSet, judge.isExcused(late) {
-            tolerated.append(late)
+        if let last = failure, judge.ruling(on: last, in: world.findings.circumstances.union(.hasEnded)) != .fatal {
+            tolerated.append(last)
             failure = nil
         }
         if failure == nil {

@@ -8,9 +8,9 @@ package struct Judge: Sendable {
     private let test: TestName
     private let rubric: Rubric
     private let profile: Profile
-    /// Where the test comes in its lab. Nil for a test that somebody has added, such as a hidden test.
+    /// The test's position in its lab. Nil for an added test, such as a hidden one.
     let position: Int?
-    /// A kind of finding that ends the run even so, for the tools that look at how it came about.
+    /// A kind of finding that always ends the run, so that `labs shrink` and `labs why` can examine a slip.
     var target: LabFailure.Kind?
 
     /// - Parameter test: `Target.Class/method`.
@@ -22,31 +22,35 @@ package struct Judge: Sendable {
     var isMITs: Bool { rubric.isMITs(test) }
     var revision: Revision { profile.revision }
 
-    /// Whether the run goes on after a finding.
-    func tolerates(_ finding: LabFailure) -> Bool {
-        guard profile.name != .strict, finding.kind != target else { return false }
+    /// Decides what a finding does. No other code does; maintaining.md has this function as a table.
+    func ruling(on finding: LabFailure, in circumstances: Circumstances) -> Ruling {
+        // MIT's tester checks progress less often, and its tests end before the recovery.
+        let isBeyondMIT = profile.name == .mit && isMITs && finding.severity == .liveness && !finding.isOfConduct
+        if circumstances.contains(.hasEnded) {
+            return isBeyondMIT && circumstances.contains(.inRecovery) ? .warning : .fatal
+        }
+        // An adversary makes any bound on time or cost meaningless.
+        if circumstances.contains(.underAdversary), finding.severity != .safety { return .ignored }
+        if profile.name == .strict || finding.kind == target { return .fatal }
         // What an added test checks for itself always fails it.
-        guard position != nil else { return finding.isOfRule && finding.severity.isSlip }
-        return finding.severity.isSlip || isExcused(finding)
-    }
+        if position == nil { return finding.isOfRule && finding.severity.isSlip ? .warning : .fatal }
+        guard finding.severity.isSlip else { return isBeyondMIT ? .warning : .fatal }
 
-    /// Whether a failure of liveness does not count, provided that MIT's tester does not check it.
-    func isExcused(_ finding: LabFailure) -> Bool {
-        profile.name == .mit && finding.severity == .liveness && !finding.isOfConduct && isMITs
+        let number = cite(finding).citation.requirement
+        guard let requirement = rubric.requirements.first(where: { $0.number == number }) else { return .warning }
+        let isAdvice = profile.name == .standard && revision >= .second && rubric.advice.contains(requirement.number)
+        let isAboutIt = requirement.tests.contains(where: test.matches)
+        return isAboutIt && !isAdvice || profile.name == .mit && requirement.isMITs && isMITs ? .charged : .warning
     }
 
     /// - Parameters:
-    ///   - ending: the failure that ended the run, if one did.
-    ///   - tolerated: the findings that the run went on after.
+    ///   - ending: the fatal finding, if there was one.
+    ///   - tolerated: the findings that did not end the run.
     /// - Returns: the most serious finding that fails the test, and all the others.
     func verdict(ending: LabFailure?, tolerated: [LabFailure]) -> (failure: Finding?, warnings: [Finding]) {
         var others = tolerated.map(cite)
         if let ending { return (cite(ending), others) }
-        let charged = others.indices.filter { index in
-            let citation = others[index].citation
-            return citation.severity.isSlip
-                && citation.requirement.map { rubric.charges($0, in: test, profile: profile) } == true
-        }
+        let charged = others.indices.filter { ruling(on: others[$0].failure, in: []) == .charged }
         let worst = charged.min { others[$0].citation < others[$1].citation }
         return (worst.map { others.remove(at: $0) }, others)
     }

@@ -109,7 +109,7 @@ extension KVCluster {
 
     /// Partitions the servers at random until `end`, and then heals the network.
     private func part(_ load: ClientLoad, until end: VirtualTime) async throws {
-        let areLong = world.faults.weather?.hasLongPartitions == true
+        let areLong = world.faults.profile?.hasLongPartitions == true
         guard load.partitions || areLong else { return }
         let longest = areLong ? Duration.seconds(6) : .milliseconds(1200)
         try await sleep(for: .milliseconds(500 + servers.random(below: 1000)))

@@ -15,7 +15,7 @@ extension KVCluster {
         try await client.put("x", "")
         let expected = (0..<appends).map { " \($0)" }.joined()
         // The strict profile tolerates no efficiency finding, and counts network latency against the solution.
-        let isLenient = world.findings.isTolerated(LabFailure(.tooSlow, message: ""))
+        let isLenient = world.findings.ruling(LabFailure(.tooSlow, message: ""), []) != .fatal
         try await expectCheap(appends, within: .seconds(Double(appends) / 30), besidesTravel: isLenient) {
             for number in 0..<appends { try await client.append("x", " \(number)") }
         }

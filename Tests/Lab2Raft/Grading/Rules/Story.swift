@@ -66,7 +66,7 @@ struct Story {
     }
 
     /// A server will answer later.
-    mutating func putOffAnswer(_ server: Int, since step: Int) { monitor.didPutOffAnswer(server, since: step) }
+    mutating func putOffAnswer(_ server: Int, since step: Int) { monitor.didDeferReply(server, since: step) }
 
     /// An answer of a server that was in `term` arrives at another.
     mutating func answer(from other: Int, term: Int, to server: Int, askedAgo: Duration = .zero) {

@@ -1,25 +1,16 @@
 import Foundation
 
-/// Where SwiftPM built a program, and with which build system, as the program's path shows.
+/// Where a build system of SwiftPM puts what it builds.
 package struct BuildLayout: Equatable, Sendable {
-    /// The values of `--build-system`.
-    package enum System: String, Sendable {
-        case native, swiftbuild
-
-        /// The one that this compiler's SwiftPM uses without that option.
-        package static var standard: System {
-            #if compiler(>=6.4)
-                .swiftbuild
-            #else
-                .native
-            #endif
-        }
-    }
-
     package let system: System
-    /// The value of `--scratch-path`, as an absolute path.
+    /// The value of `--scratch-path`.
     package let scratch: String
 
+    package init(_ system: System, scratch: String) {
+        (self.system, self.scratch) = (system, scratch)
+    }
+
+    /// The layout that a program's path shows. Its scratch path is absolute.
     /// - Parameter program: `<scratch>/<triple>/<configuration>/<name>` (native) or
     ///   `<scratch>/out/Products/<configuration>/<name>` (swiftbuild), possibly through a link.
     /// - Returns: nil if the path is too short for either.
@@ -30,5 +21,32 @@ package struct BuildLayout: Equatable, Sendable {
         let scratch = folders.dropLast(system == .swiftbuild ? 2 : 1)
         guard !scratch.isEmpty else { return nil }
         self.scratch = "/" + scratch.joined(separator: "/")
+    }
+
+    /// Whether `labs` can continue the build that is there, instead of compiling everything again.
+    package var isReusable: Bool {
+        let record = system == .native ? "build.db" : "out/Intermediates.noindex"
+        // If native built it, native exists, and asking SwiftPM would only take time.
+        return FileManager.default.fileExists(atPath: "\(scratch)/\(record)")
+            && (system == .native || system == .chosen)
+    }
+
+    /// The folder of the programs. Ask after the build: swiftbuild adds the platform to its name.
+    package func products(isRelease: Bool = false) -> String {
+        guard system == .swiftbuild else { return "\(scratch)/\(isRelease ? "release" : "debug")" }
+        let configuration = isRelease ? "Release" : "Debug"
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(scratch)/out/Products")) ?? []
+        return "\(scratch)/out/Products/\(names.filter { $0.hasPrefix(configuration) }.min() ?? configuration)"
+    }
+
+    /// The folder to search for the Swift modules of a debug build.
+    package var modules: String { system == .native ? "\(products())/Modules" : products() }
+
+    /// The folder below which a target's object files are. The package must be called Quorum.
+    package func objects(of target: String, isRelease: Bool = false) -> String {
+        let products = products(isRelease: isRelease)
+        guard system == .swiftbuild else { return "\(products)/\(target).build" }
+        let configuration = URL(fileURLWithPath: products).lastPathComponent
+        return "\(scratch)/out/Intermediates.noindex/Quorum.build/\(configuration)/\(target).build/Objects-normal"
     }
 }

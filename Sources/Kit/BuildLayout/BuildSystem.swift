@@ -1,0 +1,35 @@
+import Foundation
+
+extension BuildLayout {
+    /// The values of `--build-system`.
+    package enum System: String, CaseIterable, Sendable {
+        case native, swiftbuild
+
+        /// The one that this compiler's SwiftPM uses without that option.
+        package static var standard: System {
+            #if compiler(>=6.4)
+                .swiftbuild
+            #else
+                .native
+            #endif
+        }
+
+        /// The one that `labs` builds with: `native`, which is faster, for as long as the `swift` in PATH accepts it.
+        package static let chosen: System = allCases.first(where: \.isAccepted) ?? .native
+
+        package var options: [String] { ["--build-system", rawValue] }
+
+        /// SwiftPM checks its options before it prints its version.
+        private var isAccepted: Bool {
+            let process = Process()
+            process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
+            process.arguments = ["swift", "build"] + options + ["--version"]
+            (process.standardOutput, process.standardError) = (FileHandle.nullDevice, FileHandle.nullDevice)
+            let hasEnded = DispatchSemaphore(value: 0)
+            process.terminationHandler = { _ in hasEnded.signal() }
+            guard (try? process.run()) != nil else { return false }
+            hasEnded.wait()
+            return process.terminationStatus == 0
+        }
+    }
+}

@@ -1,0 +1,27 @@
+#ifndef C_PLATFORM_H
+#define C_PLATFORM_H
+
+#include <stdbool.h>
+
+/// Whether this program uses the portable path, which needs no /proc, ELF or .preinit_array. That is so on every system
+/// but Linux, and on Linux if it was built with LAB_PORTABLE=1.
+bool quorum_is_portable(void);
+
+/// The path of this program, to be freed; NULL if it is not known.
+/// - Parameter name: the program's first argument.
+char *_Nullable quorum_copy_program_path(const char *_Nonnull name);
+
+/// When the parent process started, in the system's own unit; 0 if that is not known.
+unsigned long long quorum_parent_start_time(void);
+
+/// Makes the calling thread the one that the next two functions describe. Any thread may call those.
+void quorum_watch_this_thread(void);
+
+/// The processor time that the watched thread has used; 0 if it has ended.
+double quorum_watched_thread_seconds(void);
+
+/// 1 if the watched thread is asleep, as on a lock or a timer. 0 if it is running, or is waiting only for a processor
+/// or a disk. -1 if that is not known.
+int quorum_watched_thread_is_asleep(void);
+
+#endif

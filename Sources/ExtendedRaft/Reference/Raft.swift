@@ -183,7 +183,7 @@ public actor Raft: RaftPeer {
     private func startHeartbeats() {
         let term = core.term
         node.log("leads term \(term)")
-        Task {
+        _ = Task {
             while core.isLeader, core.term == term {
                 step { $0.sendHeartbeats() }
                 try await node.clock.sleep(for: Timing.heartbeat)

@@ -114,8 +114,8 @@ final class GuestPlatform: Platform, @unchecked Sendable {
         callCount += 1
         let number = callCount
         return await withTaskCancellationHandler {
-            _ = isolation
-            return await withUnsafeContinuation(isolation: isolation) { continuation in
+            _ = isolation  // Capturing it keeps the closure on the caller's actor.
+            return await withUnsafeContinuation { continuation in
                 guard call.begin(continuation) else { return }
                 calls[number] = call
                 guest.tell(.call) {

@@ -25,8 +25,8 @@ extension Network {
             caller: caller, server: server, method: method, arguments: arguments, number: nextMessageNumber(),
             start: simulator.now, isActorWaiting: isolation != nil)
         return await withTaskCancellationHandler {
-            _ = isolation
-            return await withUnsafeContinuation(isolation: isolation) { continuation in
+            _ = isolation  // Capturing it keeps the closure on the caller's actor.
+            return await withUnsafeContinuation { continuation in
                 guard call.begin(continuation) else { return }
                 Delivery.send(call, over: self)
                 if let timeout {

@@ -197,8 +197,8 @@ public final class Machine: @unchecked Sendable {
         }
         let sleeper = Sleeper(machine: self, deadline: deadline, isActorWaiting: isolation != nil)
         try await withTaskCancellationHandler {
-            _ = isolation
-            try await withUnsafeThrowingContinuation(isolation: isolation) { continuation in
+            _ = isolation  // Capturing it keeps the closure on the caller's actor.
+            try await withUnsafeThrowingContinuation { continuation in
                 guard sleeper.begin(continuation) else { return }
                 simulator.schedule(sleeper, at: trueTime(ofLocal: deadline))
             }

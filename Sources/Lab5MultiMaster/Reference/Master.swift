@@ -57,7 +57,7 @@ public actor Master: MasterPeer {
     public func write(_ write: Write) async throws {
         let slot = voting.propose(write)
         let isDecided = writers.add(write.id)
-        Task { try await self.settle(slot) }
+        _ = Task { try await self.settle(slot) }
         for await _ in isDecided {}
         try Task.checkCancellation()
     }
@@ -140,7 +140,7 @@ public actor Master: MasterPeer {
         while true {
             try await node.clock.sleep(for: node.random.duration(in: Self.recoveryInterval))
             let open = voting.columns.open
-            for slot in open where before.contains(slot) { Task { try await self.settle(slot) } }
+            for slot in open where before.contains(slot) { _ = Task { try await self.settle(slot) } }
             before = Set(open)
         }
     }

@@ -50,7 +50,7 @@ public actor MemberServer: MemberPeer {
         let isOnTheWay = self.goal != nil
         self.goal = goal
         // Run at most one task, so that there is a single sequence of proposals.
-        if !isOnTheWay { Task { try await pursueGoal() } }
+        if !isOnTheWay { _ = Task { try await pursueGoal() } }
     }
 
     /// Returns a read index after a quorum of the last membership has confirmed that this server is the leader.

@@ -142,7 +142,7 @@ final class ConcurrencyTests: XCTestCase {
     func testContinuations() throws {
         try check(["42"]) { machine, log in
             let number = await withCheckedContinuation { continuation in
-                Task {
+                _ = Task {
                     try await machine.sleep(for: .milliseconds(1))
                     continuation.resume(returning: 42)
                 }

@@ -60,7 +60,7 @@ final class CrashTests: XCTestCase {
             let census = Census()
             let server = simulator.boot(number: 1, name: "S1")
             server.spawn {
-                Task {
+                _ = Task {
                     let subject = census.subject()
                     while true { try await server.sleep(for: .milliseconds(10)) }
                     subject.stay()

@@ -79,7 +79,7 @@ final class ForeignThreadTests: XCTestCase {
             let server = Server(machine)
             Self.wait { done in
                 Thread.detachNewThread {
-                    Task {
+                    _ = Task {
                         // Never returns: the actor's executor drops the call.
                         Task.detached { await server.touch() }
                         try await ContinuousClock().sleep(for: .milliseconds(20))

@@ -174,7 +174,7 @@ private actor Mortal: Stub {
 
     func run() async throws {
         serveCopies()
-        Task { try await self.node.clock.sleep(for: .seconds(3600)) }
+        _ = Task { try await self.node.clock.sleep(for: .seconds(3600)) }
         Task { while await self.site.peers[0].call(CopyLog(log: [])) != nil {} }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in self.stream.stream { await self.applyNext() } }

@@ -134,7 +134,7 @@ private actor CommitsItsLog: Stub {
 
     func start(_ command: [UInt8]) -> Submission {
         site.log.append(command)
-        Task {
+        _ = Task {
             try await node.clock.sleep(for: .milliseconds(10))
             committed = site.log.count
         }

@@ -491,7 +491,7 @@ extension KVCluster {
         let clients = (0..<count).map { _ in makeClient() }
         for client in clients {
             setReach(of: client, to: [server])
-            Task { try await client.append("gone", "never heard of") }
+            _ = Task { try await client.append("gone", "never heard of") }
         }
         // A clerk may try all other servers first.
         try await world.wait(within: .seconds(3)) { servers.inspect(server)?.lastIndex ?? 0 >= before + count }

@@ -364,7 +364,7 @@ extension PaxosCluster {
         try await world.sleep(for: .seconds(5))
         heal()
         let (start, before, isDone) = (now, world.network.traffic.calls, Flag())
-        Task {
+        _ = Task {
             for append in appends { try await append.value }
             isDone.isSet = true
         }

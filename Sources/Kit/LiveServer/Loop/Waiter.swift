@@ -13,15 +13,17 @@ final class Waiter: @unchecked Sendable {
     /// - Parameter start: begins whatever will call `finish`. It is skipped if the task is already cancelled.
     /// - Returns: nil at the deadline, or on cancellation.
     func wait(until deadline: UInt64, isolation: isolated (any Actor)?, start: () -> Void) async -> [UInt8]? {
-        await withTaskCancellationHandler(
-            operation: {
-                await withUnsafeContinuation(isolation: isolation) { continuation in
-                    self.continuation = continuation
-                    // A cancelled task suspends too, so that one that retries for ever cannot block the loop.
-                    timer = timers.add(at: Task.isCancelled ? 0 : deadline) { self.finish(nil) }
-                    if !Task.isCancelled { start() }
-                }
-            }, onCancel: { finish(nil) }, isolation: isolation)
+        await withTaskCancellationHandler {
+            _ = isolation  // Capturing it keeps the closure on the caller's actor.
+            return await withUnsafeContinuation { continuation in
+                self.continuation = continuation
+                // A cancelled task suspends too, so that one that retries for ever cannot block the loop.
+                timer = timers.add(at: Task.isCancelled ? 0 : deadline) { self.finish(nil) }
+                if !Task.isCancelled { start() }
+            }
+        } onCancel: {
+            finish(nil)
+        }
     }
 
     var isWaiting: Bool { continuation != nil }

@@ -97,7 +97,7 @@ extension MemberCluster {
     ///   round trip must be able to catch up.
     public func beginWriting(every pause: Duration = .milliseconds(20)) {
         isWriting = true
-        Task {
+        _ = Task {
             while isWriting {
                 if let leader = leaders.first { _ = submit(to: leader) }
                 try await sleep(for: pause)

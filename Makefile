@@ -35,9 +35,11 @@ ifneq ($(filter-out $(LABS),$(LAB))$(word 2,$(LAB)),)
 	$(error there is no lab '$(LAB)': write LAB= with one of $(LABS))
 endif
 
+# Builds only the lab, but all of its parts, as the hand-out's LAB_ONLY does, so that the two share a build.
 .PHONY: grade
 grade: check-lab
 	$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') $(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)') \
+	    $(if $(LAB),LAB_ONLY=$(shell echo $(LAB) | sed 's/[A-Z]$$//')) \
 	    $(SWIFT_TEST) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),Lab[0-9])'
 
 DOCS_SCRATCH = .build

@@ -75,7 +75,7 @@ struct Lab {
         let optimisesGrading: Bool?
         /// For each earlier lab that it extends, the folder of Sources whose Reference holds the extended version.
         let referenceUses: [String: String]?
-        /// Whether it is an ungraded exercise, which a solution need not have.
+        /// Whether it is an ungraded exercise, which a solution need not have. It is built without the adversary.
         let isWarmUp: Bool?
     }
 
@@ -111,6 +111,7 @@ func closure(of name: String) -> [String] {
 }
 
 func hasClients(_ lab: String) -> Bool { allLabs.contains { $0.name == lab && $0.hasClients } }
+func isWarmUp(_ lab: String) -> Bool { allLabs.contains { $0.name == lab && $0.isWarmUp } }
 
 // MARK: - The solution under test
 
@@ -171,12 +172,13 @@ let isProject: Bool = isReference && only.isEmpty
 func isAsked(_ name: String) -> Bool { only.isEmpty || only.contains { name.hasPrefix($0) } }
 
 /// A warm-up that the solution lacks is not graded, unless `LAB_ONLY` asks for it.
-func isSkipped(_ lab: Lab) -> Bool { lab.isWarmUp && only.isEmpty && !solutionLabs.contains(lab.name) }
+func isSkipped(_ lab: String) -> Bool { isWarmUp(lab) && only.isEmpty && !solutionLabs.contains(lab) }
 
-let allGraders: [(name: String, path: String, lab: String)] = allLabs.filter { !isSkipped($0) }.flatMap { lab in
+let allGraders: [(name: String, path: String, lab: String)] = allLabs.flatMap { lab in
     lab.parts.map { (name: "Lab\($0)Tests", path: "Tests/\(lab.name)/\($0)", lab: lab.name) }
 }
-let graders: [(name: String, path: String, lab: String)] = allGraders.filter { isAsked($0.name) }
+let graders: [(name: String, path: String, lab: String)] = allGraders.filter { isAsked($0.name) && !isSkipped($0.lab) }
+let unbuiltGraders: [String] = allGraders.map(\.name).filter { !graders.map(\.name).contains($0) }
 
 /// A folder of Tests/Hidden, or the files that lie directly in it.
 struct HiddenTests {
@@ -255,11 +257,20 @@ let hotModules: [String] =
 
 func dependencies(_ names: [String]) -> [Target.Dependency] { names.map { .byName(name: $0) } }
 
-/// Only C sees the switch, so that changing it compiles no Swift again.
-let portable: [CSetting] = variable("LAB_PORTABLE") == "1" ? [.define("QUORUM_PORTABLE")] : []
+#if os(Linux)
+    let isPortable: Bool = variable("LAB_PORTABLE") == "1"
+#else
+    let isPortable: Bool = true
+#endif
+/// The modules and the folders of Tests/Kit that are left out because they need Linux. The launcher explains that.
+let leftOut: [String] =
+    isPortable ? ["CLive", "Isolation", "LiveClients", "LiveServer", "LiveSupport", "ServeCommands"] : []
 
-func cTarget(_ name: String, _ settings: [CSetting] = []) -> Target {
-    .target(name: name, path: "Sources/Kit/\(name)", cSettings: settings + portable)
+/// Only C sees `QUORUM_PORTABLE`, so that changing it compiles no Swift again.
+func cTarget(_ name: String, imports: [String] = [], _ settings: [CSetting] = []) -> Target {
+    .target(
+        name: name, dependencies: dependencies(imports), path: "Sources/Kit/\(name)",
+        cSettings: settings + (isPortable ? [.define("QUORUM_PORTABLE")] : []))
 }
 
 /// A module of the kit.
@@ -300,13 +311,14 @@ let deprecatedTarget: Target = .target(
     swiftSettings: kit + gradings.map { .define($0) })
 
 let kitTargets: [Target] = [
-    cTarget("CDeterministicHashing"),
+    cTarget("CDeterministicHashing", imports: ["CPlatform"]),
     cTarget("CLive"),
     cTarget("CPages"),
+    cTarget("CPlatform"),
     cTarget("CRunOrder"),
     cTarget("CSpawn"),
     cTarget("CStaticVariables", [.unsafeFlags(["-O2"])]),
-    kitTarget("Simulation", imports: ["CDeterministicHashing", "CStaticVariables"]),
+    kitTarget("Simulation", imports: ["CDeterministicHashing", "CPlatform", "CStaticVariables"]),
     kitTarget("Experiments", imports: ["GradePolicy", "Simulation"]),
     kitTarget("BuildLayout"),
     kitTarget("GradePolicy"),
@@ -321,15 +333,15 @@ let kitTargets: [Target] = [
     kitTarget("Linearizability", imports: ["CPages", "LinearizabilityCore"]),
     kitTarget("KeyValueClients", imports: ["Adversary", "Harness", "Linearizability"]),
     kitTarget(
-        "LabHarness", imports: gradings.map { "\($0)Grading" } + deprecated,
+        "LabHarness", imports: ["Adversary"] + gradings.map { "\($0)Grading" } + deprecated,
         settings: kit + (gradings + deprecated).map { .define($0) }),
-    kitTarget("Grading", imports: ["CSpawn", "GradePolicy"], settings: everywhere),
+    kitTarget("Grading", imports: ["BuildLayout", "CSpawn", "GradePolicy"], settings: everywhere),
     kitTarget("IsolationGuest", imports: ["LabKit", "Simulation"], and: "Isolation"),
     kitTarget("IsolationHost", imports: ["CSpawn", "Harness", "IsolationGuest"]),
     kitTarget("LiveSupport", imports: ["Wire"]),
     kitTarget("LiveServer", imports: ["CLive", "LabKit", "LiveSupport", "Wire"]),
     kitTarget("LiveClients", imports: ["LiveSupport"]),
-]
+].filter { !leftOut.contains($0.name) }
 
 // MARK: - The labs
 
@@ -344,7 +356,8 @@ let gradingTargets: [Target] = gradings.flatMap { lab -> [Target] in
         ] : []
     let earlier = closure(of: lab).dropLast().filter(gradings.contains).map { "\($0)Grading" }
     let imports =
-        ["Adversary", "Harness"] + (hasClients(lab) ? ["KeyValueClients"] : []) + earlier + rules.map(\.name)
+        (isWarmUp(lab) ? [] : ["Adversary"]) + ["Harness"] + (hasClients(lab) ? ["KeyValueClients"] : []) + earlier
+        + rules.map(\.name)
     return rules + [
         .target(
             name: "\(lab)Grading", dependencies: dependencies(imports), path: "Sources/\(lab)/Grading",
@@ -434,11 +447,11 @@ func commandTarget(_ name: String, of folders: [String], imports: [String]) -> T
 }
 
 /// Indirect imports are listed too, because SwiftPM recompiles a module only when a direct dependency changes.
-let commandBase: [String] = ["CommandCore", "CommandSupport", "GradePolicy"]
+let commandBase: [String] = ["BuildLayout", "CommandCore", "CommandSupport", "GradePolicy"]
 let graderBase: [String] = commandBase + ["GraderProcesses", "RunRecord"]
 
 let commandTargets: [Target] = [
-    commandTarget("CommandCore", of: ["Commands", "Common"], imports: ["GradePolicy"]),
+    commandTarget("CommandCore", of: ["Commands", "Common"], imports: ["BuildLayout", "GradePolicy"]),
     commandTarget("CommandSupport", of: ["Shared"], imports: ["CommandCore", "GradePolicy"]),
     commandTarget("GraderProcesses", of: ["Graders"], imports: commandBase + ["RunRecord"]),
     commandTarget("StudentCommands", of: ["Student"], imports: graderBase + ["Experiments"]),
@@ -450,7 +463,7 @@ let commandTargets: [Target] = [
     commandTarget(
         "MaintainerCommands", of: ["Maintainer"],
         imports: graderBase + ["Experiments", "Simulation", "StudentCommands"]),
-]
+].filter { !leftOut.contains($0.name) }
 
 /// The labs' benchmarks, except those that import a lab which a release does not have.
 let benchFolders: [String] =
@@ -489,8 +502,10 @@ let allTools: Target = program("labs-all", in: "Main", imports: commandBase + to
 
 // MARK: - The package
 
+let kitTestFolders: [String] = subdirectories(of: "Tests/Kit").filter { !leftOut.contains($0) }
+
 /// A target for each folder of Tests/Kit. One that `LAB_ONLY` names is built with only the modules that it mentions.
-let kitTests: [Target] = subdirectories(of: "Tests/Kit").filter { isProject || only.contains($0) }.map { folder in
+let kitTests: [Target] = kitTestFolders.filter { isProject || only.contains($0) }.map { folder in
     let path = "Tests/Kit/\(folder)"
     let mentioned = isProject ? [] : words(in: descendants(of: path).map { "\(path)/\($0)" })
     let modules = (kitTargets + commandTargets).map(\.name).filter { isProject || mentioned.contains($0) }
@@ -509,7 +524,10 @@ let settingsTargets: [Target] = [
     cTarget("CBuildSettings", [define("QUORUM_SOLUTION", as: solutionName)]),
     cTarget(
         "CTestRunner",
-        [define("QUORUM_TEST_TARGETS", as: (graderTargets + hiddenTargets).map(\.name).joined(separator: ","))]),
+        [
+            define("QUORUM_TEST_TARGETS", as: (graderTargets + hiddenTargets).map(\.name).joined(separator: ",")),
+            define("QUORUM_UNBUILT_TARGETS", as: unbuiltGraders.joined(separator: ",")),
+        ]),
 ]
 
 let libraries: [String: [String]] = [

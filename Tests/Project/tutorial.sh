@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # tutorial.sh KIT: follows the page of Lab 1 in a student release that is already built, and restores the skeleton.
-#   ```sh     runs. It must end with status 0, or with 1 if the line before it is <!-- fails -->.
+#   ```sh     runs. It must end with status 0, or with 1 if the line before it is <!-- fails -->. An
+#             exported LAB_ONLY stays in effect.
 #   ```text   quotes the output of the last command. "..." marks an omission, and spacing does not matter.
 #   ```diff   changes Labs/Lab1Warmup. Each change begins with "@@ FILE".
 set -eu
@@ -8,7 +9,7 @@ kit=$(cd "${1:?usage: tutorial.sh KIT}" && pwd)
 # shellcheck source=Tests/Project/expect.sh
 . "$(dirname "$0")/expect.sh"
 cd "$kit"
-unset LAB_SOLUTION LAB_SEED LAB_SEEDS LAB_PROFILE
+unset LAB_ONLY LAB_SOLUTION LAB_SEED LAB_SEEDS LAB_PROFILE
 lab=Labs/Lab1Warmup
 work=$(mktemp -d)
 cp -R "$lab" "$work/skeleton"
@@ -52,7 +53,11 @@ while IFS= read -r line <&3; do
     :*) ;;
     *:'```')
         case $language in
-        sh) printf "$ %s" "$block" && expect "$status" "" bash -ec "$block" ;;
+        sh)
+            printf "$ %s" "$block"
+            expect "$status" "" bash -ec "$block"
+            if [[ $block =~ export\ LAB_ONLY=([[:alnum:],]+) ]]; then export LAB_ONLY=${BASH_REMATCH[1]}; fi
+            ;;
         text) holds "the output is as quoted" quoted "$block" ;;
         diff) holds "the change applies" changed "$block" ;;
         esac

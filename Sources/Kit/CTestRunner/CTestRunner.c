@@ -4,7 +4,7 @@
 
 #include "CTestRunner.h"
 
-#if defined(__linux__)
+#if defined(__linux__) && !defined(QUORUM_PORTABLE)
 
 #include <stdbool.h>
 #include <stdio.h>

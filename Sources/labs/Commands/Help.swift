@@ -29,10 +29,10 @@ enum Help {
             "\(index == 0 ? "usage:" : "      ") labs \(command.name) \(form)\(form.isEmpty ? "" : " ")[OPTION...]"
         }
         let options = (command.options + Command.common).compactMap { option in option.help.map { (option.form, $0) } }
-        let paragraphs =
-            [usage] + command.details.split(separator: "\n").map { wrapped(String($0)) }
-            + [["Options:"] + table(options, column: 24)]
-            + (command.statuses.map { [wrapped("Exit status: \($0)")] } ?? [])
+        var paragraphs: [[String]] = [usage]
+        paragraphs += command.details.split(separator: "\n").map { wrapped(String($0)) }
+        paragraphs.append(["Options:"] + table(options, column: 24))
+        if let statuses = command.statuses { paragraphs.append(wrapped("Exit status: \(statuses)")) }
         return paragraphs.map { $0.joined(separator: "\n") }.joined(separator: "\n\n")
     }
 

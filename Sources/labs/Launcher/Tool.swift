@@ -27,10 +27,10 @@ extension Tool {
         throw CommandError("\(program) cannot be started: \(String(cString: strerror(errno))).")
     }
 
-    /// The scratch path of this program, if the native build system built it in that kit and it is still there.
+    /// The scratch path of this program, if it was built in that kit and it is still there.
     private static func scratch(in kit: String) -> String? {
         guard KitSearch.prefix == nil, KitSearch.isOwn(kit), let layout = BuildLayout(of: KitSearch.program),
-            layout.system == .native, FileManager.default.fileExists(atPath: "\(layout.scratch)/build.db")
+            layout.isReusable
         else { return nil }
         return layout.scratch
     }
@@ -44,7 +44,10 @@ extension Tool {
         if let prefix = KitSearch.prefix, let own = KitSearch.own, Self.sources(of: own) == sources {
             return "\(prefix)/libexec/quorum/labs-all"
         }
-        return [kit, KitSearch.own].compactMap { $0.map { "\($0)/.build/tools/debug/labs-\(rawValue)" } }.first {
+        let layouts = [kit, KitSearch.own].compactMap(\.self).flatMap { folder in
+            BuildLayout.System.allCases.map { BuildLayout($0, scratch: "\(folder)/.build/tools") }
+        }
+        return layouts.map { "\($0.products())/labs-\(rawValue)" }.first {
             FileManager.default.isExecutableFile(atPath: $0)
                 && FileManager.default.contents(atPath: "\($0).sources") == sources
         }

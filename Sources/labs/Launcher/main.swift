@@ -11,6 +11,7 @@ exit {
     case .version: print("labs (Quorum) \(KitVersion.number)")
     case .listLabs(let kit): print(TestCatalogue(kit: try KitSearch(option: kit).kit()).names.joined(separator: "\n"))
     case .run(let command, let arguments, let option):
+        try command.checkPlatform()
         let isGrading = command.name == "grade"
         let kit = try KitSearch(option: option, avoiding: isGrading ? submissions(arguments) : []).kit()
         if isGrading, option == nil, !KitSearch.isOwn(kit) { note("grading with the kit in \(kit)") }

@@ -26,3 +26,38 @@ jobs:
         shell: bash
         run: |
           { echo '```'; sed -nE '/^(Failures, |Warnings, |Score)/,$p' labs.txt; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
+
+  # Quorum has not been run on these, so they may fail. They run only where the reference solution is included.
+  reference:
+    runs-on: ubuntu-latest
+    outputs:
+      included: ${{ steps.look.outputs.included }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: look
+        run: if ls -d Sources/*/Reference; then echo included=true >>"$GITHUB_OUTPUT"; fi
+
+  untested:
+    name: ${{ matrix.name }} (may fail)
+    needs: reference
+    if: needs.reference.outputs.included == 'true'
+    continue-on-error: true
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: macOS, runner: macos-26, container: "" }
+          - { name: Swift 6.4, runner: ubuntu-latest, container: "swift:6.4" }
+    runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 45
+    env:
+      LAB_SOLUTION: reference
+      LAB_ONLY: Lab2
+    steps:
+      - uses: actions/checkout@v4
+      - run: swift --version
+      - run: swift test --disable-swift-testing --filter Lab2
+      - run: swift run labs replay testInitialElection --last 20
+      - run: swift run labs soak testReElection --seeds 50
+      - run: swift run labs pack Lab2

@@ -2,6 +2,10 @@
 # install.sh PREFIX: builds labs and installs it, with shell completion and a copy of the kit. The copy holds no
 # solutions and no hidden tests, because every user of the machine can read it.
 set -euo pipefail
+if [ "$(uname)" != Linux ]; then
+    echo "error: make install needs Linux. Here, run each command with: swift run labs COMMAND" >&2
+    exit 2
+fi
 prefix=${1/#\~\//$HOME/}
 if ! mkdir -p "$prefix"/{bin,libexec/quorum,share/bash-completion/completions,share/zsh/site-functions} 2>/dev/null ||
     [ ! -w "$prefix/bin" ]; then
@@ -11,14 +15,12 @@ fi
 prefix=$(cd "$prefix" && pwd)
 cd "$(dirname "$0")/../.."
 
-# Linked statically, so that they start on a machine whose toolchain is somewhere else.
-scratch=.build/install
-build() {
-    LAB_ONLY='' LAB_SOLUTION='' LAB_GUEST='' LAB_TOOL=$1 swift build --product "$2" \
-        --build-system native --static-swift-stdlib --scratch-path "$scratch" >&2
-}
+# Linked statically, so that they start on a machine whose toolchain is somewhere else. Any build system will do.
+options=(--static-swift-stdlib --scratch-path .build/install)
+build() { LAB_ONLY='' LAB_SOLUTION='' LAB_GUEST='' LAB_TOOL=$1 swift build --product "$2" "${options[@]}" >&2; }
 build '' labs
 build all labs-all
+products=$(swift build --show-bin-path "${options[@]}")
 
 kit=$prefix/share/quorum
 left_out=(--exclude='Tests/Hidden/*')
@@ -38,8 +40,8 @@ checksum=$(cd "$kit" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha
 echo "${checksum%% *}" >"$kit/.checksum"
 chmod -R a+rX "$kit"
 
-install --strip "$scratch/debug/labs" "$prefix/bin/labs"
-install --strip "$scratch/debug/labs-all" "$prefix/libexec/quorum/labs-all"
+install --strip "$products/labs" "$prefix/bin/labs"
+install --strip "$products/labs-all" "$prefix/libexec/quorum/labs-all"
 "$prefix/bin/labs" completion bash >"$prefix/share/bash-completion/completions/labs"
 "$prefix/bin/labs" completion zsh >"$prefix/share/zsh/site-functions/_labs"
 echo "Installed $("$prefix/bin/labs" --version) as $prefix/bin/labs."

@@ -23,6 +23,9 @@ package struct BuildLayout: Equatable, Sendable {
         self.scratch = "/" + scratch.joined(separator: "/")
     }
 
+    /// The options of SwiftPM that select this layout.
+    package var options: [String] { system.options + ["--scratch-path", scratch] }
+
     /// Whether `labs` can continue the build that is there, instead of compiling everything again.
     package var isReusable: Bool {
         let record = system == .native ? "build.db" : "out/Intermediates.noindex"
@@ -41,6 +44,9 @@ package struct BuildLayout: Equatable, Sendable {
 
     /// The folder to search for the Swift modules of a debug build.
     package var modules: String { system == .native ? "\(products())/Modules" : products() }
+
+    /// The index store of a debug build, in which SwiftPM finds the tests.
+    package var index: String { system == .native ? "\(products())/index" : "\(scratch)/out/v5" }
 
     /// The folder below which a target's object files are. The package must be called Quorum.
     package func objects(of target: String, isRelease: Bool = false) -> String {

@@ -19,6 +19,9 @@ extension BuildLayout {
 
         package var options: [String] { ["--build-system", rawValue] }
 
+        /// How often to start a build that ends in a segmentation fault. Swift 6.3's swiftbuild has one now and then.
+        package var attempts: Int { self == .swiftbuild ? 5 : 1 }
+
         /// SwiftPM checks its options before it prints its version.
         private var isAccepted: Bool {
             let process = Process()

@@ -4,8 +4,10 @@
 
 #include "CDeterministicHashing.h"
 
+#include <CPlatform.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static const char *const variable = "SWIFT_DETERMINISTIC_HASHING";
 
@@ -14,19 +16,14 @@ bool quorum_hashing_is_deterministic(void) {
     return value != NULL && strcmp(value, "1") == 0;
 }
 
-#if defined(__linux__)
-
-#include <unistd.h>
-
-// glibc and musl hand a constructor the same arguments as main.
-__attribute__((constructor)) static void restart_with_deterministic_hashing(int argc, char **argv, char **envp) {
-    (void)argc;
-    (void)envp;
-    if (quorum_hashing_is_deterministic()) return;
-    if (setenv(variable, "1", 1) != 0) return;
-    execv("/proc/self/exe", argv);
-    // Still here: the program could not be started again. Undo, so that the run can say so.
+// glibc and macOS hand a constructor the same arguments as main.
+__attribute__((constructor)) static void restart_with_deterministic_hashing(int argc, char **argv) {
+    if (argc < 1 || quorum_hashing_is_deterministic()) return;
+    // Xcode would lose its connection to the tests.
+    if (getenv("XCTestSessionIdentifier") != NULL || getenv("XCTestConfigurationFilePath") != NULL) return;
+    char *program = quorum_copy_program_path(argv[0]);
+    if (program != NULL && setenv(variable, "1", 1) == 0) execv(program, argv);
+    // The program could not be restarted. Without the variable, the run says so.
     unsetenv(variable);
+    free(program);
 }
-
-#endif

@@ -17,7 +17,7 @@ char *quorum_take_run_order(size_t *length) {
     return taken;
 }
 
-#if defined(__linux__)
+#if defined(__linux__) && !defined(QUORUM_PORTABLE)
 
 #include <sys/mman.h>
 #include <unistd.h>

@@ -6,7 +6,7 @@
 
 #include "CStaticVariables.h"
 
-#if defined(__linux__) && defined(__LP64__)
+#if defined(__linux__) && defined(__LP64__) && !defined(QUORUM_PORTABLE)
 
 #include <elf.h>
 #include <fcntl.h>

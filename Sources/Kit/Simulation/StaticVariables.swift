@@ -1,31 +1,30 @@
+import CPlatform
 import CStaticVariables
 
-/// The static variables of lab code: each server has its own, as a process on a machine of its own has, and loses them
-/// when it crashes.
+/// Gives each server its own static variables, which it loses when it crashes, as a real process would.
 ///
-/// All servers of a run live in one process. What one of them writes into a static variable all others would read,
-/// without a message, and its next life would find it, without a disk. So before another server's code runs, these
-/// variables are filled with what that server left in them. Clients and the test share theirs, and each run begins with
-/// what the process began with.
+/// All servers of a run share one process, so a static variable would let them communicate without messages and persist
+/// without a disk. Before a server's code runs, the variables are therefore overwritten with that server's values.
+/// Clients and the test share one set of values, and each run starts with the initial ones.
 final class StaticVariables {
-    /// What they hold for one server.
+    /// The values of all variables for one server.
     final class Values {
         fileprivate var bytes: [UInt8]
 
         fileprivate init(_ bytes: [UInt8]) { self.bytes = bytes }
     }
 
-    /// Those of all labs; nil if they are constants, as in most labs: then nothing must be done.
+    /// The variables of all labs; nil if they are all constants, as in most solutions.
     nonisolated(unsafe) static let ofLabs = StaticVariables { module in
-        // As Lab2Raft is called, and neither LabKit nor the graders of a lab.
+        // Matches Lab2Raft, but neither LabKit nor a lab's graders.
         module.dropFirst(3).first?.isNumber == true && !["Grading", "Rules", "Tests"].contains(where: module.hasSuffix)
     }
 
     private let places: [UnsafeMutableRawBufferPointer]
-    /// What they held when the process began.
-    private let first: [UInt8]
-    /// Whose values are in them now; nil for what the process began with.
-    private var present: Values?
+    /// Their bytes when the process started.
+    private let initial: [UInt8]
+    /// The values that are loaded; nil for the initial ones.
+    private var loaded: Values?
 
     /// - Parameter isWanted: whether the variables of a module count.
     /// - Returns: nil if all of them are constants.
@@ -36,24 +35,23 @@ final class StaticVariables {
         // If one can change, all count: an initializer may be for several.
         guard variables.contains(where: { !$0.isConstant(setters) }) else { return nil }
         places = variables.map(\.place)
-        first = places.flatMap { Array($0) }
+        initial = places.flatMap { Array($0) }
     }
 
-    /// What a new server has.
-    func makeValues() -> Values { Values(first) }
+    func makeValues() -> Values { Values(initial) }
 
-    /// Puts a server's values into the variables, and keeps those of the server before.
+    /// Saves the previous server's values, and loads these.
     func load(_ values: Values) {
-        guard values !== present else { return }
-        if let present { read(into: &present.bytes) }
-        present = values
+        guard values !== loaded else { return }
+        if let loaded { read(into: &loaded.bytes) }
+        loaded = values
         write(values.bytes)
     }
 
-    /// The run is over. Objects that the variables held stay in memory: their types aren't known here.
+    /// Restores the initial values. Objects that the variables held are leaked, because their types are unknown here.
     func reset() {
-        present = nil
-        write(first)
+        loaded = nil
+        write(initial)
     }
 
     private func read(into bytes: inout [UInt8]) {
@@ -78,12 +76,11 @@ final class StaticVariables {
 }
 
 extension Simulator {
-    /// Whether each server gets its own static variables. That takes the program's symbol table.
-    package static var separatesStaticVariables: Bool { Symbol.table.isComplete }
+    /// False if the program's symbol table is missing. The portable path needs none: its servers share their variables.
+    package static var separatesStaticVariables: Bool { quorum_is_portable() || Symbol.table.isComplete }
 }
 
-/// What the program has of a variable outside of functions and objects: itself, the mark that it has its first value,
-/// or its setter.
+/// A symbol of a global or static variable: its storage, the flag that it is initialised, or its setter.
 private struct Symbol {
     /// What the linker calls it, such as `$s8Lab2Raft6TimingO9heartbeats8DurationVvpZ`.
     let name: String

@@ -1,13 +1,17 @@
+import CPlatform
 import Foundation
 import Synchronization
 
-/// Detects, in real time, that the run's thread is blocked by a semaphore, a lock, a real sleep or an endless loop. The
-/// thread cannot be recovered, so the process reports the problem and exits.
+/// Detects that the run's thread is blocked by a semaphore, a lock, a real sleep or an endless loop. The thread cannot be
+/// recovered, so the process reports the problem and exits.
+///
+/// A step is charged for the real time that it sleeps and for the processor time that it uses. Waiting for a processor
+/// or a disk is free, so a busy or suspended machine does not turn correct code into a failure.
 public enum Watchdog {
     /// The default value of `patience`.
     public static let defaultPatience = 10
 
-    /// The number of real seconds that a single step may take.
+    /// The number of seconds for which a single step may sleep or compute.
     public static var patience: Int {
         get { seconds.load(ordering: .relaxed) }
         set { seconds.store(newValue, ordering: .relaxed) }
@@ -33,6 +37,7 @@ public enum Watchdog {
     }
 
     static func runDidBegin() {
+        quorum_watch_this_thread()
         startOnce
         isWatching.store(true, ordering: .relaxed)
     }
@@ -42,22 +47,34 @@ public enum Watchdog {
         isWatching.store(false, ordering: .relaxed)
     }
 
-    /// Starts the watching thread, one in a process.
+    /// Starts the watchdog's thread on first use.
     private static let startOnce: Void = Thread.detachNewThread { watch() }
+
+    /// The part of one second of real time that counts against a step.
+    /// - Parameters:
+    ///   - used: the processor time that the thread used in that second.
+    ///   - isAsleep: whether the thread is asleep at its end; nil if the system does not say.
+    static func charge(used: Double, isAsleep: Bool?) -> Double {
+        // A thread that gets less than a millisecond in a second is almost certainly not asking for more.
+        isAsleep ?? (used < 0.001) ? 1 : min(max(used, 0), 1)
+    }
 
     private static func watch() {
         var lastBeat = beats.load(ordering: .relaxed)
-        var secondsWithoutBeat = 0
+        var processorTime = quorum_watched_thread_seconds()
+        var charged = 0.0
         while true {
+            // However long a stalled machine makes this take, it counts as one second at most.
             Thread.sleep(forTimeInterval: 1)
-            let beat = beats.load(ordering: .relaxed)
+            let (beat, used) = (beats.load(ordering: .relaxed), quorum_watched_thread_seconds() - processorTime)
+            processorTime += used
             if beat != lastBeat || !isWatching.load(ordering: .relaxed) {
-                lastBeat = beat
-                secondsWithoutBeat = 0
+                (lastBeat, charged) = (beat, 0)
                 continue
             }
-            secondsWithoutBeat += 1
-            guard secondsWithoutBeat >= patience else { continue }
+            let state = quorum_watched_thread_is_asleep()
+            charged += charge(used: used, isAsleep: state < 0 ? nil : state == 1)
+            guard charged.rounded() >= Double(patience) else { continue }
             let machine = currentMachine.load(ordering: .relaxed)
             alarm.withLock { $0 }?(machine < 0 ? nil : machine)
             fflush(nil)

@@ -2,7 +2,7 @@
 package enum LaunchVariable: String {
     /// The kit's top folder, as an absolute path.
     case kit = "QUORUM_KIT"
-    /// The scratch path of the launcher, if the native build system built it in that kit. The graders are then built
+    /// The scratch path of the launcher, if it was built in that kit. The graders are then built
     /// there too, where `swift test` has compiled most of them.
     case scratch = "QUORUM_SCRATCH"
     /// `release` if the launcher was built in that configuration.

@@ -36,6 +36,11 @@ package final class ProgressNote: @unchecked Sendable {
     ///   - subject: what is being built.
     ///   - output: what `swift build` has printed so far, or the end of that.
     package func sayBuilding(_ subject: String, output: String) {
+        if output.split(separator: "\n").last?.contains("Another instance of SwiftPM") == true,
+            !output.contains("Building for")
+        {
+            return sayAndLog("waiting for another build to end before building \(subject)")
+        }
         // A step looks like `[12/40] Compiling Wire Kept.swift`. The total grows during the build, so it is left out.
         let steps = output.split(separator: "\n").filter { $0.hasPrefix("[") && $0.contains("] ") }
         let step = steps.last.map { $0.split(separator: " ").dropFirst().prefix(4).filter { !$0.contains(".swift") } }

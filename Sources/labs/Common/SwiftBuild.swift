@@ -1,6 +1,7 @@
+import BuildLayout
 import Foundation
 
-/// One call of `swift build`. It always asks for the native build system, whose products the commands know how to find.
+/// One call of `swift build`, with the build system that `BuildLayout.System.chosen` names.
 package struct SwiftBuild {
     /// The name of the build in the progress line.
     package let subject: String
@@ -20,21 +21,56 @@ package struct SwiftBuild {
         (self.isRelease, self.options, self.environment) = (isRelease, options, environment)
     }
 
-    /// The folder in which the programs are afterwards.
-    package var products: String { "\(scratch)/\(isRelease ? "release" : "debug")" }
-    /// The test program.
-    package var graders: String { "\(products)/QuorumPackageTests.xctest" }
+    private var layout: BuildLayout { BuildLayout(.chosen, scratch: scratch) }
+    private var program: GradersProgram { GradersProgram(package: package, layout: layout, isRelease: isRelease) }
 
-    /// - Throws: `Interruption.Notice` if it was given up.
+    /// The folder of the programs, once they are built.
+    package var products: String { layout.products(isRelease: isRelease) }
+    /// The test program, once it is built.
+    package var graders: String { program.path }
+
+    /// Copies the test program into a folder that holds no other copy.
+    package func copyGraders(to path: String) throws { try program.copy(to: path) }
+
+    /// - Throws: `Interruption.Notice` if it was interrupted; `CommandError` if the test program cannot be made.
     package func run(_ note: ProgressNote = ProgressNote()) throws -> Outcome {
         defer { note.end() }
+        let buildsTests = options.contains("--build-tests")
         // Release builds of tests need the flag to see what @testable imports.
-        let testing = options.contains("--build-tests") ? ["-Xswiftc", "-enable-testing"] : []
+        let release = ["-c", "release"] + (buildsTests ? ["-Xswiftc", "-enable-testing"] : [])
         let command =
-            ["swift", "build", "--build-system", "native", "--package-path", package, "--scratch-path", scratch]
-            + (isRelease ? ["-c", "release"] + testing : []) + options
-        let built = try Shell.run(command, environment: environment) { note.sayBuilding(subject, output: $0) }
+            ["swift", "build", "--package-path", package] + layout.options + (isRelease ? release : []) + options
+        var built = (status: SIGSEGV, output: "")
+        for _ in 0..<layout.system.attempts where built.status == SIGSEGV {
+            built = try Shell.run(command, environment: environment) { note.sayBuilding(subject, output: $0) }
+        }
+        if built.status == 0 {
+            try linkProducts()
+            if buildsTests { try makeGraders() }
+        }
         return Outcome(isBuilt: built.status == 0, lines: built.output.components(separatedBy: "\n"))
+    }
+
+    /// Makes `<scratch>/debug` or `<scratch>/release` lead to the products, as the native build system does.
+    private func linkProducts() throws {
+        guard layout.system == .swiftbuild else { return }
+        let link = BuildLayout(.native, scratch: scratch).products(isRelease: isRelease)
+        unlink(link)
+        try FileManager.default.createSymbolicLink(
+            atPath: link, withDestinationPath: String(products.dropFirst(scratch.count + 1)))
+    }
+
+    private func makeGraders() throws {
+        do {
+            try program.make { words in
+                let (status, output) = try Shell.run(words, environment: environment)
+                guard status != 0 else { return output }
+                throw CommandError(
+                    "\(subject) cannot be linked: \(words[0]) printed\n\(output.suffix(2000))", status: 3)
+            }
+        } catch let problem as GradersProgram.Problem {
+            throw CommandError(problem.sentence, status: 3)
+        }
     }
 
     package struct Outcome {

@@ -30,6 +30,27 @@ final class WatchdogTests: XCTestCase {
         XCTAssertEqual(outcome.status, 70, outcome.text)
     }
 
+    func testALoopThatMostlySleepsEndsTheProcess() throws {
+        let outcome = try ChildProcess.run("WatchdogTests/testPolls")
+        XCTAssertEqual(outcome.status, 70, outcome.text)
+    }
+
+    func testWaitingForAProcessorIsFree() {
+        XCTAssertEqual(Watchdog.charge(used: 0, isAsleep: false), 0)
+        XCTAssertEqual(Watchdog.charge(used: 0.02, isAsleep: false), 0.02)
+        XCTAssertEqual(Watchdog.charge(used: 0.02, isAsleep: nil), 0.02)
+        XCTAssertEqual(Watchdog.charge(used: 0.02, isAsleep: true), 1)
+        XCTAssertEqual(Watchdog.charge(used: 0.0001, isAsleep: nil), 1)
+        XCTAssertEqual(Watchdog.charge(used: 30, isAsleep: false), 1)
+    }
+
+    /// The step needs 0.2 s of processor time, but gets it in small slices over three seconds.
+    func testAStepOnAStalledMachineIsNotBlocked() throws {
+        let outcome = try ChildProcess.run("WatchdogTests/testIsStalled")
+        XCTAssertEqual(outcome.status, 0, outcome.text)
+        XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
+    }
+
     func testPatienceIsTenSecondsUnlessSet() throws {
         let outcome = try ChildProcess.run("WatchdogTests/testTellsItsPatience")
         XCTAssertTrue(outcome.text.contains("<10, then 3>"), outcome.text)
@@ -52,6 +73,28 @@ final class WatchdogTests: XCTestCase {
         let patience = Watchdog.patience
         Watchdog.patience = 3
         print("<\(patience), then \(Watchdog.patience)>")
+    }
+
+    func testPolls() throws {
+        try ChildProcess.isWhereThisRuns()
+        Watchdog.patience = 1
+        try simulate { _, _ in while true { usleep(200_000) } }
+    }
+
+    func testIsStalled() throws {
+        try ChildProcess.isWhereThisRuns()
+        Watchdog.patience = 1
+        let staller = Process()
+        staller.executableURL = URL(fileURLWithPath: "/bin/sh")
+        let stall = "kill -STOP \(getpid()); sleep 0.4; kill -CONT \(getpid()); sleep 0.01"
+        staller.arguments = ["-c", "for n in 1 2 3 4 5 6 7 8; do \(stall); done"]
+        try staller.run()
+        try simulate { _, _ in
+            let (start, used) = (ContinuousClock.now, clock())
+            while ContinuousClock.now - start < .seconds(3), clock() - used < CLOCKS_PER_SEC / 5 {}
+        }
+        print("<went on>")
+        staller.waitUntilExit()
     }
 
     func testIsSlow() throws {

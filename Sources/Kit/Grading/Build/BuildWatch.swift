@@ -1,14 +1,14 @@
 import Foundation
 
-/// Limits on what all processes of a build take together. Those of the kernel won't do: they hold for one file, and the
-/// one on processes doesn't hold for root. So somebody looks while it runs.
+/// Enforces limits on a whole build by polling it. The kernel's limits are not enough: the one on size applies to each
+/// file, and the one on processes does not apply to root.
 struct BuildWatch {
     private let folder: String
     private let megabytes: Int
     private let processes: Int
     private let kilobytesBefore: Int
     private var nextCount = ContinuousClock.now
-    private var nextWeighing = ContinuousClock.now + .seconds(1)
+    private var nextMeasurement = ContinuousClock.now + .seconds(1)
     private var excess: String?
 
     /// - Parameters:
@@ -20,7 +20,7 @@ struct BuildWatch {
         kilobytesBefore = Self.kilobytes(in: folder)
     }
 
-    /// Whether the build must be ended. It may be asked all the time, and looks only now and then.
+    /// Whether the build must be stopped. Frequent calls are cheap, because most of them measure nothing.
     mutating func isExceeded(by build: ChildProcess) -> Bool {
         if .now >= nextCount {
             if build.session.count > processes {
@@ -28,25 +28,25 @@ struct BuildWatch {
             }
             nextCount = .now + .milliseconds(100)
         }
-        if .now >= nextWeighing { weigh() }
+        if .now >= nextMeasurement { measureFolder() }
         return excess != nil
     }
 
-    /// What a build that is over took too much of, in a sentence; nil if it stayed within the limits.
+    /// The limit that a finished build exceeded, in a sentence; nil if there is none.
     mutating func excessAtTheEnd() -> String? {
-        if excess == nil { weigh() }
+        if excess == nil { measureFolder() }
         return excess
     }
 
-    private mutating func weigh() {
+    private mutating func measureFolder() {
         if Self.kilobytes(in: folder) - kilobytesBefore > megabytes * 1024 {
             excess = "the build was stopped because it wrote more than \(megabytes) MB."
         }
-        nextWeighing = .now + .seconds(1)
+        nextMeasurement = .now + .seconds(1)
     }
 
     private static func kilobytes(in folder: String) -> Int {
-        // The sum comes last, after complaints about files that went while it counted.
+        // The sum comes last, after complaints about files that disappeared meanwhile.
         let sum = (try? Tool.run(["du", "-sk", folder]))?.output.split(separator: "\n").last
         return sum.flatMap { Int($0.prefix(while: \.isNumber)) } ?? 0
     }

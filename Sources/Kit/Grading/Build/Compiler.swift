@@ -6,11 +6,10 @@ package struct Compiler: Sendable {
     /// stable, so with another version it could miss a cheat without noticing.
     package static let testedVersions: [String] = ["6.3.1"]
 
-    /// Such as `6.3.1`; nil if it doesn't say.
+    /// Such as `6.3.1`; nil if the compiler does not report it.
     package let version: String?
 
     package var isTested: Bool { version.map(Self.testedVersions.contains) ?? false }
-    /// What people call it.
     package var name: String { version.map { "Swift \($0)" } ?? "a Swift compiler of unknown version" }
 
     /// - Parameter banner: the output of `swift --version`.

@@ -1,13 +1,12 @@
 import Foundation
 
-/// Makes one folder like another, and touches only the files that differ: what keeps its date isn't compiled again.
+/// Makes one folder a copy of another. Unchanged files keep their dates, so that SwiftPM does not compile them again.
 enum Mirror {
     /// - Parameters:
     ///   - source: the folder to copy.
-    ///   - target: the folder that becomes like it.
-    ///   - isWanted: whether a file or a folder in it, named from there, is copied.
+    ///   - target: the copy.
+    ///   - isWanted: whether to copy a file or a folder, given its path relative to `source`.
     /// - Returns: whether anything differed.
-    /// - Throws: what the file system says.
     @discardableResult
     static func update(_ target: String, from source: String, where isWanted: (String) -> Bool = { _ in true }) throws
         -> Bool
@@ -15,7 +14,8 @@ enum Mirror {
         try update(target, source, "", isWanted)
     }
 
-    private static func update(_ target: String, _ source: String, _ place: String, _ isWanted: (String) -> Bool) throws
+    private static func update(_ target: String, _ source: String, _ prefix: String, _ isWanted: (String) -> Bool)
+        throws
         -> Bool
     {
         let files = FileManager.default
@@ -24,7 +24,7 @@ enum Mirror {
             return files.fileExists(atPath: path, isDirectory: &isFolder) && isFolder.boolValue
         }
         try files.createDirectory(atPath: target, withIntermediateDirectories: true)
-        let names = try files.contentsOfDirectory(atPath: source).filter { isWanted(place + $0) }.sorted()
+        let names = try files.contentsOfDirectory(atPath: source).filter { isWanted(prefix + $0) }.sorted()
         var differs = false
         for name in try files.contentsOfDirectory(atPath: target) where !names.contains(name) {
             try files.removeItem(atPath: "\(target)/\(name)")
@@ -34,7 +34,7 @@ enum Mirror {
             let (old, new) = ("\(target)/\(name)", "\(source)/\(name)")
             if isFolder(new) {
                 if !isFolder(old) { try? files.removeItem(atPath: old) }
-                if try update(old, new, "\(place)\(name)/", isWanted) { differs = true }
+                if try update(old, new, "\(prefix)\(name)/", isWanted) { differs = true }
             } else if !files.contentsEqual(atPath: new, andPath: old) {
                 try? files.removeItem(atPath: old)
                 try files.copyItem(atPath: new, toPath: old)
@@ -45,8 +45,7 @@ enum Mirror {
     }
 
     /// Makes a folder hold just these files.
-    /// - Parameter contents: for each path in it, what the file holds.
-    /// - Throws: what the file system says.
+    /// - Parameter contents: each file's data, by its relative path.
     static func write(_ contents: [String: Data], to target: String) throws {
         let files = FileManager.default
         try? files.removeItem(atPath: target)
@@ -55,5 +54,43 @@ enum Mirror {
             try files.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
             try data.write(to: url)
         }
+    }
+}
+
+extension Mirror {
+    /// Copies what grading needs of a kit: all but the solutions and the project's own tests.
+    /// - Parameters:
+    ///   - hidden: folders of hidden tests, besides the kit's own.
+    ///   - staging: a folder in which to gather them.
+    /// - Returns: whether the copy changed.
+    static func copy(kit: String, labs: [String], hidden: [String], to package: String, staging: String) throws -> Bool
+    {
+        func folder(_ name: String, _ isWanted: (String) -> Bool = { _ in true }) throws -> Bool {
+            try update("\(package)/\(name)", from: "\(kit)/\(name)", where: isWanted)
+        }
+        var differs = try folder("Labs")
+        // A submission must not be able to read a solution while it is built.
+        let secrets = ["Reference", "BugZoo", "RightSolutions", "MUTANTS.md"]
+        if try folder("Sources", { path in !secrets.contains(String(path.drop { $0 != "/" }.dropFirst())) }) {
+            differs = true
+        }
+        for lab in labs {
+            let isGrader = { (path: String) in path.contains("/") || path.first?.isNumber == true }
+            if try folder("Tests/\(lab)", isGrader) { differs = true }
+        }
+        try? FileManager.default.removeItem(atPath: staging)
+        try update(staging, from: "\(kit)/Tests/Hidden")
+        for path in hidden {
+            let name = URL(fileURLWithPath: path).standardizedFileURL.lastPathComponent
+            try update("\(staging)/\(name)", from: path)
+        }
+        if try update("\(package)/Tests/Hidden", from: staging) { differs = true }
+        let manifest = "\(package)/Package.swift"
+        if !FileManager.default.contentsEqual(atPath: "\(kit)/Package.swift", andPath: manifest) {
+            try? FileManager.default.removeItem(atPath: manifest)
+            try FileManager.default.copyItem(atPath: "\(kit)/Package.swift", toPath: manifest)
+            differs = true
+        }
+        return differs
     }
 }

@@ -8,7 +8,7 @@ extension Exam {
     ///   - hiddenTargets: the test targets that only the instructor knows.
     ///   - file: a file to use for the answers.
     /// - Returns: the exam of each profile, by the profile's label.
-    /// - Throws: `Workshop.Problem` if the graders refuse to run, or have no tests.
+    /// - Throws: `SubmissionBuilder.Problem` if the graders refuse to run, or have no tests.
     static func survey(_ bundle: String, hiddenTargets: [String], file: String) throws -> [String: Exam] {
         try? FileManager.default.removeItem(atPath: file)
         let listed = try Tool.run([bundle, "--list-tests"], environment: ["SWIFT_DETERMINISTIC_HASHING": "1"])
@@ -31,7 +31,7 @@ extension Exam {
         }
         guard !found.isEmpty else {
             let reason = said.split(separator: "\n").last { $0.contains("error") } ?? "they have no tests."
-            throw Workshop.Problem(sentence: "the graders do not run, so nothing can be graded: \(reason)")
+            throw SubmissionBuilder.Problem(sentence: "the graders do not run, so nothing can be graded: \(reason)")
         }
         let lines = names.compactMap { found[$0] }
         return Dictionary(

@@ -63,14 +63,17 @@ struct OpenFile {
     }
 
     /// A temporary file without a name, which is gone when it is closed.
-    /// - Throws: `Workshop.Problem` if it cannot be written.
+    /// - Throws: `SubmissionBuilder.Problem` if it cannot be written.
     init(holding data: Data, shownAs shown: String) throws {
         var path = Array((NSTemporaryDirectory() + "/quorum-XXXXXX").utf8CString)
         let number = mkstemp(&path)
         descriptor = Descriptor(number)
         guard number >= 0, unlink(path) == 0, (try? FileHandle(fileDescriptor: number).write(contentsOf: data)) != nil,
             lseek(number, 0, SEEK_SET) == 0
-        else { throw Workshop.Problem(sentence: "cannot write to \(NSTemporaryDirectory()): free some space there.") }
+        else {
+            throw SubmissionBuilder.Problem(
+                sentence: "cannot write to \(NSTemporaryDirectory()): free some space there.")
+        }
         (size, self.shown) = (data.count, shown)
     }
 

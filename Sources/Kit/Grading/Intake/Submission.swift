@@ -9,13 +9,13 @@ package struct Submission: Sendable {
     package private(set) var notes: [String] = []
 
     /// Reads a folder, an archive or a single Swift file.
-    /// - Throws: `Refusal`, or `Workshop.Problem` if a program that is needed is missing.
+    /// - Throws: `Refusal`, or `SubmissionBuilder.Problem` if a program that is needed is missing.
     package init(at path: String, labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
         try self.init([Upload(name: "", path: Array(path.utf8))], labs: labs, limits: limits)
     }
 
     /// Reads the files and folders that one student uploaded.
-    /// - Throws: `Refusal`, or `Workshop.Problem` if a program that is needed is missing.
+    /// - Throws: `Refusal`, or `SubmissionBuilder.Problem` if a program that is needed is missing.
     package init(_ uploads: [Upload], labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
         var search = LabSearch(try Listing(uploads, limits: limits), for: labs)
         let folders = try search.folders { first, second in

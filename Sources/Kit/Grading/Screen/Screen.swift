@@ -79,7 +79,9 @@ package struct Screen: Sendable {
 
     /// `Lab2Raft/Raft.swift` for `…/Lab2Raft.build/Raft.swift.o`; nil for what is made of the whole module.
     private static func source(of object: String, _ lab: String, in files: some Collection<String>) -> String? {
-        let name = URL(fileURLWithPath: object).deletingPathExtension().lastPathComponent
+        // swiftbuild calls that file `Raft.o`.
+        let stem = URL(fileURLWithPath: object).deletingPathExtension().lastPathComponent
+        let name = stem.hasSuffix(".swift") ? stem : stem + ".swift"
         return files.filter { $0.hasPrefix(lab + "/") && ($0 == "\(lab)/\(name)" || $0.hasSuffix("/\(name)")) }.min()
     }
 

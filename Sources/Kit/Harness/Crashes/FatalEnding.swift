@@ -1,13 +1,13 @@
+import CPlatform
 import Foundation
 import Simulation
 import Synchronization
 
-/// Says which test and seed it was, which server, when and after which events, when lab code takes the whole process
-/// down: by blocking the thread for good, or by a trap, such as an index out of range or an unwrapped nil. A new
-/// process then runs the remaining tests.
+/// Reports a run whose lab code ends the process, by blocking the thread or by a trap such as an index out of range. A
+/// new process then runs the remaining tests.
 ///
-/// The crash may have come in the middle of an allocation, so the process itself can only write what was prepared
-/// before the run. A copy of it, with the same memory, tries to write the whole report; if it fails, nothing is lost.
+/// A crash can interrupt an allocation, so the process itself may only write text that was prepared before the run. A
+/// forked copy tries to write the full report first.
 enum FatalEnding {
     private struct Running {
         /// The runs of the test before this one.
@@ -16,37 +16,37 @@ enum FatalEnding {
         var seed: UInt64 = 0
     }
 
-    /// The signals that a trap, a wild pointer or an overflowing stack end in.
+    /// The signals that traps, invalid pointers and stack overflows raise.
     private static let signals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGFPE, SIGABRT]
 
     /// Written between runs, and read by the watchdog and by copies of the process.
     private static let running = Mutex<Running?>(nil)
     /// The world of the run; used on the run's thread, and by copies of the process.
     package nonisolated(unsafe) static var world: World?
-    /// What to write if a run of the test ends the process and nobody can look at it; used on the runs' thread.
-    nonisolated(unsafe) private static var lastWords: LastWords?
-    /// Whether there is something to say about a crash. The values below are written while this is false, and read by
-    /// the signal handler, which sets it back: two threads that crash say it once.
+    /// Used on the run's thread only.
+    nonisolated(unsafe) private static var fallback: FallbackReport?
+    /// Whether a crash is to be reported. The values below are written only while this is false. The signal handler
+    /// clears it, so that two crashing threads cause one report.
     private static let isArmed = Atomic(false)
     nonisolated(unsafe) private static var notice = SignalSafeBytes()
     nonisolated(unsafe) private static var resultsLine = SignalSafeBytes()
-    nonisolated(unsafe) private static var journalLine: SignalSafeBytes = SignalSafeBytes()
+    nonisolated(unsafe) private static var noteLine: SignalSafeBytes = SignalSafeBytes()
     /// Nil if this process simply dies, because `labs grade` starts the next one itself.
     nonisolated(unsafe) private static var successor: Successor?
-    /// Ends with a zero, as the system wants it; empty if there is no results file.
+    /// A C string; empty if there is no results file.
     nonisolated(unsafe) private static var resultsPath = SignalSafeBytes()
-    /// What each signal did before, by its number.
+    /// Each signal's previous action, indexed by its number.
     nonisolated(unsafe) private static let earlierActions = UnsafeMutablePointer<sigaction>.allocate(capacity: 32)
 
-    /// Begins its work, once in a process.
+    /// Call this once in a process.
     static func install() {
         Watchdog.patience = LabEnvironment.current.patience
-        successor = Journal.current.map(Successor.init)
+        successor = CrashNote.current.map(Successor.init)
         Watchdog.onAlarm(reportBlocked)
         catchSignals()
     }
 
-    /// Prepares for the worst before a test's first run.
+    /// Prepares the fallback report before a test's first run.
     static func testWillBegin(_ entry: Gradebook.Entry, judge: Judge) {
         successor?.prepare(toFollow: entry.test)
         let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil))
@@ -54,16 +54,16 @@ enum FatalEnding {
         let line = path == nil ? nil : try? ResultsFile.line(for: result, test: entry.test, points: entry.points)
         var crashed = entry
         crashed.add(result)
-        lastWords = LastWords(
+        fallback = FallbackReport(
             notice: SeedText(text(of: result, entry.test), writing: LabEnvironment.name(ofSeed:)),
             resultsLine: SeedText(String(decoding: line ?? Data(), as: UTF8.self), writing: \.description),
-            journalLine: SeedText(Journal.line(crashed), writing: \.description))
+            noteLine: SeedText(CrashNote.line(crashed), writing: \.description))
         isArmed.store(false, ordering: .sequentiallyConsistent)
         running.withLock { $0 = Running(entry: entry, judge: judge) }
         resultsPath.replace(with: path.map { Array($0.utf8) + [0] } ?? [])
     }
 
-    /// Prepares for the worst before a run begins.
+    /// Puts the seed into the fallback report.
     /// - Parameter entry: the runs of the test so far.
     static func runWillBegin(_ seed: UInt64, after entry: Gradebook.Entry) {
         running.withLock {
@@ -71,9 +71,9 @@ enum FatalEnding {
             $0?.seed = seed
         }
         isArmed.store(false, ordering: .sequentiallyConsistent)
-        notice.replace(with: lastWords?.notice.naming(seed).utf8 ?? "".utf8)
-        resultsLine.replace(with: lastWords?.resultsLine.naming(seed).utf8 ?? "".utf8)
-        journalLine.replace(with: lastWords?.journalLine.naming(seed).utf8 ?? "".utf8)
+        notice.replace(with: fallback?.notice.naming(seed).utf8 ?? "".utf8)
+        resultsLine.replace(with: fallback?.resultsLine.naming(seed).utf8 ?? "".utf8)
+        noteLine.replace(with: fallback?.noteLine.naming(seed).utf8 ?? "".utf8)
         isArmed.store(true, ordering: .sequentiallyConsistent)
     }
 
@@ -82,11 +82,11 @@ enum FatalEnding {
         running.withLock { $0 = nil }
     }
 
-    // MARK: - Words
+    // MARK: - Reports
 
     /// - Parameters:
     ///   - machine: whose code was running; nil if that isn't known.
-    ///   - world: the run, if it may be looked at.
+    ///   - world: the run, if it is safe to inspect.
     private static func crash(by machine: Int?, in world: World? = nil) -> LabFailure {
         let whose =
             switch machine {
@@ -98,9 +98,22 @@ enum FatalEnding {
             .crashed, nodes: machine.map { $0 < 0 ? [] : [$0] } ?? [],
             message: """
                 \(whose). Typical causes are an index out of range, unwrapping nil, an overflow and infinite \
-                recursion. The backtrace above shows where it happened.
+                recursion. \(whereItHappened)
                 """)
     }
+
+    /// Only the first crash of a `swift test` prints a backtrace with symbols, and a replay is always a first crash.
+    private static let whereItHappened: String = {
+        #if os(Linux)
+            let isDisabled = ProcessInfo.processInfo.environment["SWIFT_BACKTRACE"]?.contains("enable=no") == true
+            if !isDisabled, LabEnvironment.current.order == nil, forkInHandler != nil {
+                return "The backtrace above shows where it happened."
+            }
+            return "To see the file and the line, replay this run: the replay prints a backtrace."
+        #else
+            return "To see the file and the line, replay this run with SWIFT_BACKTRACE=enable=yes."
+        #endif
+    }()
 
     private static func block(by machine: Int?, in world: World?) -> LabFailure {
         LabFailure(
@@ -116,7 +129,7 @@ enum FatalEnding {
         world?.names[machine] ?? (machine < 0 ? "the test" : "a server")
     }
 
-    /// - Parameter world: the run, if it may be looked at.
+    /// - Parameter world: the run, if it is safe to inspect.
     private static func result(seed: UInt64, of world: World?, _ failure: LabFailure) -> RunResult {
         var failure = failure
         if let world { failure.virtualTime = world.now.seconds }
@@ -133,7 +146,7 @@ enum FatalEnding {
     }
 
     private static func text(of result: RunResult, _ test: String) -> String {
-        // XCTest cannot say this any more, and editors and scripts look for its line.
+        // XCTest can no longer print this line, and editors and scripts look for it.
         let name = test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
         let rest =
             successor?.hasTests == true ? "The other tests run in a new process; XCTest counts only those.\n" : ""
@@ -161,7 +174,7 @@ enum FatalEnding {
             try? ResultsFile.append(result, test: test, points: running.entry.points, to: path)
         }
         running.entry.add(result)
-        Journal.current?.append(running.entry)
+        CrashNote.current?.append(running.entry)
         Workers.current.end()
         guard let successor, !successor.hasTests else { return }
         Gradebook.current.withLock { $0.entries.append(running.entry) }
@@ -171,15 +184,15 @@ enum FatalEnding {
     // MARK: - A copy of the process
 
     private typealias Fork = @convention(c) () -> pid_t
-    /// Swift offers neither. `_Fork` takes no locks, so that a signal handler may call it; older systems don't have it.
-    private static let (fork, forkInHandler) = (function("fork"), function("_Fork"))
+    /// Swift imports neither function. `_Fork` takes no locks, so a signal handler may call it, but macOS lacks it.
+    private static let (fork, forkInHandler) = (function("fork"), quorum_is_portable() ? nil : function("_Fork"))
 
     private static func function(_ name: String) -> Fork? {
         dlsym(dlopen(nil, RTLD_NOW), name).map { unsafeBitCast($0, to: Fork.self) }
     }
 
-    /// Lets a copy of the process, in which only this thread lives on, do what the process itself may not.
-    /// - Returns: whether it was done.
+    /// Runs `body` in a forked copy of the process, which has only this thread.
+    /// - Returns: whether it ran to its end.
     private static func inCopy(_ fork: Fork?, _ body: () -> Void) -> Bool {
         guard let child = fork?(), child >= 0 else { return false }
         if child == 0 {
@@ -202,7 +215,7 @@ enum FatalEnding {
 
     private static let reportBlocked: @Sendable (Int?) -> Void = { machine in
         fflush(nil)
-        // In the copy the blocked thread is gone, and what it worked on stands still.
+        // The copy lacks the blocked thread, so the world cannot change while it is inspected.
         if !inCopy(fork, { report(block(by: machine, in: world), of: world) }) {
             report(block(by: machine, in: nil), of: nil)
         }
@@ -233,26 +246,28 @@ enum FatalEnding {
         }
     }
 
-    /// Runs in a process that is broken, perhaps in the middle of an allocation: if its copy can't tell more, it writes
-    /// what was prepared, and neither takes nor frees memory.
+    /// The signal handler. It must neither allocate nor free memory.
     private static let reportCrash: @convention(c) (Int32) -> Void = { FatalEnding.handleCrash(by: $0) }
 
     private static func handleCrash(by signal: Int32) {
         guard isArmed.exchange(false, ordering: .sequentiallyConsistent) else { return passOn(signal) }
+        // Swift's own traps never interrupt the allocator, so the locks that `fork` takes are free.
+        let safeFork = forkInHandler ?? (signal == SIGILL || signal == SIGTRAP ? fork : nil)
         // A copy dies in the usual way, so that Swift prints the backtrace.
-        if successor != nil, let child = forkInHandler?(), child >= 0 {
+        if successor != nil, let child = safeFork?(), child >= 0 {
             guard child > 0 else {
                 alarm(60)
                 return passOn(signal)
             }
             _ = status(of: child)
         }
-        if !inCopy(forkInHandler, { reportCrashInFull() }) {
+        if !inCopy(safeFork, { reportCrashInFull() }) {
             notice.write(to: STDOUT_FILENO)
             if let path = resultsPath.start { resultsLine.write(to: open(path, O_WRONLY | O_APPEND)) }
-            if let successor { journalLine.write(to: successor.journal) }
+            if let successor { noteLine.write(to: successor.note) }
         }
-        successor?.takeOver()
+        // Without a copy, only this process's own death can print a backtrace.
+        if safeFork != nil || successor?.hasTests == true { successor?.takeOver() }
         passOn(signal)
     }
 
@@ -267,7 +282,7 @@ enum FatalEnding {
         fflush(nil)
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
         var failure = crash(by: machine, in: world)
-        // Code that goes on after it has broken a rule may crash while all tasks are brought to their ends.
+        // After a violation has ended the run, the code may still crash while its tasks are cancelled.
         guard case .failure(let first as LabFailure)? = world?.simulator.ending else {
             return report(failure, of: world)
         }
@@ -277,9 +292,9 @@ enum FatalEnding {
     }
 }
 
-/// What is written of a run that ended the process if nothing can be said of the run itself.
-private struct LastWords {
+/// What is written after a crash if the run cannot be inspected.
+private struct FallbackReport {
     let notice: SeedText
     let resultsLine: SeedText
-    let journalLine: SeedText
+    let noteLine: SeedText
 }

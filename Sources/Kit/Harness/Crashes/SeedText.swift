@@ -1,17 +1,16 @@
 import Foundation
 
-/// A text that names a seed here and there, made once for all seeds of a test: to make a report takes a thirtieth of
-/// what a short run takes.
+/// A template for a text that mentions a seed. Making the text anew for each seed would slow short runs by 3%.
 struct SeedText {
-    /// Stands for the seed until that is known.
+    /// The seed with which to make the template.
     static let placeholder = UInt64.max
 
     private let parts: [String]
     private let write: (UInt64) -> String
 
     /// - Parameters:
-    ///   - text: names the placeholder where it means the seed.
-    ///   - write: how it writes seeds.
+    ///   - text: has the placeholder in place of the seed.
+    ///   - write: formats a seed as the text does.
     init(_ text: String, writing write: @escaping (UInt64) -> String) {
         parts = text.components(separatedBy: write(Self.placeholder))
         self.write = write

@@ -5,21 +5,25 @@ import Foundation
 struct Successor {
     private typealias Strings = UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>
 
-    /// The descriptor of the journal.
-    let journal: Int32
+    /// The descriptor of the `CrashNote`.
+    let note: Int32
     /// Whether any grader follows the current test.
     private(set) var hasTests: Bool = false
     private let program: UnsafeMutablePointer<CChar>?
     private let arguments: Strings
+    /// The index of the argument that names the tests.
+    private let filterIndex: Int
     private let environment: Strings
 
-    init(_ journal: Journal) {
-        self.journal = journal.descriptor
-        program = strdup(SelectedTests.program.path)
-        arguments = Self.strings([CommandLine.arguments[0], ""])
-        // One backtrace is enough, and each takes seconds.
+    init(_ note: CrashNote) {
+        self.note = note.descriptor
+        program = TestProcess.current.program.flatMap { strdup($0) }
+        let words = [CommandLine.arguments[0]] + TestProcess.current.arguments(running: [])
+        arguments = Self.strings(words)
+        filterIndex = words.lastIndex(of: "") ?? 1
+        // Each backtrace takes seconds, so later crashes refer to their replay commands instead.
         let variables = ProcessInfo.processInfo.environment
-            .merging([Journal.variable: "\(journal.descriptor)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
+            .merging([CrashNote.variable: "\(note.descriptor)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
         environment = Self.strings(variables.map { "\($0.key)=\($0.value)" })
     }
 
@@ -27,8 +31,8 @@ struct Successor {
     mutating func prepare(toFollow test: String) {
         let following = SelectedTests.following(test)
         hasTests = following.contains(where: SelectedTests.isGrader)
-        free(arguments[1])
-        arguments[1] = strdup(following.joined(separator: ","))
+        free(arguments[filterIndex])
+        arguments[filterIndex] = strdup(following.joined(separator: ","))
     }
 
     /// Replaces this process, or ends it as a failed test run if no tests remain. Returns only if that fails.

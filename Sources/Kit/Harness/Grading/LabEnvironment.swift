@@ -1,31 +1,32 @@
 import CDeterministicHashing
+import CPlatform
 import Experiments
 import Foundation
 import Simulation
 
-/// What a person asks of the graders through environment variables.
+/// The graders' settings, from the environment and the course file.
 struct LabEnvironment: Sendable {
     /// The seeds to run, in order.
     package let seeds: [UInt64]
-    /// What a process that grades a submission asks of this one; nil if a person started it.
+    /// The order from `labs grade`; nil in any other process.
     package let order: RunOrder?
-    /// A run in a file, and the file's name, if no other is to be made.
+    /// The run file to replay instead of running seeds, with its name.
     package let replay: (file: String, run: RunFile)?
     /// The results file, if one is wanted.
     package let results: String?
     /// The folder for a record of each run; nil for none.
     package let traces: String?
-    /// The folder for a picture of each run that failed; nil for none.
+    /// The folder for the timelines of failed runs; nil for none.
     package let pictures: String?
-    /// Real seconds that one step may block the thread.
+    /// The seconds for which one step may sleep or compute.
     package let patience: Int
-    /// After how many seeds that failed the others of a test are left out; nil to run them.
+    /// The number of failures after which a test's other seeds are skipped; nil to run them all.
     package let failures: Int?
-    /// How many of a test's seeds run a second time, to see whether both runs go the same way.
+    /// How many of a test's seeds run a second time, to check that the run is deterministic.
     package let reruns: Int
     /// How many processes may run tests at once, this one included.
     package let jobs: Int
-    /// The seeds that this process runs for another one; nil if it is no worker.
+    /// The seeds that this process runs for another one; nil if it is not a worker.
     package let share: Share?
 
     /// The instructor's choices. The variables override its profile, cap and seeds.
@@ -34,7 +35,7 @@ struct LabEnvironment: Sendable {
     package let profile: Profile
     /// The percentage of a lab's points that an unsafe solution can get.
     package let safetyCap: Int
-    /// The files for what `Survey` writes; nil if nobody asks.
+    /// The files for what `Survey` writes; nil if they are not wanted.
     let survey, audit: String?
 
     /// How many events the first seed of a test shows, also if it passes; nil to show those of failures only.
@@ -51,8 +52,8 @@ struct LabEnvironment: Sendable {
     /// - Parameters:
     ///   - variables: the process's environment.
     ///   - order: the seeds to run whatever the environment says.
-    /// - Throws: `Problem`, with one sentence that says what to write instead. Every variable is read, also one that
-    ///   another makes irrelevant: who mistyped it should learn of it.
+    /// - Throws: `Problem`, with one sentence that says what to write instead. Every variable is checked, even one
+    ///   that another overrides.
     package init(_ variables: [String: String], order: RunOrder? = nil, course: Course = Course()) throws {
         func read<Value>(_ name: String, as what: String, _ advice: String, _ parse: (String) -> Value?) throws
             -> Value?
@@ -111,18 +112,12 @@ struct LabEnvironment: Sendable {
         results = variables["LAB_RESULTS"].flatMap { $0.isEmpty ? nil : $0 }
         traces = variables["LAB_TRACE"].flatMap { $0.isEmpty ? nil : $0 }
         pictures = variables["LAB_PICTURES"].flatMap { $0.isEmpty ? nil : $0 }
-        // Runs that are ordered, recorded or replayed are made here. Only on Linux is the bundle a program.
-        let isShared = order == nil && traces == nil && seed == nil && replay == nil && Self.isLinux
+        // Runs that are ordered, recorded or replayed are made here.
+        let isShared = order == nil && traces == nil && seed == nil && replay == nil
         self.jobs = isShared ? jobs.map { Int($0) } ?? ProcessInfo.processInfo.activeProcessorCount : 1
         self.failures = failures.map { Int($0) }
         self.patience = patience.map { Int($0) } ?? Watchdog.defaultPatience
     }
-
-    #if os(Linux)
-        static let isLinux: Bool = true
-    #else
-        static let isLinux: Bool = false
-    #endif
 
     /// Reads a share, such as `1/4`.
     private static func share(_ text: String) -> Share? {
@@ -146,12 +141,13 @@ struct LabEnvironment: Sendable {
         digits.allSatisfy(\.isHexDigit) ? UInt64(digits, radix: radix) : nil
     }
 
-    /// A seed as people write it.
+    /// A seed in hexadecimal, as reports print it.
     package static func name(ofSeed seed: UInt64) -> String { "0x" + String(seed, radix: 16) }
 
     /// This process's environment.
     package static let current: LabEnvironment = {
         if let remark = remark(onDeterministicHashing: quorum_hashing_is_deterministic()) { note(remark) }
+        if quorum_is_portable(), CrashNote.inherited == nil { note(remarkOnStaticVariables) }
         return demand {
             let (variables, order) = (ProcessInfo.processInfo.environment, try RunOrder.take())
             // A process that grades a submission applies the course itself.
@@ -163,8 +159,8 @@ struct LabEnvironment: Sendable {
     /// The top folder of the kit that this program was built from.
     static let kit: String = "/" + #filePath.split(separator: "/").dropLast(5).joined(separator: "/")
 
-    /// Does what the environment asks for. A problem with it ends the process with status 2 and one clear line, before
-    /// any test could pass or fail for the wrong reason.
+    /// Runs a step of the set-up. If it throws, the process ends with status 2 and one line, before any test can pass or
+    /// fail for the wrong reason.
     static func demand<Value>(_ body: () throws -> Value) -> Value {
         do {
             return try body()
@@ -174,7 +170,7 @@ struct LabEnvironment: Sendable {
         }
     }
 
-    /// What people should know about the order of a Dictionary in this process; nil if all is well.
+    /// A note if the order of a Dictionary differs between processes; otherwise nil.
     static func remark(onDeterministicHashing isDeterministic: Bool) -> String? {
         isDeterministic
             ? nil
@@ -183,6 +179,11 @@ struct LabEnvironment: Sendable {
             process to process and a seed may not replay. Set it in the scheme or in the shell.
             """
     }
+
+    private static let remarkOnStaticVariables: String = """
+        note: on this platform the servers share their static variables. If your code changes one, a seed may not replay, \
+        and the score may differ from that on Linux. Keep all state in the server's own properties.
+        """
 
     private static func note(_ line: String) {
         FileHandle.standardError.write(Data((line + "\n").utf8))

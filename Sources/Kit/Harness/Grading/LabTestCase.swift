@@ -23,6 +23,22 @@ open class LabTestCase: XCTestCase {
     /// Workers help with a test's first scenario only.
     private var isShared: Bool { scenarios == 1 }
 
+    #if !canImport(ObjectiveC)
+        /// XCTest calls this for each selected test, before it runs any.
+        public required init(name: String, testClosure: @escaping XCTestCaseClosure) {
+            super.init(name: name, testClosure: testClosure)
+            StepOrder.add(self)
+        }
+
+        /// XCTest's order is alphabetical, so the first grader that it starts runs the others in the order of the steps.
+        open override func run() {
+            for test in StepOrder.takeWaitingTests() { test.runOnce() }
+            runOnce()
+        }
+
+        private func runOnce() { if testRun == nil { super.run() } }
+    #endif
+
     /// Runs a scenario against a new cluster for every seed.
     ///
     /// A pass prints one line. The first failure is reported in full, with the command that replays it.
@@ -190,9 +206,5 @@ open class LabTestCase: XCTestCase {
     }
 
     /// `Target.Class/method`, as `swift test --filter` wants it.
-    private var testName: String {
-        // On Linux `name` is `Class.method`, on Apple platforms `-[Target.Class method]`.
-        let method = name.split { ". ]".contains($0) }.last.map(String.init) ?? name
-        return "\(String(reflecting: type(of: self)))/\(method)"
-    }
+    private var testName: String { SelectedTests.name(of: self) }
 }

@@ -1,3 +1,4 @@
+import CPlatform
 import Foundation
 
 /// Passes the score from one test runner to the next, so that `swift test` ends with one summary even when the build
@@ -18,7 +19,7 @@ struct ScoreRelay {
     /// Nil if this process runs all tests itself.
     static let current: ScoreRelay? = ProcessInfo.processInfo.environment["LAB_TEST_TARGETS"].map { list in
         let named = Set(SelectedTests.original.map { String($0.prefix { $0 != "." }) })
-        let program = SelectedTests.program
+        let program = URL(fileURLWithPath: TestProcess.current.program ?? CommandLine.arguments[0])
         return ScoreRelay(
             target: String(program.lastPathComponent.dropLast(runnerSuffix.count)),
             among: Set(list.components(separatedBy: ",").filter { named.isEmpty || named.contains($0) }),
@@ -26,10 +27,7 @@ struct ScoreRelay {
     }
 
     /// The parent's process ID and start time, which no other process shares.
-    private static var parentIdentity: String {
-        let status = (try? String(contentsOfFile: "/proc/\(getppid())/stat", encoding: .utf8)) ?? ""
-        return "\(getppid()) \(status.split(separator: " ").dropFirst(21).first ?? "")"
-    }
+    private static var parentIdentity: String { "\(getppid()) \(quorum_parent_start_time())" }
 
     private let target: String
     private let targets: Set<String>

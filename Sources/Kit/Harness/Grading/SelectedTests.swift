@@ -1,17 +1,15 @@
 import Foundation
+import XCTest
 
 /// The tests that this process was asked to run.
 enum SelectedTests {
-    /// The path of this program.
-    static let program: URL = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
-
     /// The tests and classes that the command line names; empty if all tests run.
-    static let filter: [String] = CommandLine.arguments.dropFirst().first?.components(separatedBy: ",") ?? []
+    static let filter: [String] = TestProcess.current.filter
 
     /// The same for the first process, if this one continues after a crash.
-    static let original: [String] = Journal.inherited?.filter ?? filter
+    static let original: [String] = CrashNote.inherited?.filter ?? filter
 
-    /// The tests that run after a test, in order, also those that are no graders.
+    /// The tests that run after a test, in order, including those that are not graders.
     /// - Parameter test: `Target.Class/method`.
     static func following(_ test: String) -> [String] {
         filter == [test] ? [] : Array(selected.drop { $0 != test }.dropFirst())
@@ -33,15 +31,30 @@ enum SelectedTests {
         return tests.filter { named.isEmpty || named.contains($0) || named.contains(String($0.prefix { $0 != "/" })) }
     }
 
-    private static let selected: [String] = select(all, by: filter)
+    /// `Target.Class/method`.
+    static func name(of test: XCTest) -> String {
+        // On Linux `name` is `Class.method`, on Apple platforms `-[Target.Class method]`.
+        "\(String(reflecting: type(of: test)))/\(test.name.split { ". ]".contains($0) }.last ?? "")"
+    }
 
-    /// XCTest lists its tests only on the command line, in the order in which it runs them.
+    private static let selected: [String] = StepOrder.arrange(select(all, by: filter))
+
+    /// All tests of the program or the bundle, in XCTest's order.
     private static let all: [String] = {
-        let (process, pipe) = (Process(), Pipe())
-        process.executableURL = program
-        process.arguments = ["--list-tests"]
-        (process.standardOutput, process.standardError) = (pipe, FileHandle.nullDevice)
-        guard (try? process.run()) != nil, let listing = try? pipe.fileHandleForReading.readToEnd() else { return [] }
-        return String(decoding: listing, as: UTF8.self).components(separatedBy: "\n").filter { $0.contains("/") }
+        #if canImport(ObjectiveC)
+            func names(in test: XCTest) -> [String] { (test as? XCTestSuite)?.tests.flatMap(names) ?? [name(of: test)] }
+            return names(in: XCTestSuite.default)
+        #else
+            // Here XCTest lists its tests only on the command line.
+            guard let program = TestProcess.current.program else { return [] }
+            let (process, pipe) = (Process(), Pipe())
+            process.executableURL = URL(fileURLWithPath: program)
+            process.arguments = ["--list-tests"]
+            (process.standardOutput, process.standardError) = (pipe, FileHandle.nullDevice)
+            guard (try? process.run()) != nil, let listing = try? pipe.fileHandleForReading.readToEnd() else {
+                return []
+            }
+            return String(decoding: listing, as: UTF8.self).components(separatedBy: "\n").filter { $0.contains("/") }
+        #endif
     }()
 }

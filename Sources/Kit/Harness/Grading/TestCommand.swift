@@ -3,14 +3,14 @@ import Foundation
 
 /// A command to type: `swift test`, or one of `labs`, built and configured as this process was.
 struct TestCommand {
-    /// What to set, besides what this process was built with, such as `LAB_SEED=0x2a`.
+    /// Variables to set, besides those that this process was built with, such as `LAB_SEED=0x2a`.
     package var variables: [String] = []
     /// The tests to run: `Target.Class/method` and no other, or a part such as `Lab2A`; for `labs` perhaps a file.
     package let filter: String
     /// The command of `labs`, such as `replay`, and what follows the name of the test; nil for `swift test`.
     var verb: (name: String, options: String)?
     package var environment: [String: String] = ProcessInfo.processInfo.environment
-    var executable: String = CommandLine.arguments[0]
+    var executable: String = TestProcess.current.bundle ?? CommandLine.arguments[0]
 
     /// The command that runs exactly one seed of one test, or the run of the file that is being replayed.
     static func replay(_ test: String, seed: UInt64) -> TestCommand {
@@ -21,8 +21,7 @@ struct TestCommand {
         LabEnvironment.current.replay.map { ["LAB_REPLAY=\(quoted($0.file))"] }
     }
 
-    /// The command that shows all that happened with one seed of one test, or in the run of the file that is being
-    /// replayed, which says itself what test it is of.
+    /// The command that shows the whole run of one seed, or of the run file that is being replayed.
     static func show(_ test: String, seed: UInt64) -> TestCommand {
         if let run = LabEnvironment.current.replay {
             return TestCommand(filter: quoted(run.file), verb: ("replay", ""))
@@ -30,14 +29,14 @@ struct TestCommand {
         return TestCommand(filter: test, verb: ("replay", "--seed \(LabEnvironment.name(ofSeed: seed))"))
     }
 
-    /// The command that tells when a run went wrong.
+    /// The command that finds the step at which a run went wrong.
     static func explain(_ test: String, seed: UInt64) -> TestCommand {
         TestCommand(filter: test, verb: ("why", "--seed \(LabEnvironment.name(ofSeed: seed))"))
     }
 
     /// The line for a shell.
     package var line: String {
-        var words = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PROFILE"].compactMap { name in
+        var words = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE"].compactMap { name in
             setting(name).map { "\(name)=\(Self.quoted($0))" }
         }
         words += variables
@@ -57,13 +56,13 @@ struct TestCommand {
     private func setting(_ name: String) -> String? {
         guard let value = environment[name], !value.isEmpty else { return nil }
         // If the package was limited to one lab, the command for a test of another limits it to that one.
-        let isOfAnotherLab =
+        let isInAnotherLab =
             filter.hasPrefix("Lab") && filter.dropFirst(3).first?.isNumber == true
             && !value.split(separator: ",").contains { filter.hasPrefix($0) }
-        return name == "LAB_ONLY" && isOfAnotherLab ? String(filter.prefix(4)) : value
+        return name == "LAB_ONLY" && isInAnotherLab ? String(filter.prefix(4)) : value
     }
 
-    /// A word as a shell takes it.
+    /// Quotes a word for a shell, if it needs that.
     private static func quoted(_ word: String) -> String {
         let isPlain = word.allSatisfy { $0.isLetter || $0.isNumber || "/._-+,".contains($0) }
         return isPlain ? word : "'\(word.replacingOccurrences(of: "'", with: "'\\''"))'"

@@ -2,11 +2,11 @@ import Foundation
 import RunRecord
 import Simulation
 
-/// Other processes that make some of the runs, so that the tests use all cores. They don't wait for this process: each
-/// goes on to its share of the following tests.
+/// Processes that run some of the seeds, so that the tests use all cores. Each works ahead through its share of the
+/// following tests.
 ///
-/// A run is the same in any process, so only a worker's passes are taken over. A run that fails there, or takes the
-/// worker down, is repeated here and reported as if there were no workers.
+/// A run is the same in any process, so only a worker's passes are used. A run that fails in a worker, or crashes it, is
+/// repeated here and reported as if there were no workers.
 struct Workers {
     private struct Worker {
         let process: Process
@@ -34,7 +34,7 @@ struct Workers {
     ///   - steps: how many steps that took.
     mutating func start(after test: String, steps: Int) {
         let environment = LabEnvironment.current
-        guard environment.jobs > 1, !tests.contains(test) else { return }
+        guard environment.jobs > 1, !tests.contains(test), let program = TestProcess.current.program else { return }
         end()
         let following = SelectedTests.following(test).filter(SelectedTests.isGrader)
         let (runsNow, runsLater) = (environment.seeds.count - 1, environment.seeds.count * following.count)
@@ -43,8 +43,8 @@ struct Workers {
         for number in stride(from: 1, to: count, by: 1) {
             tests = [test] + following
             let (process, pipe) = (Process(), Pipe())
-            process.executableURL = SelectedTests.program
-            process.arguments = [tests.joined(separator: ",")]
+            process.executableURL = URL(fileURLWithPath: program)
+            process.arguments = TestProcess.current.arguments(running: tests)
             process.environment = ProcessInfo.processInfo.environment
                 .merging([Share.variable: "\(number)/\(count)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
             (process.standardInput, process.standardOutput) = (FileHandle.nullDevice, FileHandle.nullDevice)

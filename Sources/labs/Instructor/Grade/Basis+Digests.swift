@@ -4,7 +4,7 @@ import Grading
 
 extension GradeRecord.Basis {
     /// What the verdicts of a class depend on, without a submission.
-    /// - Parameter kit: the workshop's copy of the kit, which has neither the course file nor the solutions.
+    /// - Parameter kit: the builder's copy of the kit, which has neither the course file nor the solutions.
     init(_ options: GradeOptions, kit: String, compiler: String) throws {
         let rules =
             [options.profile.label, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])

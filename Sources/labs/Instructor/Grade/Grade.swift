@@ -45,7 +45,7 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
 func withCommandErrors<Result>(_ body: () throws -> Result) throws -> Result {
     do {
         return try body()
-    } catch let problem as Workshop.Problem {
+    } catch let problem as SubmissionBuilder.Problem {
         throw CommandError(problem.sentence, status: 2)
     } catch let problem as ClassProblem {
         throw CommandError(problem.sentence, status: 2)
@@ -63,12 +63,12 @@ func withCommandErrors<Result>(_ body: () throws -> Result) throws -> Result {
 /// Builds the graders, and checks that this machine can grade.
 private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> SubmissionGrading {
     Interruption.watch()
-    let (workshop, notes) = try Workshop.opened(for: options, labs: labs)
-    if options.requiresSandbox, let gap = workshop.sandbox.gaps.first {
+    let (builder, notes) = try SubmissionBuilder.opened(for: options, labs: labs)
+    if options.requiresSandbox, let gap = builder.sandbox.gaps.first {
         throw CommandError("--require-sandbox: \(gap).", status: 2)
     }
-    let screen = options.allowed.contains("all") ? nil : try workshop.screen(allowing: options.allowed)
-    let grading = SubmissionGrading(workshop: workshop, options: options, screen: screen, notes: notes)
+    let screen = options.allowed.contains("all") ? nil : try builder.screen(allowing: options.allowed)
+    let grading = SubmissionGrading(workshop: builder, options: options, screen: screen, notes: notes)
     guard !grading.exam.tests.isEmpty else {
         let labs = options.labs.joined(separator: ", ")
         throw CommandError(

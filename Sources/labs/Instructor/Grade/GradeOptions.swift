@@ -19,7 +19,7 @@ struct GradeOptions {
     let jobs: Int
     let format: SheetFormat
     let out: String?
-    /// Where the workshop is.
+    /// The folder in which submissions are built.
     let home: String
     /// The lab whose servers get processes of their own; nil if submissions share a process with the graders.
     let isolatedLab: String?

@@ -3,9 +3,9 @@ import GradePolicy
 import Grading
 import Synchronization
 
-/// Grades submissions, one after the other, in one workshop.
+/// Grades submissions, one after the other, in one builder.
 struct SubmissionGrading {
-    let workshop: Workshop
+    let workshop: SubmissionBuilder
     let options: GradeOptions
     /// The static check; nil if it is turned off.
     let screen: Screen?
@@ -98,7 +98,7 @@ struct SubmissionGrading {
             sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused(refusal.sentences), true) }
         } catch let refused as Refused {
             sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused(refused.findings.map(\.sentence)), true) }
-        } catch let failure as Workshop.BuildFailure {
+        } catch let failure as SubmissionBuilder.BuildFailure {
             sheet.withLock {
                 ($0.obstacle, $0.isComplete) = (.doesNotBuild(failure.sentence, errors: failure.errors), true)
             }

@@ -18,7 +18,7 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     } catch let refusal as Refusal {
         for sentence in refusal.sentences { note("warning: \(sentence.capped)") }
         throw CommandError("grading would refuse this submission, so \(out) was not written.", status: 5)
-    } catch let problem as Workshop.Problem {
+    } catch let problem as SubmissionBuilder.Problem {
         throw CommandError(problem.sentence, status: 2)
     }
     for text in submission.notes { note("warning: \(text)") }

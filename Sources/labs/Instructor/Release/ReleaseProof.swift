@@ -9,10 +9,13 @@ struct ReleaseProof {
     /// What to do about the problems, line by line.
     var advice: [String] = []
 
+    /// What to print if the claim holds, line by line.
+    var notes: [String] = []
+
     var holds: Bool { problems.isEmpty }
 
     var text: String {
-        guard !holds else { return "ok: \(claim)" }
+        guard !holds else { return (["ok: \(claim)"] + notes).joined(separator: "\n") }
         let more = problems.count > 10 ? ["and \(problems.count - 10) more"] : []
         let failure = ["FAILED: it is not true that \(claim)"] + problems.prefix(10) + more
         return ([failure.joined(separator: "\n    ")] + advice).joined(separator: "\n")
@@ -28,10 +31,16 @@ struct ReleaseProof {
     /// A student's first build works.
     static func builds(_ release: ReleaseFolder) throws -> ReleaseProof {
         let built = try ReleasedGraders(release: release).build.run()
-        // Later compilers warn about the option that asks for the native build system. Students don't pass it.
-        let warnings = built.lines.filter { $0.contains("warning:") && !$0.contains("--build-system") }
         return ReleaseProof(
-            claim: "it builds without a warning", problems: (built.isBuilt ? [] : built.errors) + warnings)
+            claim: "it builds", problems: built.isBuilt ? [] : built.errors, notes: notes(onWarningsIn: built.lines))
+    }
+
+    /// Shows the warnings about source files. They fail no check, because every new compiler brings some.
+    static func notes(onWarningsIn lines: [String]) -> [String] {
+        let warnings = Set(lines.filter { $0.prefixMatch(of: /\/.*?:[0-9]+:[0-9]+: warning:/) != nil }).sorted()
+        guard !warnings.isEmpty else { return [] }
+        return ["note: the compiler gives \(counted(warnings.count, "warning")), which students will see too"]
+            + warnings.prefix(10).map { "    \($0)" }
     }
 
     /// Every test that carries points fails on the skeleton.

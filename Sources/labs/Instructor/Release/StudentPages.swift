@@ -83,11 +83,11 @@ struct StudentPages {
             Read [the hand-out](HANDOUT.md), then the page of your first lab. Run the first tests:
 
             ```sh
-            swift test --filter \(scope.parts[0])
+            LAB_ONLY=\(scope.parts[0].dropLast()) swift test --filter \(scope.parts[0])
             ```
 
-            The first build takes a few minutes. Tests fail until you have written the code, and each failure says what
-            to check.
+            The first build takes a minute or two. Tests fail until you have written the code, and each failure says
+            what to check.
 
             | Lab | Your code | Parts with tests |
             |---|---|---|

@@ -15,7 +15,7 @@ enum TestBundle {
         {
             environment["LAB_ONLY"] = lab
         }
-        return try build("the graders", environment: environment, note)
+        return try build("the graders", environment: environment, note).graders
     }
 
     /// Rejects a name that cannot be a test, before a build that takes minutes.
@@ -29,9 +29,8 @@ enum TestBundle {
         }
     }
 
-    /// Builds the graders of a lab with another solution, and keeps them as long as nothing changes that they are made
-    /// of. They are built in the same place as the others, where the kit is compiled already; who needs both builds
-    /// these first.
+    /// Builds a lab's graders with another solution, and caches them until their sources change. The build reuses the
+    /// scratch path of the student's own graders and overwrites those, so a caller that needs both calls this first.
     /// - Parameters:
     ///   - solution: `reference`, the folder of a solution, or graders that are built already.
     ///   - lab: such as `Lab2`; nil if it isn't known.
@@ -57,7 +56,7 @@ enum TestBundle {
             "the graders with \(solution)", environment: ["LAB_SOLUTION": try variable(solution)], note)
         try? files.removeItem(atPath: kept)
         try files.createDirectory(atPath: kept, withIntermediateDirectories: true)
-        try files.copyItem(atPath: built, toPath: bundle)
+        try built.copyGraders(to: bundle)
         return bundle
     }
 
@@ -74,17 +73,19 @@ enum TestBundle {
     private static let isSharedWithSwiftTest: Bool = LaunchVariable.scratch.value != nil
     private static let scratch: String = LaunchVariable.scratch.value ?? "\(Kit.root)/.build/native"
 
-    private static func build(_ subject: String, environment: [String: String], _ note: ProgressNote) throws -> String {
+    private static func build(_ subject: String, environment: [String: String], _ note: ProgressNote) throws
+        -> SwiftBuild
+    {
         let build = SwiftBuild(
             subject: subject, package: Kit.root, scratch: scratch, isRelease: isRelease, environment: environment)
         let outcome = try build.run(note)
         guard outcome.isBuilt else {
             throw CommandError("the graders do not build:\n\(outcome.errors.joined(separator: "\n"))", status: 3)
         }
-        return build.graders
+        return build
     }
 
-    /// The whole name of a test, `Target.Class/method`, of which a part may be given.
+    /// Expands part of a test's name to `Target.Class/method`.
     /// - Throws: `CommandError` if there is none, or several.
     static func find(_ name: String, in bundle: String) throws -> String {
         // A whole name may be that of a test outside the labs.

@@ -41,7 +41,7 @@ struct TarReader {
         let search = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
         for program in [decompressor, "prlimit"]
         where !search.split(separator: ":").contains(where: { access("\($0)/\(program)", X_OK) == 0 }) {
-            throw Workshop.Problem(
+            throw SubmissionBuilder.Problem(
                 sentence: "reading \(file.shown.debugDescription) needs \(program): install it, or add it to PATH.")
         }
         let (pipe, nothing) = (try Descriptor.pipe(), try Descriptor.nothing())

@@ -3,7 +3,7 @@ import XCTest
 @testable import Grading
 
 /// What stops grading, so that a check is never lost silently.
-final class WorkshopTests: XCTestCase {
+final class SubmissionBuilderTests: XCTestCase {
     func testOnlyATestedCompilerCounts() {
         XCTAssert(Compiler(banner: "Swift version 6.3.1 (swift-6.3.1-RELEASE)\nTarget: x86_64").isTested)
         for version in ["6.3", "6.3.10", "6.3.1-dev", "6.4"] {
@@ -13,23 +13,25 @@ final class WorkshopTests: XCTestCase {
     }
 
     func testALabWithoutObjectFilesIsNotScreened() throws {
-        try Workshop.checkThatAllWereFound([("Lab2Raft", ["Raft.swift.o"])], in: "debug")
+        try SubmissionBuilder.checkThatAllWereFound([("Lab2Raft", ["Raft.swift.o"])], in: "debug")
         XCTAssertThrowsError(
-            try Workshop.checkThatAllWereFound([("Lab2Raft", ["a.o"]), ("Lab3KVRaft", [])], in: "debug")
+            try SubmissionBuilder.checkThatAllWereFound([("Lab2Raft", ["a.o"]), ("Lab3KVRaft", [])], in: "debug")
         ) { error in
-            XCTAssertEqual((error as? Workshop.Problem)?.sentence.contains("no object files of Lab3KVRaft"), true)
+            XCTAssertEqual(
+                (error as? SubmissionBuilder.Problem)?.sentence.contains("no object files of Lab3KVRaft"), true)
         }
     }
 
     func testErrorsThatNameAFileArePreferred() {
         let (step, located) = ("error: emit-module command failed", "/a/Raft copy.swift:3:7: error: redeclaration")
-        XCTAssertEqual(Workshop.errors("\(step)\n\(located)\n  | `- error: redeclaration\n\(located)"), [located])
-        XCTAssertEqual(Workshop.errors(step), [step])
+        XCTAssertEqual(
+            SubmissionBuilder.errors("\(step)\n\(located)\n  | `- error: redeclaration\n\(located)"), [located])
+        XCTAssertEqual(SubmissionBuilder.errors(step), [step])
     }
 
     func testGradersThatRefuseToRunGiveNoExam() {
         XCTAssertThrowsError(try Exam.survey("/bin/false", hiddenTargets: [], file: "/nowhere/exam")) {
-            XCTAssert($0 is Workshop.Problem)
+            XCTAssert($0 is SubmissionBuilder.Problem)
         }
     }
 }

@@ -1,16 +1,18 @@
 import Foundation
 import Grading
 
-extension Workshop {
+extension SubmissionBuilder {
     /// What grading runs, apart from the programs that decompress tar archives.
     private static let programs: [String] = [
         "swift", "swiftc", "swift-demangle", "llvm-nm", "llvm-objdump", "prlimit", "setpriv", "ldd", "du",
     ]
 
     /// Checks the machine, builds the graders if they aren't up to date, and runs the self-test.
-    /// - Returns: the workshop, and what every score sheet must say about this machine.
+    /// - Returns: the builder, and what every score sheet must say about this machine.
     /// - Throws: `CommandError` if a program is missing or the compiler is not tested; `Problem` if the build fails.
-    static func opened(for options: GradeOptions, labs: [CourseLab]) throws -> (workshop: Workshop, notes: [String]) {
+    static func opened(for options: GradeOptions, labs: [CourseLab]) throws -> (
+        builder: SubmissionBuilder, notes: [String]
+    ) {
         try Programs.require(programs + (options.requiresSandbox ? ["unshare"] : []))
         let compiler = try Compiler.installed()
         let untested = "Quorum was not tested with \(compiler.name)"
@@ -21,15 +23,17 @@ extension Workshop {
                 status: 2)
         }
         if !Programs.has("unshare") { note("note: the sandbox needs unshare (package util-linux), which is missing.") }
-        let workshop = try Workshop(
+        let builder = try SubmissionBuilder(
             kit: Kit.root, home: absolute(options.home), labs: labs.map(\.name), asked: options.labs,
             hidden: options.hidden.map(absolute), isolated: options.isolatedLab)
         let progress = ProgressNote()
         defer { progress.end() }
-        try workshop.prepare(
+        try builder.prepare(
             with: compiler, say: { note($0) }, watch: { progress.sayBuilding("the graders", output: $0) },
             isGivenUp: { Interruption.isAsked })
-        try workshop.runSelfTest()
-        return (workshop, workshop.sandbox.gaps + (compiler.isTested ? [] : [untested]))
+        try builder.runSelfTest()
+        return (builder, builder.sandbox.gaps + (compiler.isTested ? [] : [untested]))
     }
 }
+
+typealias Workshop = SubmissionBuilder

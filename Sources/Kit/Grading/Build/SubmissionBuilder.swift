@@ -1,10 +1,11 @@
-import GradePolicy
+import BuildLayout
 import Foundation
+import GradePolicy
 
-/// A copy of the kit in which submissions are built, one after the other: the graders' own manifest, flags and sources,
-/// and of a submission nothing but the files that were read.
-package final class Workshop {
-    /// Why a submission has no graders that could run.
+/// Builds submissions, one after the other, in a copy of the kit. The manifest, the flags and the graders are the
+/// instructor's; a submission contributes only the Swift files that intake read.
+package final class SubmissionBuilder {
+    /// Why a submission could not be built.
     package struct BuildFailure: Error {
         /// What is wrong, in one sentence.
         package let sentence: String
@@ -17,32 +18,38 @@ package final class Workshop {
         package let sentence: String
     }
 
+    private typealias Output = (ending: ChildProcess.Ending?, output: String, peakMegabytes: Int)
+
     private let kit: String
     private let home: String
     private let labs: [String]
     /// The labs and parts whose graders are built; empty for all.
     private let asked: [String]
     private let hidden: [String]
-    /// The lab whose servers get processes of their own; nil if submissions share a process with the graders.
+    /// The lab whose servers run in separate processes; nil if submissions share a process with the graders.
     private let isolated: String?
-    /// Held while the workshop is used, so that nobody else builds there.
+    /// Locked while this builder exists, so that no other process builds in `home`.
     private let lock: Int32
 
     /// The copy of the kit, with the hidden tests and without the solutions.
     package var package: String { "\(home)/package" }
     private var examFile: String { "\(home)/exams.json" }
-    /// Says for which labs, and with which compiler, the exam was made.
+    /// Records the labs, the compiler and the build system with which the exam was made.
     private var settingsFile: String { "\(home)/settings.txt" }
-    /// The names that its graders use: reading them takes seconds.
+    /// Caches the names that the graders use, because reading them takes seconds.
     private var namesFile: String { "\(home)/names.json" }
+    /// Where the graders are built.
+    private var kitLayout: BuildLayout { BuildLayout(.chosen, scratch: "\(package)/.build") }
     /// Where submissions are built.
-    private var products: String { "\(package)/.build/\(isolated == nil ? "" : "guest/")debug" }
-    /// For the compiler's temporary files: there they count as what a build wrote, and go with the submission.
+    private var layout: BuildLayout {
+        isolated == nil ? kitLayout : BuildLayout(.chosen, scratch: "\(package)/.build/guest")
+    }
+    /// The compiler's temporary files. Here they count towards a build's limit, and are deleted with the submission.
     private var temporary: String { "\(package)/.build/temporary" }
     /// The graders that were built last.
-    private var bundle: String { "\(package)/.build/debug/QuorumPackageTests.xctest" }
-    /// What was built last of a submission: graders with its code in them, or the program that holds its servers.
-    private var product: String { isolated.map { "\(products)/\($0)Guest" } ?? bundle }
+    private var graders: GradersProgram { GradersProgram(package: package, layout: kitLayout) }
+    /// The program that holds the last submission's code: the graders, or its isolated servers.
+    private var product: String { isolated.map { "\(layout.products())/\($0)Guest" } ?? graders.path }
     /// The graders that were built without a submission.
     private var ownBundle: String { "\(home)/own.xctest" }
 
@@ -51,18 +58,17 @@ package final class Workshop {
 
     /// The exams by the labels of their profiles.
     private var exams: [String: Exam] = [:]
-    /// What keeps runs from the machine.
+    /// Available after `prepare`.
     package private(set) var sandbox: Sandbox!
 
     /// - Parameters:
     ///   - kit: the repository.
-    ///   - home: where the workshop is, or will be.
+    ///   - home: the folder to build in, which is created if necessary.
     ///   - labs: the names of all labs.
     ///   - asked: the labs and parts to grade, such as `Lab2A`; empty for all.
     ///   - hidden: folders of hidden tests, besides those of the repository.
-    ///   - isolated: the lab whose servers get processes of their own, and the only one then; nil if submissions share
-    ///     a process with the graders.
-    /// - Throws: `Problem` if there can't be one.
+    ///   - isolated: the only lab to grade, if its servers run in separate processes.
+    /// - Throws: `Problem` if `home` cannot be written.
     package init(
         kit: String, home: String, labs: [String], asked: [String], hidden: [String] = [], isolated: String? = nil
     ) throws {
@@ -75,7 +81,7 @@ package final class Workshop {
 
     deinit { close(lock) }
 
-    /// What a submission is asked.
+    /// The tests and points of a profile.
     package func exam(of profile: Profile) -> Exam { exams[profile.label] ?? Exam(tests: []) }
 
     /// The same in a course, which can change points, switch tests off, and add tests of other profiles.
@@ -86,12 +92,12 @@ package final class Workshop {
 
     // MARK: - The kit
 
-    /// Copies and builds the kit, if that isn't done yet, and asks it for the exam. Who comes while somebody else works
-    /// there waits: so shares of a class that one machine has use one kit.
+    /// Copies and builds the kit, unless it is up to date, and reads the exam from it. This waits for any other process
+    /// that uses `home`, so that the shards of a class on one machine share one build.
     /// - Parameters:
     ///   - compiler: the one that will build it.
-    ///   - say: is told what takes a while.
-    ///   - watch: gets the end of the build's output now and then.
+    ///   - say: reports a slow step.
+    ///   - watch: receives the end of the build's output now and then.
     ///   - isGivenUp: whether to stop.
     /// - Throws: `Problem` if the kit doesn't build.
     package func prepare(
@@ -104,9 +110,9 @@ package final class Workshop {
                 usleep(200_000)
             }
         }
-        let isChanged = try copyKit()
+        let isChanged = try Mirror.copy(kit: kit, labs: labs, hidden: hidden, to: package, staging: "\(home)/hidden")
         if isChanged { for file in [examFile, namesFile] { try? FileManager.default.removeItem(atPath: file) } }
-        let settings = Data("\(asked.joined(separator: ",")) with \(compiler.name)".utf8)
+        let settings = Data("\(asked.joined(separator: ",")) with \(compiler.name), \(layout.system)".utf8)
         if FileManager.default.contents(atPath: settingsFile) != settings {
             try? FileManager.default.removeItem(atPath: examFile)
             try settings.write(to: URL(fileURLWithPath: settingsFile))
@@ -114,10 +120,11 @@ package final class Workshop {
         if !FileManager.default.fileExists(atPath: examFile) {
             let names = asked.isEmpty ? "all labs" : asked.joined(separator: ", ")
             say("building the graders of \(names) (first time only)")
-            try buildKit(command(building: "QuorumPackageTests"), environment(of: nil), watch, isGivenUp)
+            try buildKit(gradersCommand, environment(of: nil), watch, isGivenUp)
+            try makeGraders()
             if isolated != nil { try buildKit(buildCommand, environment(of: "Labs"), watch, isGivenUp) }
             try? FileManager.default.removeItem(atPath: ownBundle)
-            try FileManager.default.copyItem(atPath: bundle, toPath: ownBundle)
+            try graders.copy(to: ownBundle)
             if let ownGuest {
                 try? FileManager.default.removeItem(atPath: ownGuest)
                 try FileManager.default.copyItem(atPath: product, toPath: ownGuest)
@@ -147,8 +154,10 @@ package final class Workshop {
         _ isGivenUp: () -> Bool
     ) throws {
         let isUpdate = FileManager.default.fileExists(atPath: ownBundle)
-        let built = try Tool.run(
-            command, environment: environment, patience: .seconds(3600), isGivenUp: isGivenUp, watch: watch)
+        let built = try repeatingCrashes {
+            try Tool.run(
+                command, environment: environment, patience: .seconds(3600), isGivenUp: isGivenUp, watch: watch)
+        }
         if built.ending == .status(0) { return }
         if isGivenUp() { throw Problem(sentence: "interrupted.") }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/", with: "") }
@@ -160,27 +169,49 @@ package final class Workshop {
                 + ((errors.isEmpty ? [String(built.output.suffix(2000))] : errors) + remedy).joined(separator: "\n"))
     }
 
-    /// SwiftPM would plan the build as for the last submission, as long as that one's folders are there: of labs that
-    /// only this one has, the skeleton would be graded.
+    /// Joins the test programs into one, where the build system has made several.
+    private func makeGraders() throws {
+        do {
+            try graders.make { words in
+                let ran = try Tool.run(words, environment: environment(of: nil), patience: .seconds(600))
+                guard ran.ending != .status(0) else { return ran.output }
+                throw Problem(sentence: "the graders cannot be linked: \(words[0]) printed \(ran.output.suffix(2000))")
+            }
+        } catch let problem as GradersProgram.Problem {
+            throw Problem(sentence: problem.sentence)
+        }
+    }
+
+    /// Runs a build again if SwiftPM itself crashes, which is not the fault of the code that it builds.
+    private func repeatingCrashes(_ build: () throws -> Output) rethrows -> Output {
+        var built = try build()
+        for _ in 1..<layout.system.attempts where [.signal(SIGSEGV), .status(128 + SIGSEGV)].contains(built.ending) {
+            built = try build()
+        }
+        return built
+    }
+
+    /// The caches are off, or SwiftPM would reuse the previous submission's plan, and grade the skeleton of any lab that
+    /// only this submission has.
     ///
     /// The number of jobs is the same on every machine. Memory grows with its square, and when it changes SwiftPM
     /// compiles the kit again, in a submission's time: an image is built on one machine and grades on others.
-    private func command(building product: String) -> [String] {
-        [
-            "swift", "build", "--package-path", package, "--product", product, "--manifest-cache", "none",
-            "--disable-build-manifest-caching", "--jobs", "2", "--build-system", "native",
-        ]
+    private func command(_ options: [String], in layout: BuildLayout) -> [String] {
+        ["swift", "build", "--package-path", package, "--manifest-cache", "none", "--disable-build-manifest-caching"]
+            + ["--jobs", "2"] + layout.options + options
     }
 
-    /// Builds what holds a submission's code.
+    private var gradersCommand: [String] {
+        command(layout.system == .native ? ["--product", "QuorumPackageTests"] : ["--build-tests"], in: kitLayout)
+    }
+
+    /// Builds the program that holds a submission's code.
     private var buildCommand: [String] {
-        guard let isolated else { return command(building: "QuorumPackageTests") }
         // With its own Swift runtime a program starts in a third of the time.
-        return command(building: "\(isolated)Guest")
-            + ["--static-swift-stdlib", "--scratch-path", "\(package)/.build/guest"]
+        isolated.map { command(["--product", "\($0)Guest", "--static-swift-stdlib"], in: layout) } ?? gradersCommand
     }
 
-    /// What the manifest reads.
+    /// The variables for the manifest.
     /// - Parameter solution: the directory whose code is built; nil for the graders of no submission.
     private func environment(of solution: String?) -> [String: String] {
         let only = asked.joined(separator: ",")
@@ -189,63 +220,38 @@ package final class Workshop {
         return ["LAB_ONLY": only, "LAB_SOLUTION": solution, "LAB_GUEST": isolated]
     }
 
-    /// - Returns: whether the kit has changed since it was copied last.
-    private func copyKit() throws -> Bool {
-        func folder(_ name: String, _ isWanted: (String) -> Bool = { _ in true }) throws -> Bool {
-            try Mirror.update("\(package)/\(name)", from: "\(kit)/\(name)", where: isWanted)
-        }
-        var differs = try folder("Labs")
-        // Nothing that shows a solution lies where submissions are built.
-        let secrets = ["Reference", "BugZoo", "RightSolutions", "MUTANTS.md"]
-        if try folder("Sources", { path in !secrets.contains(String(path.drop { $0 != "/" }.dropFirst())) }) {
-            differs = true
-        }
-        for lab in labs {
-            let isOfGraders = { (path: String) in path.contains("/") || path.first?.isNumber == true }
-            if try folder("Tests/\(lab)", isOfGraders) { differs = true }
-        }
-        let staging = "\(home)/hidden"
-        try? FileManager.default.removeItem(atPath: staging)
-        try Mirror.update(staging, from: "\(kit)/Tests/Hidden")
-        for path in hidden {
-            let name = URL(fileURLWithPath: path).standardizedFileURL.lastPathComponent
-            try Mirror.update("\(staging)/\(name)", from: path)
-        }
-        if try Mirror.update("\(package)/Tests/Hidden", from: staging) { differs = true }
-        let manifest = "\(package)/Package.swift"
-        if !FileManager.default.contentsEqual(atPath: "\(kit)/Package.swift", andPath: manifest) {
-            try? FileManager.default.removeItem(atPath: manifest)
-            try FileManager.default.copyItem(atPath: "\(kit)/Package.swift", toPath: manifest)
-            differs = true
-        }
-        return differs
-    }
-
     // MARK: - Submissions
 
-    /// Builds the graders with a submission.
+    /// Builds a submission, in the sandbox.
     /// - Parameters:
-    ///   - submission: of a lab that it has no files of, the skeleton stands in.
+    ///   - submission: the skeleton stands in for each lab that it lacks.
     ///   - seconds: how long that may take.
-    ///   - progress: gets the end of the build's output now and then.
+    ///   - progress: receives the end of the build's output now and then.
     ///   - isGivenUp: whether to stop.
-    /// - Returns: what a run needs; it stays until the next submission is built.
+    /// - Returns: the programs to run, which are valid until the next submission is built.
     /// - Throws: `BuildFailure`.
     package func build(
         _ submission: Submission, seconds: Int, progress: @escaping (String) -> Void, isGivenUp: () -> Bool
     ) throws -> RunProgram {
         let files = FileManager.default
-        forgetSubmission()
+        removePreviousBuild()
         try Mirror.write(submission.files, to: "\(package)/Submission")
         try files.createDirectory(atPath: temporary, withIntermediateDirectories: true)
         var watch = BuildWatch(folder: "\(package)/.build")
-        let built = try Tool.run(
-            sandbox.words(building: buildCommand, seconds: seconds),
-            environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
-            patience: .seconds(seconds), isGivenUp: isGivenUp, isTooMuch: { watch.isExceeded(by: $0) },
-            watch: progress)
+        let deadline = ContinuousClock.now + .seconds(seconds)
+        func run(_ command: [String]) throws -> Output {
+            try Tool.run(
+                sandbox.words(building: command, seconds: seconds),
+                environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
+                patience: deadline - .now, isGivenUp: isGivenUp, isTooMuch: { watch.isExceeded(by: $0) },
+                watch: progress)
+        }
+        var built = try repeatingCrashes { try run(buildCommand) }
+        if built.ending == .status(0), isolated == nil, layout.system == .swiftbuild {
+            built = try run(graders.linkCommand)
+        }
         if let excess = watch.excessAtTheEnd() {
-            forgetSubmission()
+            removePreviousBuild()
             throw BuildFailure(sentence: excess, errors: [])
         }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/Submission/", with: "") }
@@ -258,8 +264,8 @@ package final class Workshop {
             let causes = submission.suspectedCopies.prefix(1) + [errors.first ?? "the compiler gave no error message."]
             throw BuildFailure(sentence: "it does not build: \(causes.joined(separator: " "))", errors: errors)
         }
-        guard isolated != nil else { return RunProgram(bundle: bundle) }
-        guard try isClosedOffFirst(product) else {
+        guard isolated != nil else { return RunProgram(bundle: product) }
+        guard try isolatesItselfFirst(product) else {
             throw BuildFailure(
                 sentence: "it has code that runs before its process is isolated.", errors: [])
         }
@@ -272,16 +278,15 @@ package final class Workshop {
         throw Problem(sentence: "the disk that holds \(home) is full: free some space, and grade again.")
     }
 
-    /// Whether the code that closes a guest's process off is the first that runs in it: the only function in what the
-    /// loader calls before all constructors.
-    private func isClosedOffFirst(_ guest: String) throws -> Bool {
+    /// Whether the code that isolates a guest runs before any other: it must be the only entry of `.preinit_array`.
+    private func isolatesItselfFirst(_ guest: String) throws -> Bool {
         let headers = try Tool.run(["llvm-objdump", "--private-headers", guest]).output
         let sizes = headers.split(separator: "\n").filter { $0.contains("PREINIT_ARRAYSZ") }
         return sizes.count == 1 && sizes[0].hasSuffix("0x0000000000000008")
     }
 
-    /// Removes all that was made of an earlier submission: none of it may be linked into this one.
-    private func forgetSubmission() {
+    /// Deletes everything that was built from the previous submission, so that none of it is linked into the next.
+    private func removePreviousBuild() {
         let files = FileManager.default
         for path in [product, temporary] { try? files.removeItem(atPath: path) }
         // Each submission would add to the index. The graders' entries stay, because SwiftPM finds the tests by them.
@@ -289,27 +294,27 @@ package final class Workshop {
             URL(fileURLWithPath: path).lastPathComponent.components(separatedBy: ".swift")[0]
         }
         let graders = Set(swiftFiles(in: "\(package)/Tests").map(source))
-        for entry in self.files(in: "\(products)/index", withSuffix: "")
+        for entry in self.files(in: layout.index, withSuffix: "")
         where entry.contains(".swift") && !graders.contains(source(of: entry)) {
             unlink(entry)
         }
         for lab in labs {
-            let folder = "\(products)/\(lab).build"
+            let folder = layout.objects(of: lab)
             // SwiftPM writes its plan only when it has changed.
             let plan = ["output-file-map.json", "sources"]
             for name in (try? files.contentsOfDirectory(atPath: folder)) ?? [] where !plan.contains(name) {
                 try? files.removeItem(atPath: "\(folder)/\(name)")
             }
-            for suffix in ["swiftmodule", "swiftdoc", "abi.json", "swiftsourceinfo"] {
-                try? files.removeItem(atPath: "\(products)/Modules/\(lab).\(suffix)")
+            for suffix in ["swiftmodule", "swiftdoc", "abi.json", "swiftsourceinfo", "o"] {
+                try? files.removeItem(atPath: "\(layout.modules)/\(lab).\(suffix)")
             }
         }
     }
 
-    // MARK: - What the screen looks at
+    // MARK: - The static check
 
-    /// A screen for submissions to this kit.
-    /// - Parameter allowed: names of findings that are let through.
+    /// The static check for submissions to this kit.
+    /// - Parameter allowed: the names whose use is permitted.
     /// - Throws: `Refusal` if the kit itself can't be read.
     package func screen(allowing allowed: Set<String>) throws -> Screen {
         Screen(policy: ScreenPolicy(labs: labs, allowed: allowed), namesOfGraders: try namesOfGraders())
@@ -324,18 +329,30 @@ package final class Workshop {
         return names
     }
 
-    /// What a screen finds in the submission that was built last.
-    /// - Throws: `Refusal` if something can't be looked at; `Problem` if the build left no object files.
+    /// Runs the static check on the submission that was built last.
+    /// - Throws: `Refusal` if a file cannot be inspected; `Problem` if the build left no object files.
     package func findings(in submission: Submission, by screen: Screen) throws -> [ForbiddenUse] {
-        let all = labs.map { lab in (lab: lab, files: files(in: "\(products)/\(lab).build", withSuffix: ".o")) }
-        try Self.checkThatAllWereFound(all.filter { isGraded($0.lab) }, in: products)
+        let all = labs.map { lab in (lab: lab, files: files(in: layout.objects(of: lab), withSuffix: ".o")) }
+        try Self.checkThatAllWereFound(all.filter { isGraded($0.lab) }, in: layout.products())
         // A lab that nothing needs, such as Lab 4B when 4A is graded, is not built, so none of its code runs.
         let objects = all.filter { submission.labs.contains($0.lab) && !$0.files.isEmpty }
         let sources = submission.files.keys.filter { file in objects.contains { file.hasPrefix($0.lab + "/") } }
             .map { ($0, "\(package)/Submission/\($0)") }
         return try screen.findings(
             sources: Dictionary(uniqueKeysWithValues: sources), objects: Dictionary(uniqueKeysWithValues: objects),
-            modules: "\(products)/Modules")
+            modules: layout.modules) + hiddenConditions(in: sources)
+    }
+
+    /// swiftbuild defines the condition `Xcode` and the static check does not, so `#if Xcode` could hide code from it.
+    private func hiddenConditions(in sources: [(name: String, path: String)]) throws -> [ForbiddenUse] {
+        guard layout.system == .swiftbuild else { return [] }
+        return try sources.sorted { $0.name < $1.name }.flatMap { name, path -> [ForbiddenUse] in
+            let tree = try SyntaxTree(path, shownAs: name)
+            let offsets = try tree.offsetsInCode(of: "Xcode")
+            guard !offsets.isEmpty, try !tree.offsetsInCode(of: "#if").isEmpty else { return [] }
+            let reason = "could hide code from the static check: remove it"
+            return offsets.map { ForbiddenUse(file: name, line: tree.line(at: $0), name: "Xcode", reason: reason) }
+        }
     }
 
     /// Whether one of a lab's parts is asked for. `Tests/<Lab>/2A` holds the graders of `Lab2A`.

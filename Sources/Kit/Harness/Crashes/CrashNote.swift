@@ -1,8 +1,8 @@
 import Foundation
 
-/// The graded tests of one `swift test`, in a nameless file that outlives a crash. The first line holds the test
+/// The graded tests of one `swift test`, in an unnamed file that survives a crash. The first line holds the test
 /// filter, and each further line one `Gradebook.Entry`.
-struct Journal {
+struct CrashNote {
     /// Names the file's descriptor in a process that continues after a crash.
     static let variable: String = "LAB_JOURNAL"
 
@@ -16,14 +16,16 @@ struct Journal {
         return (descriptor, filter, lines.compactMap { try? JSONDecoder().decode(Gradebook.Entry.self, from: $0) })
     }()
 
-    /// Nil if no process can continue after this one: under `labs grade`, and where the tests are no program.
-    static let current: Journal? = {
-        if let inherited { return Journal(descriptor: inherited.descriptor) }
-        guard LabEnvironment.isLinux, LabEnvironment.current.order == nil, let file = tmpfile() else { return nil }
-        let journal = Journal(descriptor: fileno(file))
-        journal.append(SelectedTests.filter)
-        for entry in Gradebook.current.withLock({ $0.entries }) { journal.append(entry) }
-        return journal
+    /// Nil if no process can continue after this one: under `labs grade`, and in Xcode.
+    static let current: CrashNote? = {
+        if let inherited { return CrashNote(descriptor: inherited.descriptor) }
+        guard TestProcess.current.program != nil, LabEnvironment.current.order == nil, let file = tmpfile() else {
+            return nil
+        }
+        let note = CrashNote(descriptor: fileno(file))
+        note.append(SelectedTests.filter)
+        for entry in Gradebook.current.withLock({ $0.entries }) { note.append(entry) }
+        return note
     }()
 
     let descriptor: Int32
@@ -36,3 +38,5 @@ struct Journal {
         try? FileHandle(fileDescriptor: descriptor).write(contentsOf: Data(Self.line(value).utf8))
     }
 }
+
+typealias Journal = CrashNote

@@ -1,0 +1,40 @@
+import Foundation
+import XCTest
+
+@testable import Harness
+
+final class StepOrderTests: XCTestCase {
+    private let page = """
+        ```sh
+        swift test --filter Lab2
+        ```
+        ### Step 1: begin
+        Do not run `swift test --filter Lab2A` yet.
+        swift test --filter 'Lab2A.*/testZ$'
+        ### Step 2: continue
+        LAB_SEEDS=1 swift test --filter 'Lab2A.*/(testY|testZ|testB)$'   # a comment
+        swift test --filter '('
+        swift test --filter Lab2A
+        """
+
+    func testPartsComeFirstThenStepsThenTheOrderWithinAFilter() {
+        let order = [
+            "Lab2ATests.C/testZ", "Lab2ATests.B/testY", "Lab2ATests.A/testB", "Lab2ATests.A/testA",
+            "Lab2ATests.A/testZZ", "Lab2BTests.A/testA",
+        ]
+        XCTAssertEqual(StepOrder.sorted(order.sorted()) { _ in page }, order)
+        XCTAssertEqual(StepOrder.sorted(order.reversed()) { _ in page }, order)
+    }
+
+    func testWithoutAPageTheNamesDecide() {
+        let order = ["Lab2ATests.A/testB", "Lab2ATests.C/testA", "Lab3ATests.A/testA"]
+        XCTAssertEqual(StepOrder.sorted(order.reversed()) { _ in "" }, order)
+    }
+
+    func testTheRealPageIsFound() {
+        let order = [
+            "Lab2ATests.ElectionTests/testInitialElection", "Lab2ATests.AdverseElectionTests/testElectionsInChaos",
+        ]
+        XCTAssertEqual(StepOrder.sorted(order.sorted()), order)
+    }
+}

@@ -1,0 +1,115 @@
+#!/usr/bin/env bash
+# The portable path, which LAB_PORTABLE=1 selects: it uses no /proc, ELF or .preinit_array, and gives the same verdicts
+# and digests as Linux's path. Needs the project's build in .build/reference.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+work=$PWD/.build/portable
+solution=.build/portable/solution
+products=$PWD/.build/reference/debug
+rm -rf "$work"
+mkdir -p "$solution"
+cp -R Sources/Lab2Raft/Reference "$solution/Lab2Raft"
+# shellcheck disable=SC2119 # It creates no folder.
+borrow_build
+
+# The variable PLANTED picks a bug. Each server also logs a Set, so that its digests depend on the hash seed.
+cat >"$solution/Lab2Raft/Planted.swift" <<'SWIFT'
+import Foundation
+
+let planted = ProcessInfo.processInfo.environment["PLANTED"]
+
+func startWithBugs() -> String {
+    if planted == "crash" { _ = [Int]()[0] }
+    if planted == "sleep" { sleep(1000) }
+    while planted == "spin" {}
+    return Set((1...20).map(String.init)).joined()
+}
+SWIFT
+sed -i 's/^    public func run() async throws {$/&\n        node.log(startWithBugs())/' "$solution/Lab2Raft/Raft.swift"
+sed -i 's/return count > /return planted == "quorum" \&\& count > 1 || count > /' "$solution/Lab2Raft/Quorum.swift"
+
+export LAB_SOLUTION=$solution LAB_ONLY=Lab2A LAB_SEEDS=2
+unset SWIFT_DETERMINISTIC_HASHING SWIFT_BACKTRACE
+build() {
+    expect 0 "Build complete" swift build --build-system native --build-tests --scratch-path .build/reference
+    cp "$products/QuorumPackageTests.xctest" "$1"
+}
+linux=$work/linux.xctest portable=$work/portable.xctest
+build "$linux"
+export LAB_PORTABLE=1
+build "$portable"
+holds "the switch compiles no Swift" test -z "$(grep Compiling "$work/output" | grep -v '\.c$')"
+
+# --- What it uses
+
+traces_of_linux() {
+    objcopy --strip-all "$1" "$work/stripped"
+    {
+        grep -ao -m 1 /proc/ "$work/stripped" || true
+        readelf --wide --section-headers --dyn-syms "$1" | grep -oE 'PREINIT_ARRAY|dl_iterate_phdr' || true
+    } | LC_ALL=C sort -u | paste -s -d ' '
+}
+holds "Linux's path uses all three" test "$(traces_of_linux "$linux")" = "/proc/ PREINIT_ARRAY dl_iterate_phdr"
+holds "the portable path uses none" test -z "$(traces_of_linux "$portable")"
+
+# --- The same verdicts
+
+# alike STATUS TEXT [TESTS]: both paths print TEXT, and write the same results. The portable output stays.
+alike() {
+    local path
+    for path in linux portable; do
+        rm -f "$work/results"
+        LAB_RESULTS=$work/results expect "$1" "$2" "$work/$path.xctest" "${@:3}"
+        # Only the advice about the backtrace may differ.
+        sed -E 's/,"wallMilliseconds":[^,}]*//; s/(infinite recursion\.)[^"]*/\1/' "$work/results" >"$work/$path.jsonl"
+    done
+    holds "both paths give the same verdicts and digests" cmp "$work"/{linux,portable}.jsonl
+}
+elections=Lab2ATests.ElectionTests
+first=$elections/testInitialElection
+LAB_JOBS=2 alike 0 "Lab2A: "
+holds "it says what may prevent a replay" grep -q "If your code changes one, a seed may not replay" "$work/output"
+step_one=$(sed -n "/^### Step 1:/,\$ s/^swift test --filter '[^/]*\/(\?\(test[A-Za-z0-9]*\).*/\1/p" Sources/Lab2Raft/HANDOUT.md)
+holds "the test of the page's first step runs first" grep -q "/${step_one%%$'\n'*}\"" <(head -n 1 "$work/results")
+PLANTED=sleep LAB_WATCHDOG=1 alike 1 "failed: blocked" "$first"
+PLANTED=spin LAB_WATCHDOG=1 alike 1 "failed: blocked" "$first"
+PLANTED=crash alike 1 "0 of 3 tests" "$elections"
+
+# --- Each crash leads to a file and a line
+
+PLANTED=crash expect 1 "Planted.swift:6" "$linux" "$elections"
+holds "only the first report refers to the backtrace" test "$(tr -s ' \n' ' ' <"$work/output" |
+    grep -oE 'The backtrace above|the replay prints a backtrace' | uniq -c | xargs)" = \
+    "1 The backtrace above 2 the replay prints a backtrace"
+replay=$(grep 'LAB_SEED=.* swift test' "$work/output" | tail -n 1)
+holds "the replay command keeps the switch" grep -q LAB_PORTABLE=1 <<<"$replay"
+PLANTED=crash expect 1 "Planted.swift:6" bash -c "$replay --skip-build --scratch-path .build/reference"
+
+# --- A replay in a new process
+
+export PLANTED=quorum
+LAB_SEEDS=20 LAB_FAILURES=1 alike 1 "(safety)" "$elections/testManyElections"
+failed=$(grep -m 1 '"passed":false' "$work/portable.jsonl")
+seed=$(sed -E 's/.*"seed":([0-9]+).*/\1/' <<<"$failed")
+digest=$(grep -oE '"digest":"[0-9a-f]+"' <<<"$failed")
+LAB_SEED=$seed LAB_RESULTS=$work/again.jsonl expect 1 "(safety)" "$portable" "$elections/testManyElections"
+holds "a new process repeats the failed run" grep -qF "$digest" "$work/again.jsonl"
+# shellcheck disable=SC2016 # The inner shell expands them.
+expect 1 "a seed may not replay. Set it in the scheme or in the shell" \
+    bash -c 'exec -a nameless "$0" "$1"' "$portable" "$elections/testManyElections"
+
+# --- The commands
+
+labs() { env -C "$work" "$products/labs" "$@"; }
+run=(testManyElections --seed "$seed" --graders "$portable")
+expect 0 "LEADER" labs replay "${run[@]}"
+expect 0 "shrunk.json" labs shrink "${run[@]}" --to shrunk.json
+expect 0 "LEADER" labs replay shrunk.json --graders "$portable"
+expect 0 "continuations" labs why "${run[@]}"
+expect 1 "testManyElections" labs soak testManyElections --seeds 20 --graders "$portable"
+expect 1 "labs replay" labs explore Lab2A --minutes 1 --graders "$portable"
+expect 0 "Submit this file" labs pack Lab2 --solution solution
+for command in grade serve zoo; do expect 2 "labs $command needs Linux" labs "$command" Lab2A; done
+LAB_SOLUTION=reference LAB_ONLY='' expect 0 '"labs-all"' swift package --scratch-path "$work/manifest" dump-package
+holds "the modules that need Linux are left out" lacks '"LiveServer"'

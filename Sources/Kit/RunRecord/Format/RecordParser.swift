@@ -1,31 +1,37 @@
 /// Reads JSON, and keeps the fields in the order in which they were written: people read them in that order.
 struct RecordParser {
-    private let bytes: ArraySlice<UInt8>
-    private var place: Int
+    // Failure reports read records in debug builds, where a pointer is much faster than an array.
+    private let bytes: UnsafePointer<UInt8>
+    private let count: Int
+    private var offset: Int = 0
 
     /// - Returns: the value; nil if the bytes are no JSON.
     static func value(of bytes: ArraySlice<UInt8>) -> RecordValue? {
-        var parser = RecordParser(bytes)
-        guard let value = parser.value(depth: 0) else { return nil }
-        parser.skipSpace()
-        return parser.place == bytes.endIndex ? value : nil
+        bytes.withUnsafeBufferPointer { buffer in
+            guard let start = buffer.baseAddress else { return nil }
+            var parser = RecordParser(bytes: start, count: buffer.count)
+            guard let value = parser.value(depth: 0) else { return nil }
+            parser.skipSpace()
+            return parser.offset == parser.count ? value : nil
+        }
     }
 
-    private init(_ bytes: ArraySlice<UInt8>) {
-        self.bytes = bytes
-        place = bytes.startIndex
-    }
+    private init(bytes: UnsafePointer<UInt8>, count: Int) { (self.bytes, self.count) = (bytes, count) }
 
-    private var next: UInt8? { place < bytes.endIndex ? bytes[place] : nil }
+    private var next: UInt8? { offset < count ? bytes[offset] : nil }
+
+    private func text(from start: Int, to end: Int) -> String {
+        String(decoding: UnsafeBufferPointer(start: bytes + start, count: end - start), as: UTF8.self)
+    }
 
     private mutating func skipSpace() {
-        while let byte = next, [0x20, 0x09, 0x0a, 0x0d].contains(byte) { place += 1 }
+        while let byte = next, byte == 0x20 || byte == 0x09 || byte == 0x0a || byte == 0x0d { offset += 1 }
     }
 
-    private mutating func take(_ character: Character) -> Bool {
+    private mutating func take(_ character: Unicode.Scalar) -> Bool {
         skipSpace()
-        guard next == character.asciiValue else { return false }
-        place += 1
+        guard offset < count, bytes[offset] == UInt8(ascii: character) else { return false }
+        offset += 1
         return true
     }
 
@@ -41,7 +47,7 @@ struct RecordParser {
     }
 
     private mutating func fields(depth: Int) -> RecordValue? {
-        place += 1
+        offset += 1
         var fields: [(String, RecordValue)] = []
         if take("}") { return .fields([]) }
         repeat {
@@ -53,7 +59,7 @@ struct RecordParser {
     }
 
     private mutating func list(depth: Int) -> RecordValue? {
-        place += 1
+        offset += 1
         var values: [RecordValue] = []
         if take("]") { return .list([]) }
         repeat {
@@ -65,9 +71,10 @@ struct RecordParser {
 
     /// A number, or a word such as `true`.
     private mutating func word() -> RecordValue? {
-        let start = place
-        while let byte = next, !" ,]}\n\r\t".utf8.contains(byte) { place += 1 }
-        let text = String(decoding: bytes[start..<place], as: UTF8.self)
+        let start = offset
+        // It ends at a space, a comma or a closing bracket.
+        while let byte = next, byte > 0x20, byte != 0x2c, byte != 0x5d, byte != 0x7d { offset += 1 }
+        let text = text(from: start, to: offset)
         switch text {
         case "null": return RecordValue.none
         case "true": return .flag(true)
@@ -80,13 +87,13 @@ struct RecordParser {
     }
 
     private mutating func string() -> String? {
-        guard next == UInt8(ascii: "\"") else { return nil }
-        place += 1
-        let start = place
-        while let byte = next, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\") { place += 1 }
-        var text = Array(bytes[start..<place])
+        guard take("\"") else { return nil }
+        let (start, quote, backslash) = (offset, UInt8(ascii: "\""), UInt8(ascii: "\\"))
+        while offset < count, bytes[offset] != quote, bytes[offset] != backslash { offset += 1 }
+        if take("\"") { return text(from: start, to: offset - 1) }
+        var text = Array(UnsafeBufferPointer(start: bytes + start, count: offset - start))
         while let byte = next {
-            place += 1
+            offset += 1
             if byte == UInt8(ascii: "\"") { return String(decoding: text, as: UTF8.self) }
             guard byte == UInt8(ascii: "\\") else {
                 text.append(byte)
@@ -100,7 +107,7 @@ struct RecordParser {
 
     private mutating func escaped() -> Unicode.Scalar? {
         guard let byte = next else { return nil }
-        place += 1
+        offset += 1
         switch byte {
         case UInt8(ascii: "n"): return "\n"
         case UInt8(ascii: "t"): return "\t"
@@ -108,9 +115,9 @@ struct RecordParser {
         case UInt8(ascii: "b"): return "\u{8}"
         case UInt8(ascii: "f"): return "\u{c}"
         case UInt8(ascii: "u"):
-            guard place + 4 <= bytes.endIndex else { return nil }
-            defer { place += 4 }
-            let digits = String(decoding: bytes[place..<place + 4], as: UTF8.self)
+            guard offset + 4 <= count else { return nil }
+            defer { offset += 4 }
+            let digits = text(from: offset, to: offset + 4)
             return UInt32(digits, radix: 16).flatMap(Unicode.Scalar.init)
         case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"): return Unicode.Scalar(byte)
         default: return nil

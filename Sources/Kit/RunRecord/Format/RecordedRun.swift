@@ -12,15 +12,20 @@ package struct RecordedRun: Sendable {
 
     /// A message, from its sending to its end.
     package struct Message: Sendable {
-        /// The place of the event with which it was sent.
+        package let id: Int
+        /// The index of the event with which it was sent.
         package let sending: Int
         package let from: String
         package let to: String
         /// The procedure that is called, or was.
         package let rpc: String
         package let body: RecordValue
-        /// Whether it answers a request.
-        package let isReply: Bool
+        /// The body in the lab's own words, if the record has them.
+        package let text: String?
+        /// The ID of the request that it answers; nil for a request.
+        package let request: Int?
+
+        package var isReply: Bool { request != nil }
     }
 
     /// What was run: the fields of the first line.
@@ -33,7 +38,7 @@ package struct RecordedRun: Sendable {
     package private(set) var messages: [Int: Message] = [:]
     /// The places of the calls of clients and of their answers, by the numbers of the operations.
     private(set) var operations: [Int: (call: Int, answer: Int?)] = [:]
-    /// What each server was last told to be.
+    /// The last known role of each server.
     private var roles: [String: String] = [:]
 
     /// - Parameter bytes: the lines of a record.
@@ -49,14 +54,20 @@ package struct RecordedRun: Sendable {
             )
         }
         header = first
-        var number = 1
+        var number = 0
         while let line = lines.next() {
             number += 1
-            guard let event = RecordEvent(line) else {
-                throw Malformed(description: "line \(number) is not a valid record line.")
+            guard let event = RecordEvent(line, line: number) else {
+                throw Malformed(description: "line \(number + 1) is not a valid record line.")
             }
             if event.kind != nil { add(event) }
         }
+    }
+
+    /// A run of which only some events were read.
+    init(events: [RecordEvent]) {
+        header = RecordEvent(.fields([("t", .number(0)), ("kind", .text("run"))]))!
+        for event in events { add(event) }
     }
 
     private mutating func add(_ event: RecordEvent) {
@@ -71,9 +82,9 @@ package struct RecordedRun: Sendable {
         if event.kind == .answer, let id = event["id"]?.number { operations[id]?.answer = events.count }
         if event.kind == .send, let id = event["id"]?.number {
             messages[id] = Message(
-                sending: events.count, from: event.machine ?? "", to: event["to"]?.text ?? "",
+                id: id, sending: events.count, from: event.machine ?? "", to: event["to"]?.text ?? "",
                 rpc: event["rpc"]?.text ?? "",
-                body: event["body"] ?? .none, isReply: event["answers"] != nil)
+                body: event["body"] ?? .none, text: event["text"]?.text, request: event["answers"]?.number)
         }
         var event = event
         if let machine = event.machine {
@@ -84,7 +95,7 @@ package struct RecordedRun: Sendable {
         events.append(event)
     }
 
-    /// What a client asked, and what it heard if it heard it at once; nil for another event.
+    /// The call that an event belongs to, and its return if that came at once; nil for any other event.
     func operation(of event: RecordEvent) -> (call: RecordEvent, immediateAnswer: RecordEvent?)? {
         guard event.kind == .call || event.kind == .answer, let id = event["id"]?.number, let places = operations[id]
         else { return nil }
@@ -118,13 +129,16 @@ package struct RecordEvent: Sendable {
     package let machine: String?
     /// All fields of the line.
     package let fields: RecordValue
+    /// The number of its line in the record, counted from 0.
+    package private(set) var line: Int = 0
     /// The role of the server on that machine, after the event; nil if it is not known.
     fileprivate(set) var role: String?
 
     /// - Returns: nil if it is not a valid record line.
-    init?(_ line: ArraySlice<UInt8>) {
-        guard let fields = RecordParser.value(of: line) else { return nil }
+    init?(_ bytes: ArraySlice<UInt8>, line: Int = 0) {
+        guard let fields = RecordParser.value(of: bytes) else { return nil }
         self.init(fields)
+        self.line = line
     }
 
     /// - Returns: nil if these are no fields of a line.
@@ -143,7 +157,11 @@ package struct RecordEvent: Sendable {
 extension RecordValue {
     /// A field; nil if there is none.
     package subscript(name: String) -> RecordValue? {
-        if case .fields(let fields) = self { fields.first { $0.0 == name }?.1 } else { nil }
+        guard case .fields(let fields) = self else { return nil }
+        // In a debug build, this loop is several times faster than `first(where:)`.
+        var index = 0
+        while index < fields.count, fields[index].0 != name { index += 1 }
+        return index < fields.count ? fields[index].1 : nil
     }
 
     /// The number, if it is one.
@@ -170,7 +188,7 @@ extension RecordValue {
     }
 
     /// Swift calls a value of an enum's case `_0` where the code gives it no name.
-    private static func isUnnamed(_ name: String) -> Bool {
+    static func isUnnamed(_ name: String) -> Bool {
         name.first == "_" && Int(name.dropFirst()) != nil
     }
 

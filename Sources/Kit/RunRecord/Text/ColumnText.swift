@@ -40,7 +40,7 @@ package struct ColumnText {
     }
 
     private func lines(of event: RecordEvent, _ words: EventWords) -> [String] {
-        let time = pad(Self.seconds(event.time), Self.timeWidth)
+        let time = pad(secondsText(event.time), Self.timeWidth)
         let blank = pad("", Self.timeWidth)
         // What a test asks of a server stands with the server.
         let machine = event["at"]?.text ?? event.machine ?? ""
@@ -55,12 +55,6 @@ package struct ColumnText {
         return Self.wrapped(words.text, to: columnWidth - 1).enumerated().map { place, line in
             (place == 0 ? time : blank) + indent + paint(line, words.weight)
         }
-    }
-
-    /// Seconds with microseconds.
-    private static func seconds(_ time: UInt64) -> String {
-        let micros = String(time / 1000 % 1_000_000)
-        return "\(time / 1_000_000_000).\(String(repeating: "0", count: 6 - micros.count))\(micros)"
     }
 
     /// Breaks a text at its spaces; a word that is too long is broken where the line ends.
@@ -96,4 +90,10 @@ package struct ColumnText {
             }
         return "\u{1b}[\(code)m\(text)\u{1b}[0m"
     }
+}
+
+/// A time in nanoseconds as seconds, with six decimal places.
+func secondsText(_ time: UInt64) -> String {
+    let micros = String(time / 1000 % 1_000_000)
+    return "\(time / 1_000_000_000).\(String(repeating: "0", count: 6 - micros.count))\(micros)"
 }

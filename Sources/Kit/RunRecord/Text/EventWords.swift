@@ -10,7 +10,7 @@ package enum RecordLevel: String, CaseIterable, Sendable {
     case log
     /// What code notes with `node.log`.
     case notes
-    /// What clients ask and hear.
+    /// Clients' calls and their results, and the test's own calls.
     case clients
 }
 
@@ -69,10 +69,14 @@ struct EventWords {
     private init?(message event: RecordEvent, in run: RecordedRun) {
         guard let message = run.message(of: event) else { return nil }
         let name = "\(message.rpc)\(message.isReply ? " reply" : "")"
-        let what = "\(name) \(message.body.brief)"
+        let what = message.text.map { message.isReply ? "\(name) \($0)" : $0 } ?? "\(name) \(message.body.brief)"
         switch event.kind {
-        // A message is told of when it arrives; one that never does, when it is lost.
+        // A message is shown when it arrives or is lost, and not when it is sent.
         case .receive: self.init(.messages, "<-\(message.from) \(what)", .quiet)
+        case .lost where event["why"] == .text("unanswered"):
+            self.init(.messages, "X<-\(message.to) its handler returned nil: \(what)", .bad)
+        case .lost where event.machine == message.from:
+            self.init(.messages, "X->\(message.to) \(event["why"]?.text ?? "lost"): \(what)", .bad)
         case .lost: self.init(.messages, "X<-\(message.from) \(event["why"]?.text ?? "lost"): \(what)", .bad)
         case .held: self.init(.messages, "held ->\(message.to) \(what)", .bad)
         default: return nil
@@ -82,7 +86,7 @@ struct EventWords {
     private init?(state: RecordValue, of role: String?) {
         guard case .fields(let changes) = state else { return nil }
         var parts: [String] = []
-        // Who begins another election stays a candidate.
+        // A candidate that starts another election keeps its role.
         if state["role"] != nil || (role == "candidate" && state["term"] != nil) {
             parts.append(role?.uppercased() ?? "")
         }
@@ -111,7 +115,7 @@ struct EventWords {
         // It changes with every entry.
         case "stateSize": return ""
         case "lastApplied", "snapshotIndex":
-            // The line that tells what was applied says it.
+            // The `apply` lines already show how far a server has applied.
             return name == "snapshotIndex" && value != .number(0) ? "snapshot up to \(value.brief)" : ""
         default: return "\(name) \(value.brief)"
         }

@@ -15,4 +15,5 @@ let rewordings: [(stored: String, displayed: String)] = [
     ("takes itself for the leader", "still acts as the leader"),
     (", reaches ", ", sends to "),
     (", hears ", ", receives from "),
+    ("nobody cannot", "every server can"),
 ]

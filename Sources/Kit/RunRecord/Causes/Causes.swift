@@ -1,0 +1,92 @@
+import Foundation
+
+/// The events that led to a failure, selected from the record of its run.
+package struct Causes: Sendable {
+    /// One step of a machine, in words.
+    package struct Entry: Sendable {
+        /// The time, and what happened.
+        package let cause: String
+        /// What the machine did about it; empty if nothing.
+        package let consequences: String
+        package let isViolation: Bool
+    }
+
+    /// In the order in which they happened.
+    package let entries: [Entry]
+    /// The numbers of the selected lines in the whole record, whose header is line 0.
+    package let lines: [Int]
+    /// Those of the violating step.
+    package let violation: [Int]
+    /// Oddities that the selected steps alone do not show.
+    package let hints: [String]
+
+    /// Reading a line takes much longer than the simulation took to write it, so a long record is read in part.
+    private static let mostLines: Int = 24_000
+
+    /// - Parameters:
+    ///   - record: the lines between the header and the verdict.
+    ///   - failure: the verdict's `failure`.
+    ///   - isAtStep: whether one step caused the failure, and not the lack of one.
+    ///   - limit: the most steps to select; nil for the usual number.
+    package init(in record: [UInt8], of failure: RecordValue, isAtStep: Bool, limit: Int? = nil) {
+        let (events, isComplete) = Self.events(in: record, before: failure)
+        let run = RecordedRun(events: events)
+        let selector = StepSelector(run, failure: failure, isAtStep: isAtStep, limit: limit ?? 36)
+        let steps = selector.steps
+        // Messages that arrive at one instant can be handled in another order.
+        let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }
+        entries = chosen.map { index in
+            let isViolation = selector.violation.contains(index)
+            var (cause, consequences) = steps[index].words(in: run, isDetailed: isViolation)
+            if let (count, since, isExact) = selector.repeats[index] {
+                let times = "\(isComplete ? "" : "at least ")\(count) times since \(secondsText(since)) s"
+                cause += "  (\(times)\(isExact ? "" : ", with other values"))"
+            }
+            let time = secondsText(steps[index].time)
+            return Entry(cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation)
+        }
+        lines = chosen.flatMap { steps[$0].lines }.sorted()
+        violation = selector.violation.flatMap { steps[$0].lines }.sorted()
+        hints = selector.violation.isEmpty ? Self.hints(aboutHandlers: steps.filter(\.isUnanswered)) : []
+    }
+
+    private static func hints(aboutHandlers unanswered: [Step]) -> [String] {
+        Dictionary(grouping: unanswered) { $0.message?.rpc ?? "" }.filter { $0.value.count >= 3 }
+            .sorted { $0.key < $1.key }.map { rpc, steps in
+                """
+                a handler for \(rpc) returned nil \(steps.count) times, first on \(steps[0].machine) at \
+                \(secondsText(steps[0].time)) s. The caller then gets no reply, as if the network had lost it.
+                """
+            }
+    }
+
+    /// The events up to the failure. Of a long run, these are the last ones and those around the start of a stall.
+    private static func events(in record: [UInt8], before failure: RecordValue) -> ([RecordEvent], isComplete: Bool) {
+        var starts = [0]
+        record.withUnsafeBytes { bytes in
+            guard let base = bytes.baseAddress else { return }
+            while let start = starts.last, let end = memchr(base + start, 0x0a, bytes.count - start) {
+                starts.append(UnsafeRawPointer(end) - base + 1)
+            }
+        }
+        func event(_ index: Int) -> RecordEvent? {
+            RecordEvent(record[starts[index]..<starts[index + 1] - 1], line: index + 1)
+        }
+        func count(until time: Int) -> Int {
+            var (low, high) = (0, starts.count - 1)
+            while low < high {
+                let middle = (low + high) / 2
+                if Int(event(middle)?.time ?? 0) <= time { low = middle + 1 } else { high = middle }
+            }
+            return low
+        }
+        let end = count(until: failure["t"]?.number ?? .max)
+        guard end > mostLines else { return ((0..<end).compactMap(event), true) }
+        let onset = failure["since"]?.number.map { max(0, count(until: $0) - mostLines / 8) }
+        // The first lines declare the servers.
+        let ranges = [0..<200, onset.map { $0..<$0 + mostLines / 2 } ?? 0..<0]
+        let tail = end - (onset == nil ? mostLines : mostLines / 2)
+        let indices = Set(ranges.joined()).filter { $0 < tail }.sorted() + (tail..<end)
+        return (indices.compactMap(event), false)
+    }
+}

@@ -1,0 +1,108 @@
+import Foundation
+
+extension Step {
+    /// A hash of what the step says, apart from its time.
+    /// - Parameter isExact: false to ignore numbers, texts and machines, which leaves the kind of exchange and its
+    ///   outcome.
+    func signature(isExact: Bool) -> Int {
+        var hasher = Hasher()
+        hasher.combine(trigger?.kind)
+        hasher.combine(trigger?["why"]?.text)
+        if isExact { hasher.combine([machine, peer]) }
+        // A fault or a call is never a copy of another.
+        if isExact, message == nil { hasher.combine(trigger?.line) }
+        for message in [message].compactMap(\.self) + sent.prefix(1) {
+            hasher.combine(message.rpc)
+            message.body.hash(into: &hasher, isExact: isExact)
+        }
+        for change in changes {
+            if isExact || change.new.number != nil { hasher.combine(change.name) }
+            change.new.hash(into: &hasher, isExact: isExact || change.name == "role")
+        }
+        for effect in isExact ? effects[...] : effects.prefix(1) {
+            hasher.combine(effect.kind)
+            if isExact { (effect["text"] ?? effect["id"])?.hash(into: &hasher, isExact: true) }
+        }
+        return hasher.finalize()
+    }
+
+    /// Whether the step involves a key, a value, or a name such as a slot's.
+    func mentions(_ subject: String, in run: RecordedRun) -> Bool {
+        if let message, message.mentions(subject) { return true }
+        if changes.contains(where: { $0.name == subject }) { return true }
+        if sent.contains(where: { $0.isReply && $0.mentions(subject) }) { return true }
+        return (effects + [trigger].compactMap(\.self)).contains { event in
+            if event.kind == .apply { return event["text"]?.text?.containsWord(subject) == true }
+            guard let call = run.operation(of: event)?.call else { return false }
+            return call["key"] == .text(subject) || call["value"] == .text(subject)
+                || call["op"]?.text?.containsWord(subject) == true
+        }
+    }
+
+    /// Whether the step adds or removes the entry at an index, or moves a variable such as `commitIndex` past it.
+    func passes(_ index: Int) -> Bool {
+        changes.contains { change in
+            let old = change.old?.number ?? 0
+            guard change.name == "log" else {
+                let isIndex = ["commitIndex", "snapshotIndex", "lastApplied", "executed"].contains(change.name)
+                return isIndex && (old < index) != (change.new.number ?? 0 < index)
+            }
+            return change.new.logStart <= index && index <= max(old, change.new.logEnd)
+        }
+    }
+}
+
+extension RecordedRun.Message {
+    fileprivate func mentions(_ subject: String) -> Bool {
+        // The record keeps only the first 24 bytes of a long text.
+        let start = subject.utf8.count > 48 ? String(decoding: subject.utf8.prefix(24), as: UTF8.self) : nil
+        guard let text else { return body.hasText { text in start.map(text.hasPrefix) ?? (text == subject) } }
+        // A list of dependencies names many slots that the message is not about.
+        return text.containsWord(": \(subject)") || text.containsWord("\"\(subject)\"")
+            || text.containsWord("'\(subject)'")
+    }
+}
+
+extension RecordValue {
+    fileprivate func hash(into hasher: inout Hasher, isExact: Bool) {
+        switch self {
+        case .none: hasher.combine(0)
+        case .flag(let flag): hasher.combine(flag)
+        case .number(let number): if isExact { hasher.combine(number) }
+        case .text(let text): if isExact { hasher.combine(text) }
+        case .list(let values):
+            hasher.combine(isExact ? values.count : min(values.count, 1))
+            if isExact { values.last?.hash(into: &hasher, isExact: true) }
+        case .fields(let fields):
+            for (name, value) in fields {
+                hasher.combine(name)
+                value.hash(into: &hasher, isExact: isExact)
+            }
+        }
+    }
+
+    fileprivate func hasText(where condition: (String) -> Bool) -> Bool {
+        switch self {
+        case .text(let text): condition(text)
+        case .list(let values): values.contains { $0.hasText(where: condition) }
+        case .fields(let fields): fields.contains { $0.1.hasText(where: condition) }
+        default: false
+        }
+    }
+}
+
+extension String {
+    /// Whether a word occurs and is not just the beginning of a longer one: `a1` is not in `a12`.
+    func containsWord(_ word: String) -> Bool {
+        guard !word.isEmpty else { return false }
+        // `strstr` is many times faster than Swift's search.
+        return withCString { text in
+            var rest = text
+            while let match = strstr(rest, word) {
+                if isalnum(Int32(UInt8(truncatingIfNeeded: match[strlen(word)]))) == 0 { return true }
+                rest = UnsafePointer(match) + 1
+            }
+            return false
+        }
+    }
+}

@@ -1,0 +1,156 @@
+extension Step {
+    /// A message that took longer than this is shown with the time at which it was sent.
+    private static let longDelay: UInt64 = 100_000_000
+
+    /// What happened to the machine, and what it did; either can be empty.
+    /// - Parameter isDetailed: whether to show the contents of the requests that it sent.
+    func words(in run: RecordedRun, isDetailed: Bool) -> (cause: String, consequences: String) {
+        let isStart = trigger?.kind == .start
+        var deeds = changes.compactMap { isStart ? $0.wordsAfterStart : $0.words }
+        let reports = effects.map { words(ofEffect: $0, in: run) }
+        deeds += reports.count > 4 ? reports.prefix(2) + ["… \(reports.count - 3) more …"] + reports.suffix(1) : reports
+        deeds += wordsOfMessages(isDetailed: isDetailed || trigger == nil)
+        if isUnanswered { deeds.append("its handler returns nil") }
+        guard let trigger else { return ("\(machine): \(deeds.joined(separator: "; "))", "") }
+        return (words(ofTrigger: trigger, in: run), deeds.joined(separator: "; "))
+    }
+
+    private func words(ofTrigger event: RecordEvent, in run: RecordedRun) -> String {
+        if let message { return words(of: message, event, in: run) }
+        switch event.kind {
+        case .start: return "\(machine) \(isRepeat ? "restarts" : "starts")"
+        case .crash: return "\(machine) crashes"
+        case .call:
+            return "\(event.machine ?? "") calls \(event.operationWords)\(event["at"] == nil ? "" : " on \(machine)")"
+        default: return (machine.isEmpty ? "" : "\(machine) ") + (EventWords(event, in: run)?.text ?? "")
+        }
+    }
+
+    private func words(of message: RecordedRun.Message, _ event: RecordEvent, in run: RecordedRun) -> String {
+        let request = message.request.flatMap { run.messages[$0] }
+        let sending = run.events[(request ?? message).sending].time
+        let delay = time - sending > Self.longDelay ? ", sent at \(secondsText(sending)) s" : ""
+        let question = message.isReply ? ", to \(request?.words(isShort: true) ?? message.rpc)" : ""
+        let (contents, peer) = (message.words(isShort: event.kind != .receive) + question + delay, peer ?? "")
+        switch (event.kind, event["why"]?.text) {
+        case (.held, _): return "the test holds \(machine)'s \(message.isReply ? "reply" : "request") to \(peer): \(contents)"
+        case (.receive, _) where message.isReply: return "\(machine) gets a reply from \(peer): \(contents)"
+        case (.receive, _): return "\(machine) receives\(isRepeat ? " again" : "") from \(peer): \(contents)"
+        case (_, "late"): return "\(machine) no longer waits for this reply from \(peer): \(contents)"
+        case (_, "unanswered"): return "\(machine) gets no reply, because \(peer)'s handler returned nil: \(contents)"
+        case (_, "unreachable"): return "\(machine) gets no reply (down or unreachable) from \(peer): \(contents)"
+        default:
+            return "\(machine) gets no reply (\(message.isReply ? "reply" : "request") lost) from \(peer): \(contents)"
+        }
+    }
+
+    private func words(ofEffect event: RecordEvent, in run: RecordedRun) -> String {
+        guard event.kind == .answer else { return "\(event.kind == .note ? "notes:" : "applies") \(event["text"]?.text ?? "")" }
+        let call = run.operation(of: event)?.call
+        let operation = call?.line == trigger?.line ? "the call" : call?.operationWords ?? "an operation"
+        guard let output = event["output"], output != .none else { return "\(operation) returns" }
+        // A client's result is data; a server answers the test in words.
+        return "\(operation) returns \(call?["at"] == nil ? output.literal() : output.brief)"
+    }
+
+    private func wordsOfMessages(isDetailed: Bool) -> [String] {
+        var requests: [(words: String, receivers: [String])] = []
+        var replies: [String] = []
+        for sent in sent {
+            if sent.isReply {
+                let whom = isRequest && sent.request == message?.id ? "" : " to \(sent.to)'s \(sent.rpc):"
+                replies.append("replies\(whom) \(sent.words())")
+                continue
+            }
+            let words = isDetailed ? sent.words(isShort: true) : sent.rpc
+            if !requests.contains(where: { $0.words == words }) { requests.append((words, [])) }
+            if let index = requests.firstIndex(where: { $0.words == words }) { requests[index].receivers.append(sent.to) }
+        }
+        let all = replies + requests.map { "sends \($0.words) to \($0.receivers.prefix(9).joined(separator: ", "))" }
+        return all.count > 5 ? all.prefix(4) + ["sends \(all.count - 4) more"] : all
+    }
+}
+
+extension Step.Change {
+    /// For example `term 4 -> 5`; nil if another part of the step says the same.
+    fileprivate var words: String? {
+        if name == "lastApplied" || name == "nextIndex" && new == .none { return nil }
+        guard name == "log" else {
+            guard case .fields(let fields) = new else { return "\(name) \(old.map { "\($0.brief) -> " } ?? "")\(new.brief)" }
+            let changed = fields.filter { old?[$0.0] != $0.1 }
+            return "\(name): " + changed.map { "\($0) \(old?[$0].map { "\($0.brief) -> " } ?? "")\($1.brief)" }.joined(separator: ", ")
+        }
+        // Entries that only a snapshot covers have the term 0.
+        let terms = (new["terms"]?.list ?? []).drop { $0 == .number(0) }.map(\.brief)
+        let end = old?.number ?? 0
+        var parts = end >= new.logStart ? ["removes \(Self.entries(new.logStart, end))"] : []
+        if let first = terms.first, let last = terms.last {
+            let term = first == last ? "term \(first)" : "terms \(first) to \(last)"
+            parts.append("appends \(Self.entries(new.logEnd - terms.count + 1, new.logEnd)) of \(term)")
+        }
+        return parts.isEmpty ? nil : parts.joined(separator: " and ")
+    }
+
+    /// The value with which a server starts, and the one before its crash if that differs.
+    fileprivate var wordsAfterStart: String? {
+        let value = name == "log" ? .number(new.logEnd) : new
+        let before = old.flatMap { $0 == value ? nil : " (was \($0.brief))" } ?? ""
+        return name == "nextIndex" ? nil : "\(name == "log" ? "log up to" : name) \(value.brief)\(before)"
+    }
+
+    private static func entries(_ first: Int, _ last: Int) -> String {
+        first == last ? "entry \(first)" : "entries \(first)-\(last)"
+    }
+}
+
+extension RecordedRun.Message {
+    /// - Parameter isShort: whether to replace lists of structures by their lengths.
+    fileprivate func words(isShort: Bool = false) -> String {
+        if let text { return text }
+        guard !isReply else { return body.literal(isShort: isShort) }
+        return "\(rpc)(\(body.arguments(isShort: isShort)))"
+    }
+}
+
+extension RecordEvent {
+    /// A call, such as `put("x", "1")`.
+    var operationWords: String {
+        let arguments = ["key", "value"].compactMap { self[$0] }.filter { $0 != .none }.map { $0.literal() }
+        return (self["op"]?.text ?? "") + (arguments.isEmpty ? "" : "(\(arguments.joined(separator: ", ")))")
+    }
+}
+
+extension RecordValue {
+    /// The value much as Swift would write it, with long lists and texts shortened.
+    fileprivate func literal(isShort: Bool = false) -> String {
+        switch self {
+        case .none: return "nil"
+        case .flag(let flag): return "\(flag)"
+        case .number(let number): return "\(number)"
+        case .text(let text):
+            // The last digits of a random ID are enough to tell it from others.
+            if text.hasPrefix("0x"), text.count > 14 { return "0x…\(text.suffix(4))" }
+            let shown = text.count > 80 ? "\(text.prefix(20))…\(text.suffix(50))" : text
+            return shown.debugDescription.replacing("\\'", with: "'")
+        case .list(let values):
+            // The record itself replaces the middle of a long list by a text such as "… 9 more …".
+            let gap = values.compactMap(\.text).first { $0.hasSuffix(" more …") }
+            let count = values.count + (gap.flatMap { Int($0.filter(\.isNumber)) } ?? 1) - 1
+            guard case .fields? = values.first else { return brief }
+            if isShort { return "[\(count) \(count == 1 ? "item" : "items")]" }
+            guard count > 2 else { return "[\(values.map { $0.literal() }.joined(separator: ", "))]" }
+            return "[\(values[0].literal()), … \(count - 2) more …, \(values[values.count - 1].literal())]"
+        case .fields(let fields):
+            // A case of an enum is encoded as one field that holds its values.
+            guard fields.count == 1, case .fields(let values) = fields[0].1 else {
+                return "(\(arguments(isShort: isShort)))"
+            }
+            return fields[0].0 + (values.isEmpty ? "" : "(\(fields[0].1.arguments(isShort: isShort)))")
+        }
+    }
+
+    fileprivate func arguments(isShort: Bool) -> String {
+        guard case .fields(let fields) = self else { return literal(isShort: isShort) }
+        return fields.map { (Self.isUnnamed($0) ? "" : "\($0): ") + $1.literal(isShort: isShort) }.joined(separator: ", ")
+    }
+}

@@ -1,0 +1,148 @@
+/// Something that happened to a machine, together with all that the machine did about it at that instant.
+struct Step {
+    /// A variable that changed. For a log, `old` is the index at which it ended.
+    struct Change {
+        let name: String
+        let old: RecordValue?
+        let new: RecordValue
+    }
+
+    /// An arrival, a loss, a call or a fault; nil if the machine acted by itself, for example on a timer.
+    let trigger: RecordEvent?
+    let machine: String
+    let time: UInt64
+    /// The record's lines that belong to it.
+    var lines: [Int] = []
+    /// The message that arrived, was lost or was held.
+    var message: RecordedRun.Message?
+    /// The steps that sent that message and, for a reply, that received its request.
+    var sources: [Int] = []
+    var changes: [Change] = []
+    /// Notes, applied entries and returning operations.
+    var effects: [RecordEvent] = []
+    var sent: [RecordedRun.Message] = []
+    /// Whether the same request arrived, or the same machine started, before.
+    var isRepeat: Bool = false
+    /// Whether the request's handler returned nil.
+    var isUnanswered: Bool = false
+
+    var isRequest: Bool { trigger?.kind == .receive && message?.isReply == false }
+    /// Whether a call of this machine ends, with or without a reply.
+    var endsCall: Bool { trigger?.kind == .lost || trigger?.kind == .receive && !isRequest }
+    var isFault: Bool { [.start, .crash, .cut, .mend, .network, .test].contains(trigger?.kind) }
+    /// Whether it only sets the run up.
+    var isSetUp: Bool {
+        trigger?.kind == .start && !isRepeat || time == 0 && trigger?["text"] == .text("is connected")
+    }
+    /// Whether it did more than pass messages.
+    var hasEffect: Bool { !changes.isEmpty || !effects.isEmpty || trigger?.kind == .call }
+    /// The machine at the other end of its message.
+    var peer: String? { message.map { $0.from == machine ? $0.to : $0.from } }
+}
+
+/// Groups the events of a record into steps.
+struct StepBuilder {
+    private let run: RecordedRun
+    private(set) var steps: [Step] = []
+    /// Each machine's steps at the latest instant at which it had one. The last is the one that is acting.
+    private var open: [String: [Int]] = [:]
+    /// The step that sent each message, and the last one that received it.
+    private var senders: [Int: Int] = [:]
+    private var receivers: [Int: Int] = [:]
+    /// The variables of each machine. They outlast a crash, so that a restart shows what was lost.
+    private var variables: [String: [String: RecordValue]] = [:]
+
+    init(_ run: RecordedRun) {
+        self.run = run
+        // The test's own words say which links it cut.
+        let tests = Set(run.events.filter { $0.kind == .test }.map(\.time))
+        for event in run.events where !(event.kind == .cut || event.kind == .mend) || !tests.contains(event.time) {
+            add(event)
+        }
+    }
+
+    private mutating func add(_ event: RecordEvent) {
+        let machine = event.machine ?? ""
+        switch event.kind {
+        case .receive, .lost, .held: add(message: event)
+        case .call: begin(event, on: event["at"]?.text ?? machine)
+        case .start, .crash, .network, .test, .cut, .mend:
+            let step = begin(event, on: machine)
+            steps[step].isRepeat = event.kind == .start && variables[machine] != nil
+            if event.kind == .start { variables[machine] = variables[machine] ?? [:] }
+        case .state: add(state: event, on: machine)
+        case .send:
+            guard let message = run.message(of: event) else { return }
+            let step = acting(machine, event, handling: message.request)
+            steps[step].sent.append(message)
+            senders[message.id] = step
+        case .answer:
+            let call = run.operation(of: event)?.call
+            steps[acting(call?["at"]?.text ?? machine, event)].effects.append(event)
+        case .note, .apply: steps[acting(machine, event)].effects.append(event)
+        case .run, .machine, .verdict, .gap, nil: break
+        }
+    }
+
+    private mutating func add(message event: RecordEvent) {
+        guard let message = run.message(of: event) else { return }
+        if event["why"] == .text("unanswered"), let handler = receivers[message.id] {
+            steps[handler].isUnanswered = true
+        }
+        // The loss of a request is recorded at its server, but it is the caller that notices.
+        let machine = event.kind == .lost && !message.isReply ? message.from : event.machine ?? ""
+        let step = begin(event, on: machine)
+        steps[step].message = message
+        steps[step].sources = [senders[message.id], message.request.flatMap { receivers[$0] }].compactMap(\.self)
+        if event.kind == .receive { steps[step].isRepeat = receivers.updateValue(step, forKey: message.id) != nil }
+    }
+
+    private mutating func add(state event: RecordEvent, on machine: String) {
+        guard case .fields(let fields)? = event["state"] else { return }
+        // A change that no handler made follows from a reply, if one has just arrived.
+        let reply = steps(of: machine, at: event.time).last { steps[$0].endsCall }
+        let step = acting(machine, event, handling: event["handling"]?.number, otherwise: reply)
+        for (name, value) in fields where name != "stateSize" {
+            let kept = name == "log" ? .number(value.logEnd) : value
+            let old = variables[machine, default: [:]].updateValue(kept, forKey: name)
+            guard old != value || steps[step].trigger?.kind == .start else { continue }
+            steps[step].changes.append(Step.Change(name: name, old: old, new: value))
+        }
+    }
+
+    private func steps(of machine: String, at time: UInt64) -> [Int] {
+        open[machine].flatMap { steps[$0[0]].time == time ? $0 : nil } ?? []
+    }
+
+    @discardableResult
+    private mutating func begin(_ event: RecordEvent, on machine: String, isTrigger: Bool = true) -> Int {
+        open[machine] = steps(of: machine, at: event.time) + [steps.count]
+        let trigger = isTrigger ? event : nil
+        steps.append(Step(trigger: trigger, machine: machine, time: event.time, lines: isTrigger ? [event.line] : []))
+        return steps.count - 1
+    }
+
+    /// Adds an event's line to the step that produced it. Several messages can arrive at one instant.
+    /// - Parameters:
+    ///   - request: the request whose handler produced the event, if that is known.
+    ///   - likely: the step to assume otherwise; nil for the one that acted last.
+    private mutating func acting(
+        _ machine: String, _ event: RecordEvent, handling request: Int? = nil, otherwise likely: Int? = nil
+    ) -> Int {
+        let candidates = steps(of: machine, at: event.time).filter {
+            let kind = steps[$0].trigger?.kind
+            return kind != .held && kind != .test
+        }
+        let handler = request.flatMap { receivers[$0] }.flatMap { candidates.contains($0) ? $0 : nil }
+        let step = handler ?? likely ?? candidates.last ?? begin(event, on: machine, isTrigger: false)
+        open[machine] = candidates.filter { $0 != step } + [step]
+        steps[step].lines.append(event.line)
+        return step
+    }
+}
+
+extension RecordValue {
+    /// For a change of a log: the first index that changed, and the index at which the log now ends.
+    var logStart: Int { self["from"]?.number ?? 1 }
+    var logEnd: Int { logStart - 1 + (self["terms"]?.list?.count ?? 0) }
+}

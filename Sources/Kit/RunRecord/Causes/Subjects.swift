@@ -1,0 +1,52 @@
+/// What a failure is about.
+struct Subjects {
+    /// Keys, values, and names such as a slot's.
+    private(set) var texts: [String] = []
+    /// A log index.
+    private(set) var index: Int?
+    /// The number of a configuration. In a run that has them, a failure's index is that number.
+    private(set) var configuration: Int?
+
+    /// - Parameter steps: the violating step, or the calls that never returned.
+    init(of failure: RecordValue, steps: [Step], in run: RecordedRun) {
+        let message = failure["message"]?.text ?? ""
+        var names: Set<String> = []
+        for event in run.events where event.kind == .state {
+            guard case .fields(let variables)? = event["state"] else { continue }
+            for (name, value) in variables {
+                // Where a server has a variable for each slot or instance, its value has fields.
+                if case .fields = value, name != "log", name != "nextIndex" { names.insert(name) }
+                if name == "configuration" { configuration = failure["index"]?.number }
+            }
+        }
+        if configuration == nil { index = failure["index"]?.number }
+        // Dependencies, as in "after a1 b0 c2", are not what the failure is about.
+        let statement = message.replacing(/ after( [a-z]\d+)+/.asciiOnlyDigits(), with: "")
+        texts = names.filter(statement.containsWord).sorted()
+        let quoted = message.matches(of: /(?:^|[\s(])(?:'([^']+)'|"([^"]+)")/).compactMap { $0.1 ?? $0.2 }
+        // The name of an instance quotes its key.
+        texts += quoted.map(String.init).filter { text in !texts.contains { $0.contains("'\(text)'") } }
+        for event in steps.prefix(2).flatMap({ $0.effects + [$0.trigger].compactMap(\.self) }) {
+            guard let call = run.operation(of: event)?.call, let key = call["key"]?.text else { continue }
+            texts += Self.suspects(in: event["output"]?.text, at: key, before: call, in: run)
+            texts += [call["value"]?.text, key].compactMap(\.self)
+        }
+        var seen: Set<String> = []
+        texts = Array(texts.filter { !$0.isEmpty && seen.insert($0).inserted }.prefix(8))
+    }
+
+    /// The first writes since the key's last put that a result does not contain exactly once.
+    private static func suspects(in result: String?, at key: String, before read: RecordEvent, in run: RecordedRun)
+        -> [String]
+    {
+        guard let result else { return [] }
+        let writes = run.operations.sorted { $0.key < $1.key }.compactMap { _, operation -> RecordEvent? in
+            let call = run.events[operation.call]
+            let hasReturned = operation.answer.map { run.events[$0].line < read.line } ?? false
+            return hasReturned && call["key"] == .text(key) && call["value"]?.text != nil ? call : nil
+        }
+        let current = writes[(writes.lastIndex { $0["op"] == .text("put") } ?? 0)...]
+        let values = current.suffix(200).compactMap { $0["value"]?.text }
+        return Array(values.filter { !$0.isEmpty && result.ranges(of: $0).count != 1 }.prefix(2))
+    }
+}

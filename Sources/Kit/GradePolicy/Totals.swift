@@ -21,6 +21,8 @@ package struct Totals: Sendable {
         package let name: String
         package fileprivate(set) var earned, worth: Int
         package let passed, tests: Int
+        /// Whether the cap took points from it.
+        fileprivate var isCapped: Bool = false
 
         fileprivate init(_ name: String, _ items: [Item]) {
             self.name = name
@@ -32,6 +34,7 @@ package struct Totals: Sendable {
         package var line: String {
             if worth == 0 { return "\(name): \(passed) of \(counted(tests, "test")) passed (not graded)" }
             return "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
+                + (isCapped ? " (capped, because a run violated safety)" : "")
         }
     }
 
@@ -83,9 +86,11 @@ package struct Totals: Sendable {
         for index in indices {
             let after = before + parts[index].earned
             parts[index].earned = after * limit / earned - before * limit / earned
+            parts[index].isCapped = parts[index].earned < after - before
             before = after
         }
         total.earned -= earned - limit
+        total.isCapped = true
         caps.append("\(lab) is capped at \(percent) % because a run violated safety: \(limit) points, not \(earned).")
     }
 

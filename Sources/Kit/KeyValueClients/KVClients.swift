@@ -100,8 +100,9 @@ package final class KVClients<Clerk: KeyValueOperations> {
         """
     /// What a tutor asks when no order explains what the clients saw.
     package var questionOfOrder = """
-        Can a get miss a completed write, because a deposed leader answers it or because it bypasses the log? Can a \
-        write be executed twice or lost? Check the duplicate table and the snapshot.
+        Can a get miss a completed write, because a deposed leader answers it or because it bypasses the log? Does \
+        the service execute every committed entry, also one of an older term? Can a write be executed twice or lost? \
+        Check the duplicate table and the snapshot.
         """
     /// Where the lab's paper says what clients may see; nil if it doesn't.
     package var sectionOfOrder: String? = "8"

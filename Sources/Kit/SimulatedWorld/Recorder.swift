@@ -11,23 +11,30 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     private unowned let simulator: Simulator
     private var names = MachineNames()
     private let lines = RecordWriter()
-    /// What a machine did in the step that goes on, and in which step. What has changed in the machine is seen only
-    /// when the step is over, but it came before what the machine sent.
+    /// The lines of the current step, and its number. They wait for the step's `state` line, which is known only at
+    /// the end of the step but belongs before the messages that it sent.
     private let stepLines = RecordWriter()
     private var step = -1
-    /// The highest number of a message whose sending is told.
+    /// The highest number of a message that has a `send` line.
     private var lastSent = 0
-    /// Lower numbers of messages whose sending isn't told: calls that begin together may leave in another order.
+    /// Lower numbers that have none yet: calls that begin together may leave in another order.
     private var unsent: Set<Int> = []
-    /// Each machine's variables as they were told last, by name.
-    private var told: [[(name: String, value: RecordValue)]] = []
-    /// Links that were cut or mended at one moment, which one line tells.
+    /// The last recorded value of each machine's variables.
+    private var recorded: [[(name: String, value: RecordValue)]] = []
+    /// The links that were cut or healed at one instant, which share a line.
     private var links: (areCut: Bool, time: UInt64, pairs: [RecordValue])?
-    /// What is said to hold in a part of the network.
+    /// The last recorded faults of each part of the network.
     private var conditions: [String: String] = [:]
     private var operations = 0
-    /// What procedures are called: Swift takes long to tell it.
+    /// The names of request types, which are slow to look up.
     private var methods: [ObjectIdentifier: String] = [:]
+    /// The requests that have arrived, and whose handlers have not begun.
+    private var arrivals: [Message] = []
+    /// The request whose handler began last, and in which step.
+    private var handled: (request: Int, step: Int)?
+    /// Whether messages are also recorded in the lab's own words. That is slow, because it needs reflection.
+    package var describesMessages: Bool = false
+    private var descriptions: [[UInt8]: String] = [:]
 
     init(of simulator: Simulator) {
         self.simulator = simulator
@@ -47,14 +54,14 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     // MARK: - The order of lines
 
-    /// Appends a line that no step of a machine wrote, or whatever comes first.
+    /// Appends a line at once, after those of the current step so far.
     private func line(_ kind: RecordKind, on machine: String?, _ fields: (RecordFields) -> Void = { _ in }) {
         endStep()
         if kind != .cut, kind != .mend { endLinks() }
         lines.line(kind, at: now, on: machine, fields)
     }
 
-    /// Appends a line about what a machine's code does in the step that goes on.
+    /// Appends a line to the current step.
     private func stepLine(_ kind: RecordKind, on machine: String, _ fields: (RecordFields) -> Void) {
         if step != simulator.steps { endStep() }
         endLinks()
@@ -70,14 +77,13 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     // MARK: - Machines
 
-    /// A machine has a name from now on.
     func didName(_ machine: Int, _ name: String, isServer: Bool) {
         _ = names.add(name, isServer: isServer)
-        told.append([])
+        recorded.append([])
         line(.machine, on: name) { $0.append("server", .flag(isServer)) }
     }
 
-    /// These machines do one thing together: `S100.0` and `S100.1` are the group `S100`.
+    /// Declares a replica group: `S100.0` and `S100.1` are the group `S100`.
     func didGroup(_ machines: [Int], named names: [String]) {
         let common = names.dropFirst().reduce(names.first ?? "") { common, name in
             String(zip(common, name).prefix { $0 == $1 }.map(\.0))
@@ -86,33 +92,38 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         for machine in machines { line(.machine, on: name(machine)) { $0.append("group", .text(group)) } }
     }
 
-    /// What a server looks like has perhaps changed in the step that is over.
-    /// - Parameters:
-    ///   - machine: the number of its machine.
-    ///   - variables: what to tell of it, in the lab's own words. What is the same as last time is left out.
+    /// Records those of a machine's variables that have changed.
     package func look(at machine: Int, _ variables: [(name: String, value: RecordValue)]) {
-        let news = variables.filter { variable in
-            guard let place = told[machine].firstIndex(where: { $0.name == variable.name }) else {
-                told[machine].append(variable)
+        let changes = variables.filter { variable in
+            guard let index = recorded[machine].firstIndex(where: { $0.name == variable.name }) else {
+                recorded[machine].append(variable)
                 return true
             }
-            guard told[machine][place].value != variable.value else { return false }
-            told[machine][place].value = variable.value
+            guard recorded[machine][index].value != variable.value else { return false }
+            recorded[machine][index].value = variable.value
             return true
         }
-        guard !news.isEmpty else { return }
+        guard !changes.isEmpty else { return }
         if step != simulator.steps { endStep() }
         endLinks()
-        lines.line(.state, at: now, on: name(machine)) { $0.append("state", .fields(news)) }
+        lines.line(.state, at: now, on: name(machine)) { line in
+            line.append("state", .fields(changes))
+            if let handled, handled.step == simulator.steps { line.append("handling", .number(handled.request)) }
+        }
+    }
+
+    /// Records that a server applies an entry or a slot.
+    package func didApply(_ text: String, on machine: Int) {
+        stepLine(.apply, on: name(machine)) { $0.append("text", .text(text)) }
     }
 
     // MARK: - Clients
 
-    /// Somebody asks the service under test for something.
+    /// Records a call of a client or of the test.
     /// - Parameters:
-    ///   - machine: whose machine; negative for the test's own.
+    ///   - machine: the caller's machine; negative for the test's own.
     ///   - request: what is asked, such as `[("op", "put"), ("key", "x"), ("value", "1")]`.
-    /// - Returns: the operation's number, by which its end is told.
+    /// - Returns: the operation's number, for `operationDidEnd`.
     package func operationDidBegin(on machine: Int, _ request: [(name: StaticString, value: RecordValue)]) -> Int {
         operations += 1
         line(.call, on: name(machine)) { line in
@@ -122,7 +133,6 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         return operations
     }
 
-    /// Somebody has an answer.
     package func operationDidEnd(_ operation: Int, on machine: Int, output: RecordValue) {
         line(.answer, on: name(machine)) { line in
             line.append("id", .number(operation))
@@ -134,13 +144,14 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     /// Records an event.
     public func traceDidRecord(_ event: TraceEvent) {
-        if let message = event.message { return tell(message, event) }
+        if let message = event.message { return record(message, event) }
         let machine = name(event.subject)
         switch event.kind.code {
         case TraceKind.started.code:
             if event.subject != MachineNames.tester { line(.start, on: machine) }
         case TraceKind.crashed.code:
-            if told.indices.contains(event.subject ?? -1) { told[event.subject!] = [] }
+            if recorded.indices.contains(event.subject ?? -1) { recorded[event.subject!] = [] }
+            arrivals.removeAll { $0.receiver == event.subject }
             line(.crash, on: machine)
         case TraceKind.linkCut.code: link(from: machine, to: name(event.object), isCut: true)
         case TraceKind.linkMended.code: link(from: machine, to: name(event.object), isCut: false)
@@ -149,7 +160,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
             networkDidChange(about, event.text ?? "")
         default:
             let kind = RecordKind(event.kind)
-            // A test's doings are whole sentences; the other kinds have their name for a verb.
+            // For notes and applied entries, the line's kind serves as the verb.
             let words = [kind == .test ? "\(event.kind.verb)" : nil, event.text, event.detail?.describe(event.kind)]
             stepLine(kind, on: machine) {
                 $0.append("text", .text(words.compactMap(\.self).joined(separator: " ")))
@@ -181,13 +192,19 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     // MARK: - Messages
 
-    private func tell(_ message: Message, _ event: TraceEvent) {
+    func handlerWillBegin(at machine: Int, from caller: Int, arguments: [UInt8]) {
+        let index = arrivals.firstIndex { $0.receiver == machine && $0.sender == caller && $0.arguments == arguments }
+        handled = index.map { (arrivals.remove(at: $0).number, simulator.steps) }
+    }
+
+    private func record(_ message: Message, _ event: TraceEvent) {
         let number = message.number
-        // Who holds a message hears of it before it is on its way.
-        if isSeenFirst(number) { tellSending(of: message) }
+        // The test can hold a message before the trace says that it was sent.
+        if isSeenFirst(number) { recordSending(of: message) }
         switch event.kind.code {
         case TraceKind.requestSent.code, TraceKind.replySent.code: break
         case TraceKind.requestArrived.code, TraceKind.replyArrived.code:
+            if !message.isReply, names.isServer(message.receiver) { arrivals.append(message) }
             line(.receive, on: name(message.receiver)) { $0.append("id", .number(number)) }
         case TraceKind.requestHeld.code, TraceKind.replyHeld.code:
             stepLine(.held, on: name(message.sender)) { $0.append("id", .number(number)) }
@@ -222,19 +239,30 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         return method.name
     }
 
-    private func tellSending(of message: Message) {
+    private func recordSending(of message: Message) {
         stepLine(.send, on: name(message.sender)) { line in
             line.append("id", .number(message.number))
             line.append("to", .text(name(message.receiver)))
             line.append("rpc", .text(name(of: message.method)))
             if let request = message.requestNumber { line.append("answers", .number(request)) }
             line.append("body", wire: message.reply ?? message.arguments)
+            if describesMessages, let text = description(of: message) { line.append("text", .text(text)) }
         }
+    }
+
+    /// Nil once a run has had so many different messages that describing more would take seconds.
+    private func description(of message: Message) -> String? {
+        let key = Array(name(of: message.method).utf8) + [message.isReply ? 1 : 0] + (message.reply ?? message.arguments)
+        if descriptions[key] == nil, descriptions.count < 20_000 {
+            descriptions[key] =
+                message.reply.map(message.method.describe(reply:)) ?? message.method.describe(arguments: message.arguments)
+        }
+        return descriptions[key]
     }
 }
 
 extension RecordKind {
-    /// What becomes of an event that has nothing but words.
+    /// The kind of line for a trace event that has only a text.
     fileprivate init(_ kind: TraceKind) {
         self =
             switch kind.code {

@@ -54,7 +54,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         disks = numbers.map { _ in SimulatedDisk() }
         running = Array(repeating: nil, count: numbers.count)
         hasLived = Array(repeating: false, count: numbers.count)
-        machines = ReplicaMachines(numbers: numbers, nemesis: world.nemesis)
+        machines = ReplicaMachines(numbers: numbers, nemesis: world.nemesis, recorder: world.recorder)
         for (server, disk) in disks.enumerated() {
             disk.didSave = { [weak self] in self?.serverDidSave(server) }
         }
@@ -65,10 +65,10 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     /// The number of servers, including those that are down.
     public var size: Int { numbers.count }
 
-    /// Lets somebody see when servers start and crash from now on. Who came first is told first.
+    /// Adds an observer of starts and crashes. Observers are notified in the order in which they were added.
     package func observeLives(by observer: some LifeObserver) { machines.lifeObservers.append(observer) }
 
-    /// Lets somebody see what the servers do from now on. Who came first is told first.
+    /// Adds an observer of steps and messages.
     package func observeSteps(by observer: some StepObserver) { machines.stepObservers.append(observer) }
 
     // MARK: - Lives
@@ -187,16 +187,15 @@ final class ReplicaMachines {
     var stepObservers: [any StepObserver] = []
     private let first: Int
     private let nemesis: Nemesis
+    private let recorder: Recorder?
     /// Crashes a server for a while.
     var crash: ((_ server: Int, _ outage: Duration) -> Void)?
 
-    /// - Parameters:
-    ///   - numbers: the machines' numbers, one after the other.
-    ///   - nemesis: who may crash them.
-    init(numbers: [Int], nemesis: Nemesis) {
+    /// - Parameter numbers: the machines' numbers, which are consecutive.
+    init(numbers: [Int], nemesis: Nemesis, recorder: Recorder?) {
         first = numbers.first ?? 0
         running = Array(repeating: nil, count: numbers.count)
-        self.nemesis = nemesis
+        (self.nemesis, self.recorder) = (nemesis, recorder)
     }
 
     /// A machine's place in the group; nil if it has none.
@@ -224,6 +223,7 @@ final class ReplicaMachines {
 
     func handlerWillBegin(at machine: Int, from caller: Int, _ method: any Method.Type, arguments: [UInt8]) {
         guard let server = place(of: machine) else { return }
+        recorder?.handlerWillBegin(at: machine, from: caller, arguments: arguments)
         for observer in stepObservers {
             observer.handlerWillBegin(at: server, from: place(of: caller), method, arguments: arguments)
         }
@@ -259,7 +259,7 @@ final class ReplicaMachines {
 final class MachineDirectory: NetworkObserver {
     /// No postmark is negative.
     private static let noPostmark = -1
-    /// What a struct without fields looks like. Who sends that answers later, by a message of its own, or not at all.
+    /// The encoding of a struct without fields. Such a reply says nothing; the answer may follow in a request.
     private static let emptyReply = try? WireEncoder().encode(Nothing())
 
     private struct Nothing: Encodable {}

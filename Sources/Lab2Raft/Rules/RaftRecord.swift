@@ -93,15 +93,18 @@ final class RaftRecord {
 }
 
 extension Recorder {
-    /// Records that a test called `start` on a server.
-    package func didSubmit(_ command: String, to server: String, _ submission: Submission) {
-        let tester = MachineNames.tester
+    /// Records that the test calls `start`.
+    /// - Returns: the number of that operation.
+    package func willSubmit(_ command: String, to server: String) -> Int {
         let isLong = command.utf8.count > 48
         let value = isLong ? "\(command.prefix(24))… (\(command.utf8.count) bytes)" : command
-        let operation = operationDidBegin(
-            on: tester, [("op", .text("start")), ("at", .text(server)), ("value", .text(value))])
+        return operationDidBegin(
+            on: MachineNames.tester, [("op", .text("start")), ("at", .text(server)), ("value", .text(value))])
+    }
+
+    package func didSubmit(_ operation: Int, _ submission: Submission) {
         let place = "index \(submission.index), term \(submission.term)"
-        operationDidEnd(operation, on: tester, output: .text(submission.isLeader ? place : "not the leader"))
+        operationDidEnd(operation, on: MachineNames.tester, output: .text(submission.isLeader ? place : "not the leader"))
     }
 }
 

@@ -1,6 +1,7 @@
 import Harness
 import Lab2RaftGrading
 import LabKit
+import RunRecord
 
 extension LabTestCase {
     /// Runs a scenario against a new key/value store and its clients, once for each seed.
@@ -59,7 +60,14 @@ extension KVCluster: Cluster {
             oneOf: [.fair, .duplicates, .reordering, .powerFailures(0.004), .longPartitions], isTimed: setup.isTimed)
     }
 
-    package func start() { servers.startAll() }
+    package func start() {
+        servers.group.recordState { [unowned self] server in
+            inspect(server).map {
+                [("waitingRequests", .number($0.waitingRequests)), ("duplicateTableEntries", .number($0.duplicateTableEntries))]
+            }
+        }
+        servers.startAll()
+    }
 
     /// Explains a run that reached its time limit: either one client hung, or many operations were slow.
     package var whatWasWaitedFor: LabFailure? {

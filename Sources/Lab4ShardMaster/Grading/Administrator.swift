@@ -72,7 +72,9 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         let floor = configurations.log.floor
         configurations.administrator(machineNumber, didSend: "query(\(number ?? -1))")
         defer { configurations.administratorDidStopWaiting(machineNumber) }
+        let operation = recorder?.operationDidBegin(on: machineNumber, [("op", .text("query(\(number ?? -1))"))])
         let config = try await clerk.query(number ?? -1)
+        if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .text(config.oneLine)) }
         guard configurations.areChecked else { return config }
         try configurations.check { (log) throws(LabFailure) in
             try log.answer(config, to: number, since: floor, nodes: [machineNumber])

@@ -3,6 +3,7 @@ import KeyValueClients
 import Lab2RaftGrading
 import LabKit
 import Linearizability
+import RunRecord
 
 extension LabTestCase {
     /// Runs a scenario against a new store and its clients for every seed.
@@ -69,7 +70,10 @@ extension ReadCluster: Cluster {
     package static var hasOwnService: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
-    package func start() { servers.startAll() }
+    package func start() {
+        servers.group.recordState { [unowned self] in lastApplied(on: $0).map { [("executed", .number($0))] } }
+        servers.startAll()
+    }
 
     package func recover() async throws {
         endFaults()

@@ -1,5 +1,6 @@
 import Harness
 import LabKit
+import RunRecord
 
 extension CurpCommand: OneLineConvertible {
     /// For example `append 'x' to 'k'`.
@@ -21,5 +22,16 @@ extension View: OneLineConvertible {
     public var oneLine: String {
         if self == .none { return "no view" }
         return "the view of term \(term)\(membership == 0 ? "" : " and the members of index \(membership)")"
+    }
+}
+
+extension CurpState {
+    /// The state as variables of a run's record.
+    var variables: [(name: String, value: RecordValue)] {
+        [
+            ("view", .text(view == .none ? "none" : "(term \(view.term), membership \(view.membership))")),
+            ("frozenFor", .number(frozenFor)), ("record", .list(commands.map { .text($0.oneLine) })),
+            ("executed", .number(lastApplied)),
+        ]
     }
 }

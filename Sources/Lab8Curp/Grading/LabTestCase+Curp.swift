@@ -77,6 +77,7 @@ extension CurpCluster: Cluster {
         messages.add(rules)
         servers.group.observeLives(by: rules)
         servers.group.observeSteps(by: rules)
+        servers.group.recordState { [unowned self] in inspect($0)?.variables }
         servers.startAll()
     }
 

@@ -79,7 +79,7 @@ final class ScriptedPaxosTests: LabTestCase {
     }
 
     /// Promises report votes from different ballots. The proposer must adopt the vote with the largest ballot, in
-    /// whatever order the replies arrive.
+    /// whatever order the replies arrive. The key of each case says which reply is late, and where the old vote is.
     ///
     /// The ballots differ in their numbers, or only in their proposers. A vote that a refusal reports does not count,
     /// even if its ballot is larger.

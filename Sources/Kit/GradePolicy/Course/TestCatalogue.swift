@@ -49,6 +49,12 @@ package struct TestCatalogue {
             }
     }
 
+    /// The description of the test that a source file declares with this name; nil if there is none.
+    package static func summary(of test: String, in file: String) -> String? {
+        let tests = tests(in: file, target: String(test.prefix { $0 != "." }), isHidden: false)
+        return tests.first { $0.method == TestName(test).method && !$0.summary.isEmpty }?.summary
+    }
+
     private static func contents(_ path: String) -> [String] {
         ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).sorted()
     }
@@ -56,9 +62,12 @@ package struct TestCatalogue {
     /// - Parameter target: the name of the target that a file belongs to.
     private static func tests(below folder: String, isHidden: Bool, target: (String) -> String) -> [Test] {
         let files = (FileManager.default.subpaths(atPath: folder) ?? []).filter { $0.hasSuffix(".swift") }
-        return files.sorted().flatMap { file in
+        return files.sorted().flatMap { tests(in: "\(folder)/\($0)", target: target($0), isHidden: isHidden) }
+    }
+
+    private static func tests(in file: String, target: String, isHidden: Bool) -> [Test] {
             var (tests, type, comment) = ([Test](), "", [String]())
-            for bytes in FileManager.default.contents(atPath: "\(folder)/\(file)").map([UInt8].init)?.lines ?? [] {
+            for bytes in FileManager.default.contents(atPath: file).map([UInt8].init)?.lines ?? [] {
                 let line = String(decoding: bytes, as: UTF8.self)
                 let words = line.split(separator: " ", maxSplits: 3).map { $0.prefix(while: isInName) }
                 if line.hasPrefix("///") {
@@ -72,13 +81,12 @@ package struct TestCatalogue {
                     guard keyword == "func", name.hasPrefix("test"), line.contains("\(name)()") else { continue }
                     tests.append(
                         Test(
-                            part: TestName("\(target(file)).\(type)/\(name)").coursePart, method: String(name),
+                            part: TestName("\(target).\(type)/\(name)").coursePart, method: String(name),
                             summary: comment.prefix { !$0.isEmpty }.joined(separator: " "), isHidden: isHidden))
                 }
                 comment = []
             }
             return tests
-        }
     }
 
     private static func isInName(_ character: Character) -> Bool {

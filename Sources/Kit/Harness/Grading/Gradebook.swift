@@ -19,6 +19,8 @@ struct Gradebook: Sendable {
         var isMITs: Bool = false
         /// Where the test comes in the order of its lab's requirements; nil if they do not name it.
         var position: Int?
+        /// What the test does; nil unless it failed.
+        var summary: String?
         /// How many seeds were run.
         private(set) var seeds: Int = 0
         private(set) var failures: [Occurrences] = []

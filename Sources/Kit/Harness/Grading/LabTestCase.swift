@@ -135,14 +135,19 @@ open class LabTestCase: XCTestCase {
         // Who replays a run wants no other.
         if let replay = environment.replay, replay.run.test != test { return }
         let results = runSeeds(noting: &logbook, runSeed)
-        logbook.testDidEnd()
         let worst = results.compactMap(\.finding?.citation).min()
+        let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: "\(file)") }
+        logbook.testDidEnd(summary: summary)
         if let worst, var first = results.first(where: { $0.finding?.citation == worst }) {
-            // If the failure was noticed long after its cause, the seed runs again, with the trace of that time.
-            if let end = first.failure?.lastEvent { first.events = run(first.seed, end, false).events }
+            // Only a failing seed pays for a record, by running again. Nobody reads the reports of `labs grade`.
+            let isExplained = first.beginning == nil && environment.order == nil
+            let again = isExplained ? run(first.seed, nil, true) : nil
+            let causes = again?.finding?.citation == worst && again?.digest == first.digest ? again?.causes() : nil
             first.picture = logbook.drawPictures(of: results) { run($0, nil, true) }
             let leftOut = environment.seeds.count - results.count
-            XCTFail(report(results, first: first, leftOut: leftOut, test: test), file: file, line: line)
+            let report = Report.failed(
+                results, first: first, leftOut: leftOut, test: test, description: summary, causes: causes)
+            XCTFail(repetition(of: first, test: test) ?? "\n" + report, file: file, line: line)
         } else {
             print(Report.passed(results, test: test))
             if environment.events != nil { print(Report.events(of: results[0], among: results.count)) }
@@ -161,14 +166,10 @@ open class LabTestCase: XCTestCase {
         for result in results {
             for citation in result.warnings.map(\.citation) where shown.insert(citation).inserted {
                 // A worker hands over too little of a warning for a report.
-                guard let warning = run(result.seed, nil, false).warnings.first(where: { $0.citation == citation })
-                else { continue }
-                var again = run(result.seed, warning.failure.lastEvent, false)
-                (again.failure, again.citation, again.events) = (
-                    warning.failure, citation, again.warningEvents[citation] ?? []
-                )
-                again.warnings = []
-                print("\n" + Report.failed([], first: again, test: test, verb: "has a warning"))
+                var again = run(result.seed, nil, true)
+                guard let warning = again.warnings.first(where: { $0.citation == citation }) else { continue }
+                (again.failure, again.citation, again.warnings) = (warning.failure, citation, [])
+                print("\n" + Report.failed([], first: again, test: test, verb: "has a warning", causes: again.causes()))
             }
         }
     }
@@ -196,13 +197,12 @@ open class LabTestCase: XCTestCase {
         return results
     }
 
-    private func report(_ results: [RunResult], first: RunResult, leftOut: Int, test: String) -> String {
-        if let beginning = first.beginning,
+    /// One line in place of a report, if an earlier test already failed because the same part is not written yet.
+    private func repetition(of result: RunResult, test: String) -> String? {
+        guard let beginning = result.beginning,
             let other = Gradebook.current.withLock({ $0.firstTest(without: beginning, or: test) })
-        {
-            return Report.failed(first, as: other, without: beginning)
-        }
-        return "\n" + Report.failed(results, first: first, leftOut: leftOut, test: test)
+        else { return nil }
+        return Report.failed(result, as: other, without: beginning)
     }
 
     /// `Target.Class/method`, as `swift test --filter` wants it.

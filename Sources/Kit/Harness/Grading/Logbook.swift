@@ -72,7 +72,9 @@ struct Logbook {
     }
 
     /// All runs of the test are over.
-    func testDidEnd() {
+    /// - Parameter summary: what the test does, if it failed.
+    mutating func testDidEnd(summary: String?) {
+        entry.summary = summary
         progress.end()
         FatalEnding.runsDidEnd()
         Gradebook.current.withLock { $0.entries.append(entry) }

@@ -67,25 +67,41 @@ extension RunResult {
         lines.line(.verdict, at: nanoseconds(virtualSeconds), on: nil) { line in
             line.append("passed", .flag(failure == nil))
             line.append("digest", .text(digest))
-            if let failure { line.append("failure", value(of: failure)) }
+            if let failure {
+                let numbers = causes().map { [("causes", $0.lines), ("violation", $0.violation)] } ?? []
+                let selection = numbers.map { ($0, RecordValue.list($1.map(RecordValue.number))) }
+                line.append("failure", .fields(fields(of: failure, finding?.citation) + selection))
+            }
+            if !warnings.isEmpty {
+                line.append("warnings", .list(warnings.map { .fields(fields(of: $0.failure, $0.citation)) }))
+            }
         }
         return lines.bytes
     }
 
+    /// The events that led to the failure; nil if the run passed, was not recorded or ended the process.
+    func causes() -> Causes? {
+        guard let record, let failure, ![.blocked, .crashed].contains(failure.kind) else { return nil }
+        return Causes(
+            in: record, of: .fields(fields(of: failure, nil)),
+            isAtStep: failure.since == nil && (failure.isOfRule || failure.severity == .safety || failure.isOfConduct),
+            limit: LabEnvironment.current.events)
+    }
+
     private func nanoseconds(_ seconds: Double) -> UInt64 { UInt64((max(0, seconds) * 1e9).rounded()) }
 
-    private func value(of failure: LabFailure) -> RecordValue {
-        // What was noticed when the run was over happened before.
+    private func fields(of failure: LabFailure, _ citation: Citation?) -> [(String, RecordValue)] {
+        // A failure can be detected long after it happened.
         let time = failure.lastEvent?.nanoseconds ?? nanoseconds(failure.virtualTime)
-        return .fields([
+        return [
             ("kind", .text(failure.kind.rawValue)), ("t", .number(Int(time))),
-            ("severity", .text(failure.severity.rawValue)), ("requirement", .optional(finding?.citation.requirement)),
+            ("severity", .text(failure.severity.rawValue)), ("requirement", .optional(citation?.requirement)),
             ("since", .optional(failure.since.map { Int($0.nanoseconds) })),
             ("on", .list(failure.nodes.map { .text(names[$0]) })),
             ("term", .optional(failure.term)), ("index", .optional(failure.index)),
             ("message", .text(failure.message)), ("question", .optional(failure.question)),
             ("section", .optional(failure.section)), ("paper", .text(paper)),
             ("hints", .list(hints.map(RecordValue.text))), ("picture", .list(failure.picture.map(RecordValue.text))),
-        ])
+        ]
     }
 }

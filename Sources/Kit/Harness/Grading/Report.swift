@@ -29,7 +29,7 @@ enum Report {
         return (["\(name) passed: " + columns.joined(separator: ", ")] + missed).joined(separator: "\n")
     }
 
-    /// The events of a run that passed, for who wants to see them.
+    /// The last events of a run that passed, for `LAB_EVENTS`.
     package static func events(of result: RunResult, among results: Int) -> String {
         let which = results == 1 ? "" : ", the first of \(results)"
         let seed = LabEnvironment.name(ofSeed: result.seed)
@@ -51,24 +51,28 @@ enum Report {
     ///   - leftOut: how many seeds were not run, because those that failed took long.
     ///   - test: `Target.Class/method`.
     ///   - verb: what the first line says of the test.
+    ///   - description: what the test does.
+    ///   - causes: the events to show; nil for the last ones of the trace.
     package static func failed(
-        _ results: [RunResult], first: RunResult, leftOut: Int = 0, test: String, verb: String = "failed"
+        _ results: [RunResult], first: RunResult, leftOut: Int = 0, test: String, verb: String = "failed",
+        description: String? = nil, causes: Causes? = nil
     ) -> String {
         guard let failure = first.failure, let citation = first.finding?.citation else { return "" }
         let failures = results.filter { $0.failure != nil }
-        var facts = [("Problem", failure.message)]
+        var facts = (description.map { [("Test", $0)] } ?? []) + [("Problem", failure.message)]
         if let number = citation.requirement {
             facts.append(("Requirement", "\(number): \(citation.sentence ?? "")"))
         }
         // A student who has written nothing yet has no code to check.
         if let check = first.beginning?.sentence ?? failure.question { facts.append(("Check", check)) }
         if let section = failure.section {
-            let place = section.first?.isNumber == true ? "section \(section)" : section
-            facts.append(("Paper", "\(place) of \(first.paper)"))
+            let isOfPaper = !section.hasPrefix("step")
+            let part = section.first?.isNumber == true ? "section \(section)" : section
+            facts.append((isOfPaper ? "Paper" : "See", "\(part) of \(first.paper)"))
         }
         // An earlier slip is often the cause.
         facts += first.warnings.prefix(3).map { ("Warning", words(for: $0)) }
-        facts += first.hints.map { ("Hint", $0) }
+        facts += (first.hints + (causes?.hints ?? [])).map { ("Hint", $0) }
         if !failure.nodes.isEmpty {
             facts.append(("Machines", failure.nodes.map { first.names[$0] }.joined(separator: ", ")))
         }
@@ -86,15 +90,17 @@ enum Report {
             facts.append(("Seeds", "\(failures.count) of \(results.count) failed: \(seeds)\(more)"))
         }
         if leftOut > 0 {
-            facts.append(("Skipped", "\(leftOut) more seeds were not run, because enough seeds had failed"))
+            let seeds = leftOut == 1 ? "1 more seed was" : "\(leftOut) more seeds were"
+            facts.append(("Skipped", "\(seeds) not run, because enough seeds had failed"))
         }
         var lines = ["\(test) \(verb): \(failure.kind.rawValue) (\(citation.severity.rawValue))", ""]
         lines += facts.flatMap { paragraph($0.0, $0.1.plain) }
         if !failure.picture.isEmpty { lines += [""] + failure.picture.map { "  " + $0.plain } }
-        if !first.events.isEmpty {
-            let whose = failure.nodes.isEmpty ? "" : " of these servers"
-            let until = failure.lastEvent.map { " until \($0)" } ?? ""
-            lines += ["", "  The last events\(whose)\(until):"] + first.events.flatMap { folded($0.plain) }
+        if let causes, !causes.entries.isEmpty {
+            lines += [""] + text(of: causes)
+        } else if !first.events.isEmpty {
+            let whose = failure.nodes.isEmpty ? "" : " of these machines"
+            lines += ["", "  The last events\(whose):"] + first.events.flatMap { folded("    " + $0.plain) }
         }
         if let picture = first.picture { lines += ["", "  The timeline of this run:", picture] }
         // Where nothing is written yet, nothing has happened that one could look at.
@@ -103,13 +109,28 @@ enum Report {
             if !failure.isOfConduct, results.contains(where: { $0.failure != nil }),
                 LabEnvironment.current.replay == nil
             {
+                let options = "--seed \(LabEnvironment.name(ofSeed: first.seed))"
                 lines += [
-                    "", "  Find the step at which it went wrong:", TestCommand.explain(test, seed: first.seed).line,
+                    "", "  Cut the run down to what the failure needs:",
+                    TestCommand(filter: test, verb: ("shrink", options)).line,
+                    "", "  Then, if you still need to, find the step at which it went wrong:",
+                    TestCommand.explain(test, seed: first.seed).line,
                 ]
             }
         }
         lines += ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
         return lines.joined(separator: "\n")
+    }
+
+    private static func text(of causes: Causes) -> [String] {
+        let marked = causes.entries.count(where: \.isViolation)
+        let legend =
+            marked == 0 ? "" : marked == 1 ? " (> marks the violating step)" : " (the violating step is one of those marked >)"
+        return ["  The events that led to it\(legend):"]
+            + causes.entries.flatMap { entry in
+                folded((entry.isViolation ? "  > " : "    ") + entry.cause.plain)
+                    + (entry.consequences.isEmpty ? [] : folded("                  => " + entry.consequences.plain))
+            }
     }
 
     /// A finding that did not decide the test.
@@ -129,13 +150,14 @@ enum Report {
         }
     }
 
-    /// An event's line, which goes on below itself where the terminal ends.
+    /// An indented line, wrapped where the terminal ends.
     private static func folded(_ event: String) -> [String] {
-        guard let width = LineWidth.ofTerminal.map({ max($0, LineWidth.ofText) }), event.count + 4 > width else {
-            return ["    " + event]
+        guard let width = LineWidth.ofTerminal.map({ max($0, LineWidth.ofText) }), event.count > width else {
+            return [event]
         }
-        let lines = ColumnText.wrapped(event, to: width - 8)
-        return lines.enumerated().map { ($0.offset == 0 ? "    " : "        ") + $0.element }
+        let indent = String(event.prefix { $0 == " " })
+        let lines = ColumnText.wrapped(String(event.dropFirst(indent.count)), to: width - indent.count - 6)
+        return lines.enumerated().map { ($0.offset == 0 ? indent : indent + "      ") + $0.element }
     }
 
     /// A labelled paragraph, wrapped to a readable width.

@@ -41,12 +41,11 @@ struct Summary {
         return ["Failures, in the order in which to fix them"]
             + failures.flatMap { citation, tests in
                 let shown = tests.prefix(3).map { entry, occurrences in
-                    let method = TestName(entry.test).method
-                    return occurrences.runs == entry.seeds
-                        ? "\(method)" : "\(method) (\(occurrences.runs) of \(entry.seeds))"
+                    let share = occurrences.runs == entry.seeds ? "" : " (\(occurrences.runs) of \(entry.seeds))"
+                    return TestName(entry.test).method + share + (entry.summary.map { ": \($0)" } ?? "")
                 }
-                let more = tests.count > 3 ? " and \(tests.count - 3) more" : ""
-                return Report.wrapped(citation.line, indent: 2) + ["      \(shown.joined(separator: ", "))\(more)"]
+                let more = tests.count > 3 ? ["and \(tests.count - 3) more"] : []
+                return Report.wrapped(citation.line, indent: 2) + (shown + more).flatMap { Report.wrapped($0, indent: 6) }
             }
     }
 

@@ -30,6 +30,8 @@ extension Step {
     func mentions(_ subject: String, in run: RecordedRun) -> Bool {
         if let message, message.mentions(subject) { return true }
         if changes.contains(where: { $0.name == subject }) { return true }
+        // A variable can hold commands in words, which quote their keys and values.
+        if changes.contains(where: { $0.new.hasText { $0.containsWord("'\(subject)'") } }) { return true }
         if sent.contains(where: { $0.isReply && $0.mentions(subject) }) { return true }
         return (effects + [trigger].compactMap(\.self)).contains { event in
             if event.kind == .apply { return event["text"]?.text?.containsWord(subject) == true }

@@ -238,9 +238,10 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     func hand(_ command: String, to server: Int) -> Submission? {
         guard !isLeftOut(server), let running = group.running[server] else { return nil }
         let bytes = Array(command.utf8)
+        let operation = world.recorder?.willSubmit(command, to: group.names[server])
         let submission = world.visit(running.replica.raft, on: running.platform) { $0.start(bytes) }
         world.simulator.callDidReturn()
-        world.recorder?.didSubmit(command, to: group.names[server], submission)
+        if let operation { world.recorder?.didSubmit(operation, submission) }
         rules.didSubmit(bytes, to: server, submission)
         // If the power failed meanwhile, nobody hears of the answer.
         return running.platform.machine.isRunning ? submission : nil

@@ -41,7 +41,9 @@ extension MultiMasterCluster {
             return call.value
         }
         let deed = call.write.map { "the write \($0.oneLine)" } ?? "a read"
-        let places = slots(of: call).map { slot in
+        let open = openSlots(of: call.replica)
+        let lack = open.isEmpty ? "" : " The first slots whose decision it lacks: \(open.map(\.description).joined(separator: ", "))."
+        let places = (slots(of: call) + open).uniqued().map { slot in
             let known = (0..<size).map { "R\($0) \(words(of: inspect($0, slot)))" }
             return " \(slot): \(known.joined(separator: ", "))."
         }
@@ -50,14 +52,32 @@ extension MultiMasterCluster {
                 kind, nodes: [call.replica], section: "step 4",
                 message: """
                     R\(call.replica) has not returned from \(deed) after \(roundTrips.formatted()) round trips, \
-                    although it can reach another replica.\(places.joined())
+                    although it can reach another replica.\(lack)\(places.joined())
                     """,
-                question: """
-                    After a timeout, does the replica try the third replica? Does it finish the open slots that this \
-                    call waits for, many at a time? Does a write get a new slot every time it loses one?
-                    """)
+                question: question(about: call))
         }
         return call.value
+    }
+
+    /// The first slot of each column that some replica knows of, and whose decision this replica lacks.
+    private func openSlots(of replica: Int) -> [Slot] {
+        Frontier.columns.compactMap { column in
+            // A broken replica may report every slot as decided.
+            (1...100_000).lazy.map { Slot(column: column, number: $0) }.first { inspect(replica, $0)?.isCommitted != true }
+        }
+        .filter { slot in (0..<size).contains { inspect($0, slot)?.value != nil } }
+    }
+
+    private func question(about call: ClientCall) -> String {
+        let start =
+            call.write == nil
+            ? "Does a read add the other replica's view to its own, so that the replica finishes those slots?"
+            : "Does a write get a new slot every time it loses one?"
+        return """
+            \(start) Does every replica finish the open slots and holes that it knows of, in all columns and many at a \
+            time? If the test holds this replica's requests, another replica must finish its slots. After a timeout, \
+            does a replica try the third one?
+            """
     }
 
     /// Checks that a write takes one round trip.

@@ -8,8 +8,10 @@ extension MultiMasterCluster: MessageWatcher {
     package func messageDidLeave(_ message: Message) {
         guard isReplica(message.sender) else { return }
         if let request = message.request(AcceptSlot.self) {
+            record(request.slot, of: message.sender)
             check { (rules) throws(LabFailure) in try acceptDidLeave(request, message, &rules) }
         } else if !message.isReply, let request = message.request(CommitSlot.self) {
+            record(request.slot, of: message.sender)
             check { (rules) throws(LabFailure) in
                 try rules.replica(message.sender, takesForDecided: request.value, at: request.slot)
                 try lookAtVote(of: message.sender, request.slot, &rules)
@@ -92,6 +94,7 @@ extension MultiMasterCluster: MessageWatcher {
         at replica: Int, _ slot: Slot, isDiskRead: Bool, _ rules: inout MasterRules
     ) throws(LabFailure) {
         guard let state = inspect(replica, slot) else { return }
+        record(slot, of: replica)
         try rules.look(at: replica, slot, state)
         guard isDiskRead, isTrialDue(rules.slotCount(of: replica)) else { return }
         let restored = replicas.tryStart(replica, on: replicas.disks[replica].storage) { trial, platform in
@@ -121,6 +124,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
     /// before the wrong order that results from it.
     func replica(_ replica: Int, didApply slot: Slot, _ write: Write?) {
         unseen[replica].append((slot, write))
+        world.recorder?.didApply("\(slot) (\(write?.oneLine ?? "no write"))", on: replica)
         world.simulator.lookAfterThisStep()
         if let write {
             stores[replica].apply(write)
@@ -185,6 +189,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         check { (rules) throws(LabFailure) in
             for slot in rules.slots(of: server) {
                 guard let state = inspect(server, slot) else { return }
+                record(slot, of: server)
                 try rules.lookAtDisk(of: server, slot, state, isTrial: false)
             }
         }

@@ -48,6 +48,7 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
 
     package init(_ setup: Setup, in world: World) {
         self.world = world
+        world.recorder?.describesMessages = true
         trialChoices = world.stream(for: "trials")
         stores = (0..<size).map { _ in MasterStore() }
         unseen = Array(repeating: [], count: size)
@@ -133,14 +134,17 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
 
     /// Runs a call on the replica's own machine, so no message passes between the client and the replica.
     func run(_ call: ClientCall, _ key: String, _ master: Master) async throws {
+        let operation = recordBeginning(of: call, key: key)
         if let write = call.write {
             rules.order.didBegin(write)
             calls[write.id] = calls[write.id] ?? call
             try await master.write(write)
+            recordReturn(of: operation, call, key: key)
             if didReturn(write, at: call.replica, master) { call.end(nil, at: world.now) }
         } else {
             let goal = rules.reads.begin(rules.order)
             try await master.synchronize()
+            recordReturn(of: operation, call, key: key)
             if didReach(goal, at: call.replica, master) { call.end(stores[call.replica][key], at: world.now) }
         }
     }

@@ -74,7 +74,7 @@ struct AgreedOrder {
         guard firstMissing < begun[write.id]?.returned ?? 0 else { return }
         let earlier = returned[firstMissing]
         throw LabFailure(
-            .orderInverted, section: "step 1",
+            .orderInverted, section: "steps 1 and 2",
             message: """
                 \(earlier.oneLine) had returned before \(write.oneLine) began, but \(write.oneLine), in \(slot), is \
                 applied before it. The order so far: \(latest()).

@@ -181,11 +181,16 @@ struct MasterRules {
         }
         let isDone = value.write.map { order.place(of: $0) != nil } ?? true
         if write == nil ? isDone : write == value.write {
+            let heads = turns.heads
             if order.isAhead(replica) {
                 let slip = turns.replica(replica, isFirstToApply: slot) { [slots] in slots.value(at: $0) }
                 if let slip { slips.append(slip) }
             }
-            return try order.replica(replica, didApply: slot, write)
+            do {
+                return try order.replica(replica, didApply: slot, write)
+            } catch {
+                throw error.kind == .orderInverted ? explain(inversion: error, heads: heads) : error
+            }
         }
         throw LabFailure(
             .leftOut, nodes: [replica], section: "step 2",
@@ -197,6 +202,20 @@ struct MasterRules {
                 Does the replica skip a write only if it has already applied the same RequestID? Does it compare both \
                 the client and the sequence number?
                 """)
+    }
+
+    /// Adds the slot of the write that was overtaken, and the heads from which the replica chose.
+    private func explain(inversion: LabFailure, heads: [Slot]) -> LabFailure {
+        var failure = inversion
+        if let earlier = order.returned.first(where: { order.place(of: $0) == nil }) {
+            let places = slots(of: earlier).filter { slots.value(at: $0)?.write?.id == earlier.id }
+            if let slot = places.first, let value = slots.value(at: slot) {
+                failure.message += " The earlier write is in \(slot), which is decided as \(value.oneLine)."
+            }
+        }
+        let values = heads.map { "\($0): \(slots.value(at: $0)?.oneLine ?? "not decided")" }
+        failure.message += " The heads of the columns were \(values.joined(separator: "; "))."
+        return failure
     }
 
     // MARK: - Clients
@@ -222,11 +241,11 @@ struct MasterRules {
             (1..<slot.number).map { Slot(column: slot.column, number: $0) }.first { slots.value(at: $0) == nil }
         }
         let fact =
-            open.map { "the earlier slot \($0) is not decided, although its own slot \(own[0]) is" }
+            open.map { "the earlier slot \($0) is not decided. The write itself is decided, in slot \(own[0])" }
             ?? "its slot is not decided"
         throw LabFailure(
             .returnedTooEarly, nodes: [replica], section: "step 1",
-            message: "R\(replica) returned from \(write.oneLine), but \(fact).",
+            message: "R\(replica) returned from the write \(write.oneLine), but \(fact).",
             question: """
                 Does a write wait until its slot and all earlier slots of that column are decided? An open slot can \
                 still come to depend on later writes, and delays every slot after it.

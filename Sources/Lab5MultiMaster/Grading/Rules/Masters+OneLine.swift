@@ -17,8 +17,11 @@ extension SlotValue: OneLineConvertible {
 }
 
 extension Write: OneLineConvertible {
-    /// For example `'x = 1'`.
-    package var oneLine: String { "'\(key) \(isAppend ? "+=" : "=") \(value)'" }
+    /// For example `'x = 1'`. Where a test gives many writes the same value, their numbers tell them apart.
+    package var oneLine: String {
+        if key == "paired" { return "'warm-up write \(id.sequence)'" }
+        return "'\(key) \(isAppend ? "+=" : "=") \(value)\(value == "." ? " (write \(id.sequence))" : "")'"
+    }
 }
 
 extension Ballot {

@@ -57,6 +57,10 @@ extension PaxosCluster: MessageWatcher {
         of acceptor: Int, at instance: Instance, reported: Vote? = nil, answering request: String, _ ballot: Ballot,
         _ rules: PaxosRules
     ) throws(LabFailure) {
+        // The record must show a vote that these checks reject.
+        if let recorder = world.recorder, let state = inspect(acceptor, instance) {
+            recorder.look(at: servers.numbers[acceptor], [state.variable(of: instance)])
+        }
         guard world.revision >= .second else { return }
         for case let vote? in [reported, inspect(acceptor, instance)?.vote] {
             try rules.checkOrigin(
@@ -70,7 +74,6 @@ extension PaxosCluster: MessageWatcher {
         at acceptor: Int, _ instance: Instance, isDiskRead: Bool, _ rules: inout PaxosRules
     ) throws(LabFailure) {
         guard let state = inspect(acceptor, instance) else { return }
-        world.recorder?.look(at: servers.numbers[acceptor], [state.variable(of: instance)])
         try rules.look(at: acceptor, instance, state)
         guard isDiskRead, isTrialDue(rules.instanceCount(of: acceptor)) else { return }
         let restored = servers.tryStart(acceptor, on: servers.disks[acceptor].storage) { trial, platform in
@@ -140,6 +143,7 @@ extension PaxosCluster: LifeObserver {
         check { (rules) throws(LabFailure) in
             for instance in rules.instances(of: server) {
                 guard let state = inspect(server, instance) else { return }
+                world.recorder?.look(at: servers.numbers[server], [state.variable(of: instance)])
                 try rules.lookAtDisk(of: server, instance, state, isTrial: false)
                 try rules.look(at: server, instance, state)
             }

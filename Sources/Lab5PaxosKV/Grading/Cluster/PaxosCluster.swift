@@ -48,6 +48,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
 
     package init(_ setup: Setup, in world: World) {
         self.world = world
+        world.recorder?.describesMessages = true
         let (size, make) = (setup.servers, setup.make)
         let names = (0..<size).map { "S\($0)" }
         servers = ReplicaGroup(names: names, world: world) { node, peers, me, _ in make(node, peers, me) }

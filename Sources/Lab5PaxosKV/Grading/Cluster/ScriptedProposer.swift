@@ -94,6 +94,7 @@ extension PaxosCluster {
     public func makeScript() -> ScriptedProposer {
         let machine = world.addMachine("P\(scripts)", isServer: false)
         scripts += 1
+        world.hint("a machine such as P0 is a proposer that the test scripts. Its ballots have proposer numbers that no server uses.")
         world.enforces(ScriptedProposer.patience, .wrongReply)
         let platform = world.boot(machine, disk: SimulatedDisk())
         let node = Node(platform: platform)

@@ -42,9 +42,10 @@ extension ReadCluster {
                 \(limit.inMilliseconds) ms later S\(successor) was not the leader. \(situation) \(outcome).
                 """,
             question: """
-                Does the leader refuse new commands and bring the successor up to date before it sends TimeoutNow? Do \
-                voters know that this election is a transfer, so that they may vote? Does the leader avoid waiting for \
-                a server that may be down?
+                If no TimeoutNow follows the test's call, does the server's transferLeadership(to:) have exactly the \
+                contract's signature, without async? Does the leader refuse new commands and bring the successor up to \
+                date before it sends TimeoutNow? Do voters know that this election is a transfer, so that they may \
+                vote? Does the leader avoid waiting for a server that may be down?
                 """)
         failure.lastEvent = start + limit
         guard isLate else { throw failure }

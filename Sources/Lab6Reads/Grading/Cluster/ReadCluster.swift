@@ -133,7 +133,9 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
 
     /// Asks a server to transfer its leadership. Does nothing if the server is down.
     public func transferLeadership(from leader: Int, to successor: Int) {
+        let didReturn = world.recordCall("transferLeadership(to: \(successor))", on: leader)
         visit(leader) { $0.transferLeadership(to: successor) }
+        didReturn?(nil)
     }
 
     /// Returns the last index that a server has executed, or nil if the server is down.

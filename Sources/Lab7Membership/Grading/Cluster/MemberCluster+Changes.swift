@@ -14,7 +14,9 @@ extension MemberCluster {
     /// Proposes a membership to a server.
     /// - Parameter index: the log index of the membership to replace.
     public func propose(_ membership: Membership, at leader: Int, after index: Int) -> ProposalAnswer {
+        let didReturn = world.recordCall("propose(\(membership.words), after: \(index))", on: leader)
         let answer = look(at: leader) { $0.propose(membership, after: index) }
+        didReturn?(answer.map { "\($0)" })
         servers.didAsk(leader)
         rules.look(at: leader)
         if case .accepted(let index) = answer { lastProposed = index }
@@ -160,7 +162,9 @@ extension MemberCluster {
     public func change(to goal: Membership, at leader: Int) {
         lastProposed = nil
         rules.server(leader, wasGivenGoalOf: goal.servers)
+        let didReturn = world.recordCall("change(to: \(goal.words))", on: leader)
         _ = look(at: leader) { $0.change(to: goal) }
+        didReturn?(nil)
         servers.didAsk(leader)
         rules.look(at: leader)
     }

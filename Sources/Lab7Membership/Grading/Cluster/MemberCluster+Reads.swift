@@ -69,7 +69,11 @@ extension MemberCluster {
     private func askForRead(at server: Int) -> ReadAnswer {
         let answer = ReadAnswer()
         if let whole = servers.group.running[server]?.replica.whole as? Server {
-            Task { answer.index = await whole.readIndex() }
+            let didReturn = world.recordCall("readIndex()", on: server)
+            Task {
+                answer.index = await whole.readIndex()
+                didReturn?(answer.index.map(String.init) ?? "nil")
+            }
         }
         return answer
     }

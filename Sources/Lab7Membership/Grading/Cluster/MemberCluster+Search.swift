@@ -78,8 +78,11 @@ extension MemberCluster {
     private func checkRead(at server: Int) {
         guard let whole = servers.group.running[server]?.replica.whole as? Server else { return }
         let last = servers.lastApplied
+        let didReturn = world.recordCall("readIndex()", on: server)
         world.spawn { [self] in
-            guard let index = await whole.readIndex(), servers.group.running[server]?.replica.whole === whole else {
+            let index = await whole.readIndex()
+            didReturn?(index.map(String.init) ?? "nil")
+            guard let index, servers.group.running[server]?.replica.whole === whole else {
                 return
             }
             do { try expect(index, toReach: last, at: server) } catch { (error as? LabFailure).map(world.fail) }

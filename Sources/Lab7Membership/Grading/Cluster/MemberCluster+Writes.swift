@@ -35,8 +35,9 @@ extension MemberCluster {
                 \(situation)
                 """,
             question: """
-                Does a candidate count votes by the last membership in its own log? Does a server grant votes even if \
-                its own log gives it no vote? Does a server that has just lost its vote still start elections?
+                Does a candidate count votes by the last membership in its own log, and its own vote in every group \
+                that it belongs to, also the old one of a joint configuration? Does a server grant votes even if its \
+                own log gives it no vote? Does a server that has just lost its vote still start elections?
                 """)
     }
 

@@ -139,7 +139,9 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
     /// Calls `change(to:)` on a server. Does nothing if the server is not running.
     public func change(to members: [Int], at leader: Int) {
         changes?.server(leader, wasGivenGoalOf: members)
+        let didReturn = world.recordCall("change(to: \(members))", on: leader)
         look(at: leader) { $0.change(to: members) }
+        didReturn?(nil)
         servers.didAsk(leader)
     }
 

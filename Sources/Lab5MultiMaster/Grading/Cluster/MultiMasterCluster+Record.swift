@@ -1,0 +1,32 @@
+import Harness
+import LabKit
+import RunRecord
+
+// What the record of a run says about clients and slots.
+
+extension MultiMasterCluster {
+    /// Records that a client's call begins.
+    /// - Returns: its number in the record; nil if the run is not recorded.
+    func recordBeginning(of call: ClientCall, key: String) -> Int? {
+        world.recorder?.operationDidBegin(
+            on: call.replica, [("op", .text(call.write.map { "write \($0.oneLine)" } ?? "read of '\(key)'"))])
+    }
+
+    func recordReturn(of operation: Int?, _ call: ClientCall, key: String) {
+        // A replica that has lost power returns to nobody.
+        guard let operation, replicas.isRunning(call.replica) else { return }
+        let value = call.write == nil ? stores[call.replica][key] : nil
+        world.recorder?.operationDidEnd(operation, on: call.replica, output: .optional(value))
+    }
+
+    /// Records a replica's state for a slot, as one variable.
+    func record(_ slot: Slot, of replica: Int) {
+        guard let recorder = world.recorder, let state = inspect(replica, slot) else { return }
+        var fields: [(String, RecordValue)] = [("decided", .optional(state.value?.oneLine))]
+        if !state.isCommitted {
+            let vote = state.value.map { "\($0.oneLine) in \(state.voted.words)" }
+            fields = [("promised", .text(state.promised.words)), ("accepted", .optional(state.voted > .zero ? vote : nil))]
+        }
+        recorder.look(at: replica, [(slot.description, .fields(fields))])
+    }
+}

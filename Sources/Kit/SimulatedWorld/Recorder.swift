@@ -252,10 +252,12 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     /// Nil once a run has had so many different messages that describing more would take seconds.
     private func description(of message: Message) -> String? {
-        let key = Array(name(of: message.method).utf8) + [message.isReply ? 1 : 0] + (message.reply ?? message.arguments)
+        let key =
+            Array(name(of: message.method).utf8) + [message.isReply ? 1 : 0] + (message.reply ?? message.arguments)
         if descriptions[key] == nil, descriptions.count < 20_000 {
             descriptions[key] =
-                message.reply.map(message.method.describe(reply:)) ?? message.method.describe(arguments: message.arguments)
+                message.reply.map(message.method.describe(reply:))
+                ?? message.method.describe(arguments: message.arguments)
         }
         return descriptions[key]
     }

@@ -62,11 +62,10 @@ public final class World: @unchecked Sendable {
     ///   - stepLimit: catches messages that multiply. The default is over five times the reference's longest run.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
     ///   - hasOwnService: whether the solution, and not the harness, provides the service that applies entries.
-    ///   - traceEnd: the time after which no events are kept; nil keeps the latest ones.
     ///   - choices: overrides the seed's choices; nil in an ordinary run.
     package init(
         seed: UInt64, timeLimit: Duration, stepLimit: Int = 1_000_000, isUnreliable: Bool = false,
-        hasOwnService: Bool = false, traceEnd: VirtualTime? = nil, isRecorded: Bool = false,
+        hasOwnService: Bool = false, isRecorded: Bool = false,
         choices: ChoiceBook? = nil, revision: Revision = .newest
     ) {
         (self.seed, self.revision) = (seed, revision)
@@ -79,7 +78,6 @@ public final class World: @unchecked Sendable {
         limits.steps = stepLimit
         simulator = Simulator(seed: seed, limits: limits, choices: choices)
         simulator.suspendsWithinActor = revision == .first
-        simulator.trace.end = traceEnd
         recorder = isRecorded ? Recorder(of: simulator) : nil
         network = Network(simulator: simulator, conditions: faults.reliable)
         network.conditions.setUnreliable(isUnreliable)

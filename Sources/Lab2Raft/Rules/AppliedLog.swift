@@ -185,6 +185,11 @@ package struct AppliedLog {
                 Did a snapshot replace the earlier entries? A server that restarts with a snapshot must first apply \
                 that snapshot, or the entry right after it.
                 """
+            } else if hasSnapshots {
+                """
+                Does the server apply every entry from lastApplied + 1 to commitIndex, in order? A snapshot can raise \
+                lastApplied during an await. Does the applier set lastApplied from the entry's index, and not add to it?
+                """
             } else {
                 "Does the server apply every entry from lastApplied + 1 to commitIndex, in order?"
             }

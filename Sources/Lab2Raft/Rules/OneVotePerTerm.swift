@@ -10,6 +10,8 @@ final class OneVotePerTerm: ChangeRule {
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let (server, term) = (change.server, change.after.term)
+        // `MonotonicTerms` names the cause of a vote in an earlier term.
+        if !change.isRestart, term < change.before.term { return }
         guard let first = cluster.votes[term]?[server], first != change.after.votedFor else { return }
         // `Durability` reports a vote that was lost in a crash, if it had been sent.
         if change.isRestart, change.after.votedFor == nil { return }

@@ -104,7 +104,8 @@ extension Recorder {
 
     package func didSubmit(_ operation: Int, _ submission: Submission) {
         let place = "index \(submission.index), term \(submission.term)"
-        operationDidEnd(operation, on: MachineNames.tester, output: .text(submission.isLeader ? place : "not the leader"))
+        operationDidEnd(
+            operation, on: MachineNames.tester, output: .text(submission.isLeader ? place : "not the leader"))
     }
 }
 

@@ -63,7 +63,10 @@ extension KVCluster: Cluster {
     package func start() {
         servers.group.recordState { [unowned self] server in
             inspect(server).map {
-                [("waitingRequests", .number($0.waitingRequests)), ("duplicateTableEntries", .number($0.duplicateTableEntries))]
+                [
+                    ("waitingRequests", .number($0.waitingRequests)),
+                    ("duplicateTableEntries", .number($0.duplicateTableEntries)),
+                ]
             }
         }
         servers.startAll()

@@ -66,27 +66,27 @@ package struct TestCatalogue {
     }
 
     private static func tests(in file: String, target: String, isHidden: Bool) -> [Test] {
-            var (tests, type, comment) = ([Test](), "", [String]())
-            for bytes in FileManager.default.contents(atPath: file).map([UInt8].init)?.lines ?? [] {
-                let line = String(decoding: bytes, as: UTF8.self)
-                let words = line.split(separator: " ", maxSplits: 3).map { $0.prefix(while: isInName) }
-                if line.hasPrefix("///") {
-                    comment.append(String(line.dropFirst(4)))
-                    continue
-                }
-                for (keyword, name) in zip(words, words.dropFirst()) where !line.hasPrefix("//") {
-                    if ["class", "extension"].contains(keyword), name.first?.isUppercase == true {
-                        type = String(name)
-                    }
-                    guard keyword == "func", name.hasPrefix("test"), line.contains("\(name)()") else { continue }
-                    tests.append(
-                        Test(
-                            part: TestName("\(target).\(type)/\(name)").coursePart, method: String(name),
-                            summary: comment.prefix { !$0.isEmpty }.joined(separator: " "), isHidden: isHidden))
-                }
-                comment = []
+        var (tests, type, comment) = ([Test](), "", [String]())
+        for bytes in FileManager.default.contents(atPath: file).map([UInt8].init)?.lines ?? [] {
+            let line = String(decoding: bytes, as: UTF8.self)
+            let words = line.split(separator: " ", maxSplits: 3).map { $0.prefix(while: isInName) }
+            if line.hasPrefix("///") {
+                comment.append(String(line.dropFirst(4)))
+                continue
             }
-            return tests
+            for (keyword, name) in zip(words, words.dropFirst()) where !line.hasPrefix("//") {
+                if ["class", "extension"].contains(keyword), name.first?.isUppercase == true {
+                    type = String(name)
+                }
+                guard keyword == "func", name.hasPrefix("test"), line.contains("\(name)()") else { continue }
+                tests.append(
+                    Test(
+                        part: TestName("\(target).\(type)/\(name)").coursePart, method: String(name),
+                        summary: comment.prefix { !$0.isEmpty }.joined(separator: " "), isHidden: isHidden))
+            }
+            comment = []
+        }
+        return tests
     }
 
     private static func isInName(_ character: Character) -> Bool {

@@ -85,12 +85,12 @@ open class LabTestCase: XCTestCase {
         let worth = environment.course.points(of: TestName(test), usually: usual)
         let excluder = usual == nil ? "the profile \(environment.profile.label)" : "the course"
         guard worth != nil || runsWithoutPoints(test, excludedBy: excluder) else { return }
-        grade(by: judge, points: worth ?? 0, file: file, line: line) { seed, traceEnd, isRecorded in
+        grade(by: judge, points: worth ?? 0, file: file, line: line) { seed, isRecorded in
             guard let script = environment.replay?.run.choices else {
-                return series.run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded)
+                return series.run(seed: seed, isRecorded: isRecorded)
             }
             let choices = ChoiceBook(seed: seed, plan: ChoicePlan(script: script), isKept: false)
-            return series.scenario(seed).run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: choices)
+            return series.scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: choices)
         }
     }
 
@@ -112,19 +112,18 @@ open class LabTestCase: XCTestCase {
     /// Runs one test over the seeds and reports.
     /// - Parameters:
     ///   - points: what the test is worth, if all its seeds pass.
-    ///   - run: runs a seed; the events that it shows are the latest until a time, or of the whole run. All of it may
-    ///     be written down.
+    ///   - run: runs a seed, with or without a record.
     private func grade(
         by judge: Judge, points: Int, file: StaticString, line: UInt,
-        run: (_ seed: UInt64, _ traceEnd: VirtualTime?, _ isRecorded: Bool) -> RunResult
+        run: (_ seed: UInt64, _ isRecorded: Bool) -> RunResult
     ) {
         let test = judge.name
         let environment = LabEnvironment.current
         func runSeed(at place: Int) -> RunResult {
             let seed = environment.seeds[place]
-            let result = run(seed, nil, environment.traces != nil)
+            let result = run(seed, environment.traces != nil)
             guard place < environment.reruns, result.steps <= Self.stepsOfComparison else { return result }
-            return result.compared(with: run(seed, nil, false))
+            return result.compared(with: run(seed, false))
         }
         scenarios += 1
         if let share = environment.share {
@@ -132,7 +131,7 @@ open class LabTestCase: XCTestCase {
             return
         }
         var logbook = Logbook(judge: judge, points: points)
-        // Who replays a run wants no other.
+        // A replay runs only its own test.
         if let replay = environment.replay, replay.run.test != test { return }
         let results = runSeeds(noting: &logbook, runSeed)
         let worst = results.compactMap(\.finding?.citation).min()
@@ -141,9 +140,9 @@ open class LabTestCase: XCTestCase {
         if let worst, var first = results.first(where: { $0.finding?.citation == worst }) {
             // Only a failing seed pays for a record, by running again. Nobody reads the reports of `labs grade`.
             let isExplained = first.beginning == nil && environment.order == nil
-            let again = isExplained ? run(first.seed, nil, true) : nil
+            let again = isExplained ? run(first.seed, true) : nil
             let causes = again?.finding?.citation == worst && again?.digest == first.digest ? again?.causes() : nil
-            first.picture = logbook.drawPictures(of: results) { run($0, nil, true) }
+            first.picture = logbook.drawPictures(of: results) { run($0, true) }
             let leftOut = environment.seeds.count - results.count
             let report = Report.failed(
                 results, first: first, leftOut: leftOut, test: test, description: summary, causes: causes)
@@ -160,13 +159,13 @@ open class LabTestCase: XCTestCase {
     /// Reports each warning of a test in full, once.
     private func printWarnings(
         of results: [RunResult], test: String,
-        run: (_ seed: UInt64, _ traceEnd: VirtualTime?, _ isRecorded: Bool) -> RunResult
+        run: (_ seed: UInt64, _ isRecorded: Bool) -> RunResult
     ) {
         var shown: Set<Citation> = []
         for result in results {
             for citation in result.warnings.map(\.citation) where shown.insert(citation).inserted {
-                // A worker hands over too little of a warning for a report.
-                var again = run(result.seed, nil, true)
+                // The first run has no record, and a worker may have made it.
+                var again = run(result.seed, true)
                 guard let warning = again.warnings.first(where: { $0.citation == citation }) else { continue }
                 (again.failure, again.citation, again.warnings) = (warning.failure, citation, [])
                 print("\n" + Report.failed([], first: again, test: test, verb: "has a warning", causes: again.causes()))

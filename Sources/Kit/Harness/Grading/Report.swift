@@ -125,7 +125,8 @@ enum Report {
     private static func text(of causes: Causes) -> [String] {
         let marked = causes.entries.count(where: \.isViolation)
         let legend =
-            marked == 0 ? "" : marked == 1 ? " (> marks the violating step)" : " (the violating step is one of those marked >)"
+            marked == 0
+            ? "" : marked == 1 ? " (> marks the violating step)" : " (the violating step is one of those marked >)"
         return ["  The events that led to it\(legend):"]
             + causes.entries.flatMap { entry in
                 folded((entry.isViolation ? "  > " : "    ") + entry.cause.plain)

@@ -1,6 +1,6 @@
 import Simulation
 
-/// What came of one run of one test with one seed.
+/// The result of one run of a test.
 package struct RunResult: Sendable {
     /// The seed from which the run follows.
     package var seed: UInt64
@@ -24,19 +24,19 @@ package struct RunResult: Sendable {
     package var wallMilliseconds: Double
     /// The seed's choices, in words.
     package let options: String
-    /// What people call the machines.
+    /// The names of the machines.
     package let names: MachineNames
-    /// What else was odd and may explain the failure.
+    /// Oddities that may explain the failure.
     package let hints: [String]
-    /// Which paper the sections of failures are of.
+    /// The paper whose sections failures cite.
     package let paper: String
     /// The part in which nothing is written yet, if that is why the run failed.
     package var beginning: Beginning?
-    /// The last events that involve the servers of the failure; of a pass only if they were asked for.
+    /// The last events of the failure's machines, for a report without a record; for a pass, only with `LAB_EVENTS`.
     package var events: [String]
-    /// All that happened, if it was written down.
+    /// The run's record without its first and last line; nil if it was not recorded.
     package var record: [UInt8]?
-    /// The file with a picture of it.
+    /// The file with its timeline.
     package var picture: String?
     /// Whether `labs` can show the run.
     var isOfCourse: Bool = true
@@ -44,8 +44,6 @@ package struct RunResult: Sendable {
     var citation: Citation?
     /// The findings that do not decide the test.
     package var warnings: [Finding] = []
-    /// The last events before each warning, in a run that was repeated to find them.
-    var warningEvents: [Citation: [String]] = [:]
 
     /// Whether each `Mark` of the test was reached.
     package var marks: [String: Bool] = [:]
@@ -81,8 +79,8 @@ extension RunResult {
                 ? figures.parts.first { world.unwritten.contains($0.part) && !figures.begun.contains($0) } : nil,
             events: isShown
                 ? TraceReport.lastEvents(
-                    environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [],
-                    until: failure?.lastEvent) : [],
+                    environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [])
+                : [],
             record: world.recorder?.finish(), isOfCourse: figures.isOfCourse, marks: world.marks)
     }
 

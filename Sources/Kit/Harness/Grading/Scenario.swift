@@ -34,16 +34,15 @@ package struct Scenario<Subject: Cluster>: Sendable {
     /// Runs the scenario with one seed, in a world and with a cluster of its own.
     /// - Parameters:
     ///   - seed: everything random follows from it.
-    ///   - traceEnd: the time after which no events are kept; nil to keep the latest of the run.
     ///   - isRecorded: whether all of it is written down.
     ///   - choices: who knows better than the seed what to choose; nil in an ordinary run.
     /// - Returns: what came of it, pass or failure.
     package func run(
-        seed: UInt64, traceEnd: VirtualTime? = nil, isRecorded: Bool = false, choices: ChoiceBook? = nil
+        seed: UInt64, isRecorded: Bool = false, choices: ChoiceBook? = nil
     ) -> RunResult {
         let clock = ContinuousClock()
         let start = clock.now
-        let world = world(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: choices)
+        let world = world(seed: seed, isRecorded: isRecorded, choices: choices)
         let audit = LabEnvironment.current.audit
         if audit != nil { world.findings.bounds = [] }
         let (cluster, failure, warnings) = hold(in: world)
@@ -51,22 +50,17 @@ package struct Scenario<Subject: Cluster>: Sendable {
         var result = RunResult(
             seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
         (result.citation, result.warnings) = (failure?.citation, warnings)
-        for warning in warnings where traceEnd != nil {
-            result.warningEvents[warning.citation] = TraceReport.lastEvents(
-                LabEnvironment.current.events, in: world.simulator.trace, names: world.names,
-                about: warning.failure.nodes, until: warning.failure.lastEvent)
-        }
         return result
     }
 
     /// - Parameter steps: after how many steps the run is stopped, if that is before its own limit.
     func world(
-        seed: UInt64, steps: Int? = nil, traceEnd: VirtualTime? = nil, isRecorded: Bool = false, choices: ChoiceBook?
+        seed: UInt64, steps: Int? = nil, isRecorded: Bool = false, choices: ChoiceBook?
     ) -> World {
         World(
             seed: seed, timeLimit: timeLimit, stepLimit: min(stepLimit, steps.map { $0 - 1 } ?? .max),
-            isUnreliable: isUnreliable, hasOwnService: Subject.hasOwnService, traceEnd: traceEnd,
-            isRecorded: isRecorded, choices: choices, revision: judge.revision)
+            isUnreliable: isUnreliable, hasOwnService: Subject.hasOwnService, isRecorded: isRecorded, choices: choices,
+            revision: judge.revision)
     }
 
     /// Runs the scenario in a world.

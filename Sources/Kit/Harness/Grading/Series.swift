@@ -3,7 +3,7 @@ import Simulation
 
 /// A scenario, whatever its cluster.
 package protocol Runnable: Sendable {
-    func run(seed: UInt64, traceEnd: VirtualTime?, isRecorded: Bool, choices: ChoiceBook?) -> RunResult
+    func run(seed: UInt64, isRecorded: Bool, choices: ChoiceBook?) -> RunResult
     func run(_ experiment: Experiment) -> Outcome
 }
 
@@ -29,8 +29,8 @@ package struct Series {
     }
 
     /// - Returns: the run that failed, or else the first, with the marks of all. Either is listed under `seed`.
-    package func run(seed: UInt64, traceEnd: VirtualTime? = nil, isRecorded: Bool = false) -> RunResult {
-        var result = decisiveRun(of: seed, traceEnd: traceEnd, isRecorded: isRecorded)
+    package func run(seed: UInt64, isRecorded: Bool = false) -> RunResult {
+        var result = decisiveRun(of: seed, isRecorded: isRecorded)
         result.seed = seed
         return result
     }
@@ -44,9 +44,9 @@ package struct Series {
         return outcome
     }
 
-    private func decisiveRun(of seed: UInt64, traceEnd: VirtualTime? = nil, isRecorded: Bool = false) -> RunResult {
+    private func decisiveRun(of seed: UInt64, isRecorded: Bool = false) -> RunResult {
         func run(_ seed: UInt64, isRecorded: Bool) -> RunResult {
-            scenario(seed).run(seed: seed, traceEnd: traceEnd, isRecorded: isRecorded, choices: nil)
+            scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: nil)
         }
         var result = run(seed, isRecorded: isRecorded)
         var (seeds, count) = (SeededGenerator(seed: seed, purpose: "series"), 1)

@@ -45,7 +45,8 @@ struct Summary {
                     return TestName(entry.test).method + share + (entry.summary.map { ": \($0)" } ?? "")
                 }
                 let more = tests.count > 3 ? ["and \(tests.count - 3) more"] : []
-                return Report.wrapped(citation.line, indent: 2) + (shown + more).flatMap { Report.wrapped($0, indent: 6) }
+                return Report.wrapped(citation.line, indent: 2)
+                    + (shown + more).flatMap { Report.wrapped($0, indent: 6) }
             }
     }
 

@@ -1,7 +1,8 @@
+import LabRPC
 import RunRecord
 import Simulation
 
-/// Turns the end of a trace into lines for people.
+/// Prints the end of a trace. Reports use it where there is no record to select causes from, as after a crash.
 enum TraceReport {
     /// How many lines a failure shows, if nobody asks for another number.
     static let usualLength = 30
@@ -24,19 +25,18 @@ enum TraceReport {
     /// - Parameters:
     ///   - length: how many lines; nil for the usual number.
     ///   - names: the names of the machines.
-    ///   - end: the time of the last event to show; nil for all.
     static func lastEvents(
-        _ length: Int? = nil, in trace: Trace, names: MachineNames, about nodes: [Int], until end: VirtualTime? = nil
+        _ length: Int? = nil, in trace: Trace, names: MachineNames, about nodes: [Int]
     ) -> [String] {
         let events = trace.events
         let length = length ?? usualLength
         var lines: [Line] = []
         var places: [String: Int] = [:]
         var shapes: [String: Int] = [:]
-        for number in events.indices.reversed()
-        where isShown(events[number], about: nodes) && (end.map { events[number].time <= $0 } ?? true) {
+        for number in events.indices.reversed() where isShown(events[number], about: nodes) {
             let sentence = sentence(for: events[number], names)
-            if let place = places[sentence] {
+            // A restart is not a repetition of the first start.
+            if let place = places[sentence], events[number].kind.code != TraceKind.started.code {
                 lines[place].count += 1
                 continue
             }
@@ -94,6 +94,8 @@ enum TraceReport {
 
     private static func beginning(of event: TraceEvent, _ names: MachineNames) -> String {
         let names = [event.subject ?? MachineNames.tester, event.object].compactMap { $0 }.map { names[$0] }
-        return ([names[0], "\(event.kind.verb)"] + names.dropFirst()).joined(separator: " ")
+        let isUnanswered = event.kind.code == TraceKind.replyLost.code && event.message?.reply == nil
+        let verb = isUnanswered ? "gets no reply (the handler returned nil) from" : "\(event.kind.verb)"
+        return ([names[0], verb] + names.dropFirst()).joined(separator: " ")
     }
 }

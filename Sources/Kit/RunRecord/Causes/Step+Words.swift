@@ -33,7 +33,8 @@ extension Step {
         let question = message.isReply ? ", to \(request?.words(isShort: true) ?? message.rpc)" : ""
         let (contents, peer) = (message.words(isShort: event.kind != .receive) + question + delay, peer ?? "")
         switch (event.kind, event["why"]?.text) {
-        case (.held, _): return "the test holds \(machine)'s \(message.isReply ? "reply" : "request") to \(peer): \(contents)"
+        case (.held, _):
+            return "the test holds \(machine)'s \(message.isReply ? "reply" : "request") to \(peer): \(contents)"
         case (.receive, _) where message.isReply: return "\(machine) gets a reply from \(peer): \(contents)"
         case (.receive, _): return "\(machine) receives\(isRepeat ? " again" : "") from \(peer): \(contents)"
         case (_, "late"): return "\(machine) no longer waits for this reply from \(peer): \(contents)"
@@ -45,7 +46,9 @@ extension Step {
     }
 
     private func words(ofEffect event: RecordEvent, in run: RecordedRun) -> String {
-        guard event.kind == .answer else { return "\(event.kind == .note ? "notes:" : "applies") \(event["text"]?.text ?? "")" }
+        guard event.kind == .answer else {
+            return "\(event.kind == .note ? "notes:" : "applies") \(event["text"]?.text ?? "")"
+        }
         let call = run.operation(of: event)?.call
         let operation = call?.line == trigger?.line ? "the call" : call?.operationWords ?? "an operation"
         guard let output = event["output"], output != .none else { return "\(operation) returns" }
@@ -64,7 +67,9 @@ extension Step {
             }
             let words = isDetailed ? sent.words(isShort: true) : sent.rpc
             if !requests.contains(where: { $0.words == words }) { requests.append((words, [])) }
-            if let index = requests.firstIndex(where: { $0.words == words }) { requests[index].receivers.append(sent.to) }
+            if let index = requests.firstIndex(where: { $0.words == words }) {
+                requests[index].receivers.append(sent.to)
+            }
         }
         let all = replies + requests.map { "sends \($0.words) to \($0.receivers.prefix(9).joined(separator: ", "))" }
         return all.count > 5 ? all.prefix(4) + ["sends \(all.count - 4) more"] : all
@@ -76,9 +81,12 @@ extension Step.Change {
     fileprivate var words: String? {
         if name == "lastApplied" || name == "nextIndex" && new == .none { return nil }
         guard name == "log" else {
-            guard case .fields(let fields) = new else { return "\(name) \(old.map { "\($0.brief) -> " } ?? "")\(new.brief)" }
+            guard case .fields(let fields) = new else {
+                return "\(name) \(old.map { "\($0.brief) -> " } ?? "")\(new.brief)"
+            }
             let changed = fields.filter { old?[$0.0] != $0.1 }
-            return "\(name): " + changed.map { "\($0) \(old?[$0].map { "\($0.brief) -> " } ?? "")\($1.brief)" }.joined(separator: ", ")
+            return "\(name): "
+                + changed.map { "\($0) \(old?[$0].map { "\($0.brief) -> " } ?? "")\($1.brief)" }.joined(separator: ", ")
         }
         // Entries that only a snapshot covers have the term 0.
         let terms = (new["terms"]?.list ?? []).drop { $0 == .number(0) }.map(\.brief)
@@ -151,6 +159,7 @@ extension RecordValue {
 
     fileprivate func arguments(isShort: Bool) -> String {
         guard case .fields(let fields) = self else { return literal(isShort: isShort) }
-        return fields.map { (Self.isUnnamed($0) ? "" : "\($0): ") + $1.literal(isShort: isShort) }.joined(separator: ", ")
+        return fields.map { (Self.isUnnamed($0) ? "" : "\($0): ") + $1.literal(isShort: isShort) }.joined(
+            separator: ", ")
     }
 }

@@ -126,7 +126,8 @@ struct StepSelector {
 
     /// Adds the steps that involve the failure's keys, values, slots, index and term.
     private mutating func addSubjects() {
-        let subjects = Subjects(of: failure, steps: (violation.isEmpty ? pendingCalls : violation).map { steps[$0] }, in: run)
+        let subjects = Subjects(
+            of: failure, steps: (violation.isEmpty ? pendingCalls : violation).map { steps[$0] }, in: run)
         // A rare subject says more than a common one.
         let matches = subjects.texts.map { text in steps.indices.filter { steps[$0].mentions(text, in: run) } }
             .filter { !$0.isEmpty }.sorted { $0.count < $1.count }.prefix(4)
@@ -150,11 +151,15 @@ struct StepSelector {
             let isNamed = rank == 0 && subjects.index != nil
             add(passing.filter(isInvolved) + passing, atMost: isNamed ? 7 : 2, alike: 2)
         }
-        if let configuration = subjects.configuration { add(changes(of: "configuration", to: configuration), atMost: 4) }
+        if let configuration = subjects.configuration {
+            add(changes(of: "configuration", to: configuration), atMost: 4)
+        }
         if let term = failure["term"]?.number {
             let entering = changes(of: "term", to: term)
             let start = entering.last ?? steps.count
-            let votes = newestFirst.filter { $0 >= start && steps[$0].changes.contains { ["role", "votedFor"].contains($0.name) } }
+            let votes = newestFirst.filter {
+                $0 >= start && steps[$0].changes.contains { ["role", "votedFor"].contains($0.name) }
+            }
             add(votes.filter(isInvolved) + entering, atMost: 4)
         }
     }

@@ -21,7 +21,7 @@ struct Subjects {
         }
         if configuration == nil { index = failure["index"]?.number }
         // Dependencies, as in "after a1 b0 c2", are not what the failure is about.
-        let statement = message.replacing(/ after( [a-z]\d+)+/.asciiOnlyDigits(), with: "")
+        let statement = message.replacing(/\safter(\s[a-z]\d+)+/, with: "")
         texts = names.filter(statement.containsWord).sorted()
         let quoted = message.matches(of: /(?:^|[\s(])(?:'([^']+)'|"([^"]+)")/).compactMap { $0.1 ?? $0.2 }
         // The name of an instance quotes its key.

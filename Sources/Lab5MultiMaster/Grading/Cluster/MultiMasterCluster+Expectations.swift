@@ -42,7 +42,9 @@ extension MultiMasterCluster {
         }
         let deed = call.write.map { "the write \($0.oneLine)" } ?? "a read"
         let open = openSlots(of: call.replica)
-        let lack = open.isEmpty ? "" : " The first slots whose decision it lacks: \(open.map(\.description).joined(separator: ", "))."
+        let lack =
+            open.isEmpty
+            ? "" : " The first slots whose decision it lacks: \(open.map(\.description).joined(separator: ", "))."
         let places = (slots(of: call) + open).uniqued().map { slot in
             let known = (0..<size).map { "R\($0) \(words(of: inspect($0, slot)))" }
             return " \(slot): \(known.joined(separator: ", "))."
@@ -63,7 +65,9 @@ extension MultiMasterCluster {
     private func openSlots(of replica: Int) -> [Slot] {
         Frontier.columns.compactMap { column in
             // A broken replica may report every slot as decided.
-            (1...100_000).lazy.map { Slot(column: column, number: $0) }.first { inspect(replica, $0)?.isCommitted != true }
+            (1...100_000).lazy.map { Slot(column: column, number: $0) }.first {
+                inspect(replica, $0)?.isCommitted != true
+            }
         }
         .filter { slot in (0..<size).contains { inspect($0, slot)?.value != nil } }
     }

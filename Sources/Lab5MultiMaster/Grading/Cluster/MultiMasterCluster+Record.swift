@@ -25,7 +25,9 @@ extension MultiMasterCluster {
         var fields: [(String, RecordValue)] = [("decided", .optional(state.value?.oneLine))]
         if !state.isCommitted {
             let vote = state.value.map { "\($0.oneLine) in \(state.voted.words)" }
-            fields = [("promised", .text(state.promised.words)), ("accepted", .optional(state.voted > .zero ? vote : nil))]
+            fields = [
+                ("promised", .text(state.promised.words)), ("accepted", .optional(state.voted > .zero ? vote : nil)),
+            ]
         }
         recorder.look(at: replica, [(slot.description, .fields(fields))])
     }

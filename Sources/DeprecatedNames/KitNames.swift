@@ -1,3 +1,4 @@
+import Experiments
 import Harness
 
 // This module holds released names that the kit no longer uses. `LabHarness` exports it to hidden tests.
@@ -40,4 +41,22 @@ public enum Weather: String, CaseIterable, Sendable {
     case reordering = "requests wait up to 40 ms, one reply in ten is late"
     case powerFailures = "servers crash right after a save"
     case longPartitions = "partitions last up to 6 s"
+}
+
+extension Experiment {
+    /// It has no effect.
+    @available(*, deprecated, message: "runs no longer record abstract states")
+    public var wantsStates: Bool {
+        get { false }
+        set {}
+    }
+}
+
+extension Outcome {
+    /// It is always nil.
+    @available(*, deprecated, message: "runs no longer record abstract states")
+    public var states: Set<UInt64>? {
+        get { nil }
+        set {}
+    }
 }

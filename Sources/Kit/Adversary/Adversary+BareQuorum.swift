@@ -28,7 +28,7 @@ extension Adversary {
                 try await work(connected)
                 isDone.isSet = true
             } catch {
-                if let failure = error as? LabFailure { world.fail(failure) }
+                if let failure = error as? LabFailure, !world.ignores(failure) { world.fail(failure) }
             }
         }
         // A change of membership that is under way may come to need the other servers.

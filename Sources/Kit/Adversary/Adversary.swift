@@ -124,7 +124,6 @@ package final class Adversary: @unchecked Sendable {
         await timer.value
         (waiting, isWaking) = (nil, false)
         guard world.simulator.ending == nil else { throw CancellationError() }
-        noteState()
     }
 
     /// Waits for a few arrivals, which may leave any exchange of messages unfinished.

@@ -44,7 +44,7 @@ package final class ClientPool<Client: Sendable>: @unchecked Sendable {
             do {
                 try await operation(client)
             } catch let failure as LabFailure {
-                return world.fail(failure)
+                if !world.ignores(failure) { return world.fail(failure) }
             } catch {
                 return
             }

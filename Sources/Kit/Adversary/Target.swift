@@ -33,16 +33,11 @@ package struct ServerView {
 
     let role: Role
     let term: Int
-    let hasVoted: Bool
     let logEnd: (term: Int, index: Int)
     let commitIndex: Int
-    let snapshotIndex: Int
 
-    package init(
-        role: Role, term: Int, hasVoted: Bool, logEnd: (term: Int, index: Int), commitIndex: Int, snapshotIndex: Int
-    ) {
-        (self.role, self.term, self.hasVoted) = (role, term, hasVoted)
-        (self.logEnd, self.commitIndex, self.snapshotIndex) = (logEnd, commitIndex, snapshotIndex)
+    package init(role: Role, term: Int, logEnd: (term: Int, index: Int), commitIndex: Int) {
+        (self.role, self.term, self.logEnd, self.commitIndex) = (role, term, logEnd, commitIndex)
     }
 }
 
@@ -62,8 +57,6 @@ package final class Target {
     package var takeSnapshot: ((_ index: Int) -> Void)?
     /// Stops or resumes the regular snapshots of that service.
     package var holdSnapshots: ((_ areHeld: Bool) -> Void)?
-    /// The rest of a running server's abstract state, as a few small numbers.
-    package var details: ((_ index: Int) -> [Int])?
 
     /// - Parameter view: nil if the protocol has no leaders.
     package init<Replica>(_ group: ReplicaGroup<Replica>, view: ((_ index: Int) -> ServerView)? = nil) {

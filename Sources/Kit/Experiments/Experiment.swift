@@ -10,14 +10,12 @@ public struct Experiment: Codable, Hashable, Sendable {
     public var end: UInt64?
     /// The number of steps after which to stop. If it is nil, the test runs to its end.
     public var steps: Int?
-    /// Whether to return the run's choices.
+    /// Whether to return the run's choices. With a limit on `steps`, only a run that fails returns them.
     public var wantsScript = false
     /// How many of the last events to return.
     public var events = 0
     /// Whether to measure the solution instead of running the test.
     public var isMeasured = false
-    /// Whether to return the abstract states that the run reaches.
-    public var wantsStates: Bool = false
     /// Whether to make all the runs that grading makes for the seed, and return the one that fails.
     public var isSeries: Bool = false
 
@@ -43,6 +41,8 @@ public struct Outcome: Codable, Sendable {
         public let isOfRule: Bool
         /// Whether it is only a slip against efficiency or convention.
         public var isSlip: Bool?
+        /// Whether it is a violation of safety.
+        package var isUnsafe: Bool = false
 
         /// - Parameters:
         ///   - rule: the kind of the failure.
@@ -71,14 +71,14 @@ public struct Outcome: Codable, Sendable {
     public var events: [String]
     /// Descriptions of the choices made in the second-to-last step.
     public var lastChoices: [String]
+    /// The machine whose tasks competed for the last step, if any did.
+    package var racingMachine: String?
     /// The run's choices, if they were requested.
     public var script: ChoiceScript?
     /// The actions that a smaller run could omit, keyed by list name. It is empty unless the script was requested.
     public var spare: [String: Spare]
     /// The measurements, if they were requested.
     public var measured: Measured?
-    /// Hashes of the abstract states that the run reached, if they were requested.
-    public var states: Set<UInt64>?
     /// The seed of the run, if it was a later one of a series.
     public var seed: UInt64?
     /// The processor time that the experiment took, in seconds. It decides nothing in a run.

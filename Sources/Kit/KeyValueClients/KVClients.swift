@@ -16,6 +16,8 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
     private let clerk: Clerk
     private let platform: SimulatedPlatform
     private unowned let clients: KVClients<Clerk>
+    /// What `expect` read last. A shrunk run continues even if that is not the expected value.
+    package private(set) var lastChecked: String?
 
     init(
         number: Int, machineNumber: Int, historyNumber: Int, clerk: Clerk, platform: SimulatedPlatform,
@@ -32,16 +34,23 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
     /// Returns the value of a key.
     @discardableResult
     public func get(_ key: String) async throws -> String {
-        if clients.world.leavesOut("operations") { return "" }
+        if isOmitted(key) {
+            if let reduction = clients.world.reduction { try await reduction.skipOperation() }
+            return ""
+        }
         let operation = clients.begin(.get(key: key), of: machineNumber, by: historyNumber)
         let value = try await clerk.get(key)
         clients.end(operation, .value(value))
+        clients.world.reduction?.didRead()
         return value
     }
 
     /// Replaces a key's value.
     public func put(_ key: String, _ value: String) async throws {
-        if clients.world.leavesOut("operations") { return }
+        if isOmitted(key) {
+            if let reduction = clients.world.reduction { try await reduction.skipOperation() }
+            return
+        }
         let operation = clients.begin(.put(key: key, value: value), of: machineNumber, by: historyNumber)
         try await clerk.put(key, value)
         clients.end(operation, .done)
@@ -49,18 +58,27 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
 
     /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
-        if clients.world.leavesOut("operations") { return }
+        if isOmitted(key) {
+            if let reduction = clients.world.reduction { try await reduction.skipOperation() }
+            return
+        }
         let operation = clients.begin(.append(key: key, value: value), of: machineNumber, by: historyNumber)
         try await clerk.append(key, value)
         clients.end(operation, .done)
+    }
+
+    /// Whether a shrunk run omits the next operation.
+    private func isOmitted(_ key: String) -> Bool {
+        clients.world.reduction?.omits(client: number, key: key) == true || clients.world.leavesOut("operations")
     }
 
     /// Reads a key and checks that it has the expected value.
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String, at key: String) async throws {
         let value = try await get(key)
+        lastChecked = value
         // Bytes, because `==` treats composed and decomposed accents as equal.
-        guard !value.utf8.elementsEqual(expected.utf8) else { return }
+        guard !value.utf8.elementsEqual(expected.utf8), clients.world.reduction == nil else { return }
         throw LabFailure(
             .wrongValue, nodes: [machineNumber],
             message: """

@@ -108,6 +108,11 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     /// Crashes a server, if it is running. Its tasks stop, and its disk is kept.
     public func crash(_ server: Int) {
+        if world.reduction != nil, isRunning(server), world.leavesOut("crashes") { return }
+        stop(server)
+    }
+
+    private func stop(_ server: Int) {
         guard let victim = running[server] else { return }
         running[server] = nil
         machines.running[server] = nil
@@ -117,13 +122,13 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     /// Crashes a server, and starts it again after a while.
     package func crash(_ server: Int, for outage: Duration) {
-        crash(server)
+        stop(server)
         world.after(outage) { [weak self] in self?.start(server) }
     }
 
     /// Gives a server an empty disk. If the server is running, it is crashed first.
     public func replaceDisk(of server: Int) {
-        crash(server)
+        stop(server)
         disks[server].replace()
         hasLived[server] = false
         for observer in machines.lifeObservers { observer.diskWasReplaced(of: server) }

@@ -31,8 +31,8 @@ public final class World: @unchecked Sendable {
     /// Whether each declared `Mark` has been reached.
     package internal(set) var marks: [String: Bool] = [:]
 
-    /// Hashes of the abstract states that the cluster has been in, if a search asks for them.
-    package var states: Set<UInt64>?
+    /// Set in a shrunk run that ignores the test's own expectations.
+    package var reduction: Reduction?
 
     /// The number of servers that shrinking has removed from the test.
     package var serversLeftOut = 0

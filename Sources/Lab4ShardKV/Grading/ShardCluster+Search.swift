@@ -75,14 +75,7 @@ extension ShardCluster {
     }
 
     private func target(_ group: Int) -> Target? {
-        guard let rules = raftRules[group] else { return nil }
-        let target = Target(self[group], watchedBy: rules)
-        target.details = { [unowned self] server in
-            guard let state = self[group].look(at: server, { $0.inspect() }) else { return [] }
-            let owned = state.configuration.shards.count { $0 == group }
-            return [min(master.latestNumber - state.configuration.number, 2), (owned - state.serves.count).signum()]
-        }
-        return target
+        raftRules[group].map { Target(self[group], watchedBy: $0) }
     }
 
     /// Makes one to three changes that move the shards of some keys.

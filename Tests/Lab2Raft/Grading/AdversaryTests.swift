@@ -34,7 +34,7 @@ final class AdversaryTests: XCTestCase {
         for seed: UInt64 in 1...5 {
             var experiment = Experiment(seed: seed)
             let plain = run(Raft.self, experiment)
-            (experiment.wantsScript, experiment.wantsStates) = (true, true)
+            experiment.wantsScript = true
             let script = run(Raft.self, experiment).script
             XCTAssertNil(plain.failure)
             XCTAssertEqual(

@@ -1,20 +1,19 @@
 import Experiments
 import Foundation
 
-/// Where `labs` lets a test run again and again with changed choices. It writes an experiment to the standard input, a
-/// line of JSON, and reads what came of it from the standard error stream, until it closes its end. One process runs
-/// many: to start it takes longer than most runs.
+/// Runs a test repeatedly for `labs`. It reads each experiment from standard input as a line of JSON, and writes the
+/// outcome to standard error. One process runs many experiments, because starting it takes longer than most runs.
 ///
-/// Whatever lab code does to this process, `labs` lives on and starts another.
+/// If lab code crashes this process, `labs` starts another.
 struct ExperimentBench {
-    /// What makes the process one.
+    /// The environment variable that selects this mode.
     static let variable = "LAB_EXPERIMENTS"
 
-    /// That of this process; nil if it grades in the ordinary way.
+    /// Nil if this process grades in the ordinary way.
     static let current: ExperimentBench? =
         ProcessInfo.processInfo.environment[variable] == "1" ? ExperimentBench() : nil
 
-    /// Runs a test as long as somebody asks.
+    /// Runs experiments until standard input is closed.
     func serve(_ run: (Experiment) -> Outcome) {
         var orders = LineReader(.standardInput)
         var spent = clock()

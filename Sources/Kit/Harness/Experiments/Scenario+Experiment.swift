@@ -3,15 +3,14 @@ import Simulation
 
 extension Scenario {
     /// Runs the scenario with changed choices.
-    /// - Returns: what came of it, as far as the experiment goes.
+    /// - Returns: the outcome, up to the experiment's limits.
     package func run(_ experiment: Experiment) -> Outcome {
-        // Who only wants to know what came of a seed need not wait until each choice is noted.
+        // A run is faster without a book of choices.
         let isOrdinary = experiment.plan == ChoicePlan() && experiment.steps == nil && !experiment.wantsScript
         let book =
             isOrdinary
             ? nil : ChoiceBook(seed: experiment.seed, plan: experiment.plan, isKept: experiment.wantsScript)
         let world = world(seed: experiment.seed, steps: experiment.steps, choices: book)
-        if experiment.wantsStates { world.states = [] }
         if let end = experiment.end {
             world.simulator.schedule(End(of: world.simulator), at: VirtualTime(nanoseconds: end))
         }
@@ -29,14 +28,16 @@ extension Scenario {
             untilSlip.judge.target = slip.kind
             return untilSlip.run(experiment)
         }
+        let lastChoices = book?.names(ofStep: steps - 1) ?? []
+        let hasScript = experiment.wantsScript && (experiment.steps == nil || failure != nil && !isCut)
         var outcome = Outcome(
             failure: isCut ? nil : failure.map(Outcome.Failure.init),
             steps: steps, end: simulator.now.nanoseconds, digest: simulator.trace.digest.description,
             eventCount: simulator.trace.count,
             events: TraceReport.plainEvents(experiment.events, in: simulator.trace, names: world.names),
-            lastChoices: (book?.names(ofStep: steps - 1) ?? []).map { $0.words(world.names) }.uniqued(),
-            script: experiment.wantsScript ? book?.script : nil, spare: book?.spare ?? [:])
-        outcome.states = world.states
+            lastChoices: lastChoices.map { $0.words(world.names) }.uniqued(),
+            script: hasScript ? book?.script : nil, spare: book?.spare ?? [:])
+        outcome.racingMachine = lastChoices.last { $0.topic.word == "job" }?.topic.first.map { world.names[$0] }
         return outcome
     }
 
@@ -48,13 +49,14 @@ extension Scenario {
 extension Outcome.Failure {
     init(_ failure: LabFailure) {
         let place: [Int?] = failure.nodes.map { $0 } + [failure.term, failure.index]
-        self.init(
-            rule: failure.kind.rawValue, place: place, message: failure.message, isOfRule: failure.isOfRule)
-        isSlip = failure.severity.isSlip
+        // A monitor's bound on time assumes the whole test, as the test's own expectations do.
+        let isInvariant = failure.isOfRule && (failure.severity != .liveness || failure.isOfConduct)
+        self.init(rule: failure.kind.rawValue, place: place, message: failure.message, isOfRule: isInvariant)
+        (isSlip, isUnsafe) = (failure.severity.isSlip, failure.severity == .safety)
     }
 }
 
-/// Nobody wants to know how the run goes on.
+/// Stops a run at an experiment's time limit.
 private final class End: Event {
     private unowned let simulator: Simulator
     let machine: Machine? = nil

@@ -75,6 +75,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             setup[keyPath: servers] -= world.serversLeftOut
         }
         let cluster = Subject(setup, in: world)
+        world.reduction = Reduction(of: world) { [weak cluster] in cluster?.verdict }
         let hasRunOut = Flag()
         world.simulator.didRunOut = { [weak cluster] in
             hasRunOut.isSet = true
@@ -90,7 +91,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
         if hasRunOut.isSet, let repeated = Repetitions.sentence(about: world, waiting: failure?.nodes ?? []) {
             failure?.message += " \(repeated)"
         }
-        var tolerated = world.findings.tolerated
+        var tolerated = world.findings.tolerated.filter { !world.ignores($0) }
+        if failure.map(world.ignores) == true { failure = nil }
         if let last = failure, judge.ruling(on: last, in: world.findings.circumstances.union(.hasEnded)) != .fatal {
             tolerated.append(last)
             failure = nil

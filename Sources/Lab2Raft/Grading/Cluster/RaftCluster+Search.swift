@@ -129,8 +129,7 @@ extension Target {
             let state = rules.lastSeen(server)
             return ServerView(
                 role: state.role == .leader ? .leader : state.role == .candidate ? .candidate : .follower,
-                term: state.term, hasVoted: state.votedFor != nil, logEnd: (state.lastTerm, state.lastIndex),
-                commitIndex: state.commitIndex, snapshotIndex: state.snapshotIndex)
+                term: state.term, logEnd: (state.lastTerm, state.lastIndex), commitIndex: state.commitIndex)
         }
     }
 }

@@ -53,11 +53,6 @@ extension MultiMasterCluster {
         let dice = adversary.dice
         let (reads, retries, repeatsValues) = (dice.pick(0.1, 0.4), dice.pick(0, 0.2, 0.5), dice.chance(0.2))
         var writes: [ClientCall] = []
-        target.details = { [unowned self] replica in
-            writes.suffix(3).flatMap(slots).map { slot in
-                inspect(replica, slot).map { $0.isCommitted ? 3 : $0.voted > .zero ? 2 : $0.value == nil ? 0 : 1 } ?? 0
-            }
-        }
         var calls: [(call: ClientCall, machine: Machine?)] = []
         try await adversary.run(demanding: writesAndReads) { [unowned self] replica, kind in
             // A long backlog would only make recovery slow.

@@ -32,13 +32,6 @@ extension PaxosCluster {
         let target = Target(servers)
         let adversary = Adversary(against: [target], within: FaultModel(.service, clocks: .bounded(0.01)), in: world)
         let dice = adversary.dice
-        var instance = Instance(key: "x", version: 1)
-        target.details = { [unowned self] server in
-            while rules.chosen.value(at: Instance(key: "x", version: instance.version + 1)) != nil {
-                instance.version += 1
-            }
-            return details(of: server, at: instance)
-        }
         let demand = Demand.newClient(
             citing: "5A.24",
             question: """
@@ -66,20 +59,6 @@ extension PaxosCluster {
             let isRead = kind == .any ? dice.chance(0.35) : kind == .read
             let call = isRead ? read(contested, by: server) : propose("\(number)", at: contested, by: server)
             calls.append((call, servers.running[server]?.platform.machine))
-        }
-    }
-
-    /// How an acceptor relates to the others, in the newest chosen instance and the next one.
-    private func details(of server: Int, at chosen: Instance) -> [Int] {
-        [chosen, Instance(key: chosen.key, version: chosen.version + 1)].flatMap { instance -> [Int] in
-            let states = (0..<size).compactMap { inspect($0, instance) }
-            guard let own = inspect(server, instance) else { return [] }
-            let newest = states.compactMap(\.vote).max { $0.ballot < $1.ballot }
-            return [
-                states.contains { $0.promised > own.promised } ? 1 : 0,
-                own.vote.map { $0.ballot == own.promised ? 1 : 2 } ?? 0,
-                own.vote == newest ? 0 : own.vote?.value == newest?.value ? 1 : 2,
-            ]
         }
     }
 }

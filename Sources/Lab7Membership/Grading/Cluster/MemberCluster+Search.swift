@@ -46,7 +46,6 @@ extension MemberCluster {
         let target = servers.target
         target.voters = { [unowned self] in membership(of: $0)?.membership.voters.servers ?? [] }
         target.mustProgress = { [unowned self] in MembershipEntry.shared(byQuorum: $0, membership(of:)) != nil }
-        target.details = { [unowned self] in details(of: $0) }
         let adversary = Adversary(against: [target], within: FaultModel(.service), hasAdministration: true, in: world)
         let dice = adversary.dice
         servers.snapshotInterval = dice.pick(nil, 1, 2, 3, 6)
@@ -110,12 +109,5 @@ extension MemberCluster {
         }
         return Membership(
             voters: voters, learners: dice.some(of: all.filter { !voters.contains($0) }, dice.pick(0, 0.5)))
-    }
-
-    private func details(of server: Int) -> [Int] {
-        guard let own = membership(of: server) else { return [] }
-        let newest = (0..<size).compactMap { membership(of: $0)?.index }.max() ?? 0
-        let isJoint = if case .all = own.membership.voters { true } else { false }
-        return [own.membership.voters.contains(server), own.index < newest, isJoint].map { $0 ? 1 : 0 }
     }
 }

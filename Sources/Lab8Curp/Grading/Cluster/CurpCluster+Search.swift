@@ -39,11 +39,6 @@ extension CurpCluster {
             target.voters = { [unowned self] in membership(of: $0)?.voters.servers ?? [] }
             target.mustProgress = { [unowned self] in isSettledQuorum($0) }
         }
-        target.details = { [unowned self] server in
-            guard let state = inspect(server) else { return [] }
-            let isBehind = (0..<size).contains { inspect($0)?.view ?? .none > state.view }
-            return [!state.commands.isEmpty, state.frozenFor > state.view.term, isBehind].map { $0 ? 1 : 0 }
-        }
         var model = FaultModel(.service, crashes: hasRecovery, separatesServers: hasRecovery)
         model.clientsBroadcast = true
         let adversary = Adversary(against: [target], within: model, hasAdministration: membersMayChange, in: world)

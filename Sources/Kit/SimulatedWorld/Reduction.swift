@@ -1,0 +1,49 @@
+/// The state of a shrunk run that may omit parts of its test.
+///
+/// A test's expectations hold only for the whole test, so such a run ignores them. It can fail only by violating an
+/// invariant, or with a history that is not linearizable. The history is checked during the run, so that the run ends
+/// at the bad read.
+package final class Reduction {
+    private unowned let world: World
+    /// The cluster's verdict on the run so far.
+    private let verdict: () -> LabFailure?
+    private var omittedClients: [Int: Bool] = [:]
+    private var omittedKeys: [String: Bool] = [:]
+    private var reads: Int = 0
+    private var nextCheckedRead: Int = 0
+
+    /// - Returns: nil unless the run's choices omit the test's expectations.
+    package init?(of world: World, verdict: @escaping () -> LabFailure?) {
+        guard world.leavesOut("expectations") else { return nil }
+        (self.world, self.verdict) = (world, verdict)
+    }
+
+    /// Ends the run if the read that has just returned, or an earlier one, is not linearizable.
+    package func didRead() {
+        reads += 1
+        guard reads >= nextCheckedRead else { return }
+        // Each check covers the whole history, so a long one is checked less often.
+        nextCheckedRead = reads + reads / 32
+        if let failure = verdict(), failure.severity == .safety { world.fail(failure) }
+    }
+
+    /// Whether to omit an operation, together with all others of its client or on its key.
+    package func omits(client: Int, key: String) -> Bool {
+        let omitsClient = omittedClients[client] ?? world.leavesOut("clients")
+        omittedClients[client] = omitsClient
+        if omitsClient { return true }
+        let omitsKey = omittedKeys[key] ?? world.leavesOut("keys")
+        omittedKeys[key] = omitsKey
+        return omitsKey
+    }
+
+    /// Takes the place of an omitted operation. Time must pass, because a client may loop until a deadline.
+    package func skipOperation() async throws { try await world.sleep(for: .milliseconds(2)) }
+}
+
+extension World {
+    /// Whether a failure is an expectation of a test that this run does not follow in full.
+    package func ignores(_ failure: LabFailure) -> Bool {
+        reduction != nil && !failure.isOfRule && !failure.isOfConduct
+    }
+}

@@ -3,12 +3,9 @@ import Simulation
 /// Finds the step at which a failure became inevitable, and the step at which it became much more likely. The latter is
 /// often where a bug first had an effect.
 ///
-/// The search replays the run up to a step and then continues it many times with new random choices, at loss rates from
-/// 0 to 100 %. The fraction of these reruns that fail in the same way forms a curve over the steps. It rises as the
-/// failure gets closer, and reaches 1 when the failure is inevitable.
-///
-/// Every step uses the same random numbers, so differences between two points on the curve are not due to chance
-/// (common random numbers; Law and Kelton, "Simulation Modeling and Analysis", 11.2).
+/// The search replays the run up to a step and then continues it many times with new random choices. The fraction of
+/// these reruns that fail in the same way forms a curve over the steps, which reaches 1 when the failure is inevitable.
+/// The reruns get no faults beyond the test's own, because those could make correct code miss a deadline too.
 public struct MomentSearch {
     /// The results of the reruns that diverge at one step.
     public struct Point: Sendable {
@@ -30,7 +27,7 @@ public struct MomentSearch {
 
         /// The step.
         public var step: Int { before.step }
-        fileprivate var rise: Double { after.share - before.share }
+        package var rise: Double { after.share - before.share }
     }
 
     /// The result of the search.
@@ -42,20 +39,24 @@ public struct MomentSearch {
         public let climb: Jump?
         /// The step at which the failure became inevitable.
         public let seal: Jump
+
+        /// The step that changed the odds most, unless the curve rises only gradually.
+        package var decisive: Jump? {
+            [climb, seal].compactMap(\.self).filter { $0.rise >= 0.5 }.max { $0.rise < $1.rise }
+        }
     }
 
     /// Runs experiments and returns their outcomes in order.
     public typealias Runner = ([Experiment]) throws -> [Outcome]
 
-    /// Into how many parts the run is cut first; the curve has a point in the middle of each, too.
-    private static let parts = 6
-    /// How many steps the runs for these parts may take; each point gets between so many runs.
-    private static let (steps, mostRuns, fewestRuns) = (800_000, 40, 10)
-    /// With less than this difference no step stands out.
-    private static let leastRise = 0.1
-
-    /// By up to 100 ms, which decides who becomes a candidate first.
-    private static let lateness: UInt64 = 100_000_000
+    /// The number of intervals of the curve.
+    private static let parts: Int = 6
+    /// The steps that the curve may take, and the bounds on the reruns for each of its points.
+    private static let (steps, mostRuns, fewestRuns): (Int, Int, Int) = (100_000, 20, 10)
+    /// A smaller difference between two points may be chance.
+    private static let leastRise: Double = 0.3
+    /// How many other seeds must fail before the failure counts as independent of the seed.
+    package static let seeds: Int = 12
 
     private let seed: UInt64
     private let original: Outcome
@@ -65,7 +66,7 @@ public struct MomentSearch {
 
     /// - Parameters:
     ///   - seed: the run's seed.
-    ///   - original: the outcome of the failing run.
+    ///   - original: the outcome of the failing run, including its script if the seed does not make all choices.
     ///   - run: runs experiments.
     public init(seed: UInt64, original: Outcome, run: @escaping Runner) {
         (self.seed, self.original, self.run) = (seed, original, run)
@@ -73,20 +74,33 @@ public struct MomentSearch {
         runs = min(Self.mostRuns, max(Self.fewestRuns, Self.steps / cost))
     }
 
+    /// Whether the run fails in the same way with other seeds, so that no choice in it matters.
+    package func failsWithEverySeed() throws -> Bool {
+        let experiments = (1...UInt64(Self.seeds)).map { number in
+            var experiment = Experiment(seed: number)
+            guard let script = original.script?.omissions, !script.lists.isEmpty else { return experiment }
+            experiment.plan = ChoicePlan(script: script, turn: .init(step: 0, seed: number))
+            experiment.steps = 4 * original.steps + 2000
+            return experiment
+        }
+        return try stride(from: 0, to: Self.seeds, by: 2).allSatisfy { first in
+            try run(Array(experiments[first..<first + 2])).allSatisfy(isSame)
+        }
+    }
+
     /// Samples the whole run, and then searches for the steps that matter most.
     public func find() throws -> Finding {
         let end = original.steps + 1
         let parts = min(Self.parts, (end + 1) / 2)
-        let ends =
+        let curve =
             try points(at: (0..<parts).map { end * $0 / parts })
             + [Point(step: end, fails: Array(repeating: true, count: runs))]
-        let curve = try zip(ends, ends.dropFirst()).flatMap { [$0, try middle(of: $0, and: $1)] } + [ends[parts]]
         let seal = try seal(in: curve)
         let climb = try climb(in: curve.filter { $0.step < seal.step } + [seal.before])
         return Finding(curve: curve, climb: climb, seal: seal)
     }
 
-    /// Once it is sealed it stays so: the last step that still mattered is found by halves.
+    /// An inevitable failure stays inevitable, so bisection finds the last step that mattered.
     private func seal(in curve: [Point]) throws -> Jump {
         guard var open = curve.last(where: { $0.share < 1 }) else { return Jump(before: curve[0], after: curve[0]) }
         let end = curve.first { $0.step > open.step }!
@@ -96,14 +110,14 @@ public struct MomentSearch {
                 let middle = try middle(of: open, and: sealed)
                 if middle.share < 1 { open = middle } else { sealed = middle }
             }
-            // Those that were not made may get away all the same.
+            // A rerun that the bisection skipped may still pass.
             let found = try points(at: [open.step, sealed.step])
             if found[1].share == 1 || sealed.step == end.step { return Jump(before: found[0], after: sealed) }
             open = found[1]
         }
     }
 
-    /// Where the curve rises most, the half that rises more is taken again and again.
+    /// Bisects the steepest interval, always taking the half that rises more.
     private func climb(in curve: [Point]) throws -> Jump? {
         let parts = zip(curve, curve.dropFirst()).map { Jump(before: $0, after: $1) }
         guard var part = parts.max(by: { $0.rise < $1.rise }), part.rise >= Self.leastRise else { return nil }
@@ -124,7 +138,7 @@ public struct MomentSearch {
         }
     }
 
-    /// A point half-way between two. What came out alike at both is taken to do so there, too, and isn't run.
+    /// Estimates the point between two others. It repeats only the reruns whose results differ at those two.
     private func middle(of first: Point, and last: Point) throws -> Point {
         let step = (first.step + last.step) / 2
         let open = first.fails.indices.filter { first.fails[$0] != last.fails[$0] }
@@ -135,17 +149,15 @@ public struct MomentSearch {
         return Point(step: step, fails: fails)
     }
 
-    private func isSame(_ outcome: Outcome) -> Bool { outcome.failure?.isSame(as: original.failure) == true }
+    private func isSame(_ outcome: Outcome) -> Bool { outcome.failure?.rule == original.failure?.rule }
 
     private func experiment(from step: Int, number: Int) -> Experiment {
         var digest = Digest()
         for value in [seed, UInt64(number)] { digest.mix(value) }
-        var experiment = Experiment(seed: seed)
-        // The first run loses nothing that the test doesn't, the last everything.
-        let loss = Double(number) / Double(runs - 1)
-        experiment.plan.turn = ChoicePlan.Turn(step: step, seed: digest.value, lateness: Self.lateness, loss: loss)
-        // Who breaks the rule much later does so for reasons of its own.
-        experiment.end = original.end + original.end / 10
+        let turn = ChoicePlan.Turn(step: step, seed: digest.value)
+        var experiment = Experiment(seed: seed, plan: ChoicePlan(script: original.script, turn: turn))
+        // A much later failure has another cause.
+        experiment.steps = original.steps + original.steps / 2 + 200
         return experiment
     }
 }

@@ -17,6 +17,7 @@ import Simulation
 /// ```
 /// `choices` is a `ChoiceScript`, and any choice that it omits takes its default. If `choices` is absent, the seed
 /// makes all choices. Version 1 has no `kit` and no `profile`, and its runs are those of the profiles' first version.
+/// Version 3 is that of a run without the test's expectations, which an older kit would misread.
 public struct RunFile: Codable, Sendable {
     /// An error in reading a run file.
     public struct Problem: Error, CustomStringConvertible {
@@ -49,7 +50,7 @@ public struct RunFile: Codable, Sendable {
 
     /// - Parameter profile: the one with which the run was made.
     package init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?, profile: Profile, kit: KitVersion?) {
-        (version, self.profile, self.kit) = (2, profile.label, kit)
+        (version, self.profile, self.kit) = (choices?.omitsExpectations == true ? 3 : 2, profile.label, kit)
         (self.test, self.rule, self.choices) = (test, rule, choices)
         self.seed = "0x" + String(seed, radix: 16)
     }
@@ -75,7 +76,8 @@ public struct RunFile: Codable, Sendable {
         } catch {
             throw Problem(description: "\(path) is not a run file: create one with 'labs shrink' or 'labs soak'.")
         }
-        let isKnown = version == 1 && profile == nil || version == 2 && Profile.all.contains { $0.label == profile }
+        let isKnown =
+            version == 1 ? profile == nil : (2...3).contains(version) && Profile.all.contains { $0.label == profile }
         guard isKnown, seed.hasPrefix("0x"), UInt64(seed.dropFirst(2), radix: 16) != nil else {
             throw Problem(description: "\(path) was written by another version of the kit: create it again.")
         }

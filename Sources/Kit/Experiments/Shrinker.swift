@@ -1,11 +1,15 @@
 import Simulation
 
+/// Thrown by a runner that may spend no more. A search then ends with what it has found.
+package struct OutOfBudget: Error {
+    package init() {}
+}
+
 /// Shrinks a failing run, so that it has fewer events and fewer non-default choices.
 ///
 /// The shrinker knows nothing about tests or labs. It changes the run's choices, runs the test again, and keeps each
 /// change that produces the same kind of failure (MacIver and Donaldson, "Test-Case Reduction via Test-Case
-/// Generation", 2020). If an invariant was violated, it also omits parts of the test: servers, commands, faults and
-/// waits.
+/// Generation", 2020). If the failure does not depend on the test's expectations, it also omits parts of the test.
 public struct Shrinker {
     /// A run that has the failure.
     public struct Run: Sendable {
@@ -16,42 +20,39 @@ public struct Shrinker {
         /// Its outcome.
         public let outcome: Outcome
 
-        /// What is to become smaller.
-        fileprivate var size: Size {
-            let digits = script.lists.values.joined().reduce(0) { $0 + UInt64.bitWidth - $1.leadingZeroBitCount }
-            return Size(weight: 8 * outcome.eventCount + script.oddChoices, digits: digits)
+        /// What the shrinker minimises. Events weigh most, because people have to read them.
+        fileprivate let size: Int
+
+        package init(seed: UInt64, script: ChoiceScript, outcome: Outcome) {
+            (self.seed, self.script, self.outcome) = (seed, script, outcome)
+            size = 8 * outcome.eventCount + script.oddChoices
         }
     }
 
-    fileprivate struct Size: Comparable {
-        /// Events, for people have to read them; eight odd choices weigh as much as one.
-        let weight: Int
-        /// Of two runs with as many of them, that with the smaller numbers is the smaller one.
-        let digits: Int
-
-        static func < (left: Size, right: Size) -> Bool { (left.weight, left.digits) < (right.weight, right.digits) }
-    }
-
-    /// A change to a script.
     private typealias Edit = (inout ChoiceScript) -> Void
 
-    /// How many other seeds are tried, and how many other ways to go on.
-    private static let (seeds, endings) = (256, 96)
-    /// How many runs are made at a time. Their number decides what is found, not how many cores there are.
-    private static let batch = 16
-    /// How many parts of what the test does are tried at most, of one kind and one size.
-    private static let mostParts = 32
+    /// Ends a pass that has stopped making progress.
+    private struct Stalled: Error {}
 
-    private let failure: Outcome.Failure?
+    /// The cost of starting a run, in steps.
+    private static let overhead: Int = 200
+    /// A run with more events is hard to read, and worth a longer search.
+    private static let readableEvents: Int = 200
+
+    /// Whether the search ended because no change helped, and not because its budget ran out.
+    package private(set) var isComplete: Bool = true
+
     private let run: MomentSearch.Runner
     /// How many more steps all runs may take together.
     private var budget: Int
-    /// Whether the steps that are left pay for another run.
-    private var canTry: Bool { budget >= best.outcome.steps }
-    /// The smallest run so far.
+    /// How many steps the current pass may take without a gain, and how many of them remain.
+    private var allowance: Int = 0
+    private var patience: Int = 0
     private var best: Run
-    /// What was run already. Whatever isn't smaller than the best run then never will be.
+    /// The best run when the patience was last renewed.
+    private var lastGain: Run
     private var tried: Set<Experiment> = []
+    private var random: SeededGenerator = SeededGenerator(seed: 1)
 
     /// - Parameters:
     ///   - seed: the seed of the run to shrink.
@@ -59,200 +60,198 @@ public struct Shrinker {
     ///   - steps: the budget of steps for all runs together.
     ///   - run: runs experiments.
     public init(seed: UInt64, original: Outcome, steps: Int = 1_200_000, run: @escaping MomentSearch.Runner) {
-        failure = original.failure
         best = Run(seed: seed, script: original.script ?? ChoiceScript(), outcome: original)
-        budget = steps
+        (lastGain, budget) = (best, steps)
         self.run = run
     }
 
     /// Shrinks the run until no change helps or the budget is used up.
     /// - Returns: the smallest run that was found.
     public mutating func shrink() throws -> Run {
-        try tryOtherSeeds()
-        var last: Int
-        repeat {
-            last = best.size.weight
-            if failure?.isOfRule == true {
-                try tryOtherSeedsWithout()
-                try leaveOut()
+        do {
+            try omitExpectations()
+            var idleRounds = 0
+            while idleRounds < (canOmit && best.outcome.eventCount > Self.readableEvents ? 3 : 1) {
+                let before = best
+                try pass(patience: canOmit ? 60_000 : 30_000) { try $0.tryRandomChanges() }
+                try pass(patience: 40_000) { try $0.omitParts() }
+                try pass(patience: 20_000) { try $0.resetLists() }
+                try pass(patience: 20_000) { try $0.resetSpans() }
+                idleRounds = best.isGain(over: before) ? 0 : idleRounds + 1
             }
-            try tryOtherEndings()
-            try simplify()
-        } while best.size.weight < last && canTry
+        } catch is OutOfBudget {
+            isComplete = false
+        }
         return best
     }
 
-    // MARK: - Shorter runs
+    // MARK: - Omitting parts of the test
 
-    /// Others may break the rule sooner.
-    private mutating func tryOtherSeeds() throws {
-        // Where runs are long, other ways make them shorter sooner.
-        let rest = budget - budget / 5
-        for first in stride(from: 1, to: Self.seeds, by: Self.batch) where budget > rest {
-            _ = try take((first..<(first + Self.batch)).map { Experiment(seed: UInt64($0)) })
-        }
+    private var canOmit: Bool { best.script.omitsExpectations }
+
+    /// The parts of the test that may be omitted.
+    private var spare: [(key: String, value: Spare)] {
+        canOmit ? best.outcome.spare.filter { $0.key != Spare.expectations }.sorted { $0.key < $1.key } : []
     }
 
-    /// What happens after some step may happen sooner.
-    private mutating func tryOtherEndings() throws {
-        for number in 0..<(Self.endings / Self.batch) where canTry {
-            _ = try take(
-                (0..<Self.batch).map { place in
-                    let turn = ChoicePlan.Turn(
-                        step: best.outcome.steps * place / Self.batch, seed: UInt64(number * Self.batch + place + 1))
-                    return Experiment(seed: best.seed, plan: ChoicePlan(script: best.script, turn: turn))
-                })
-        }
+    /// Tries the run without the test's expectations, which also ends it at a bad read. A wrong value that the test
+    /// noticed then shows as a history that is not linearizable, and that becomes the failure to preserve.
+    private mutating func omitExpectations() throws {
+        guard let failure = best.outcome.failure, failure.isOfRule || failure.isUnsafe, !canOmit else { return }
+        var script = best.script
+        script[Spare.expectations] = [1]
+        let outcome = try outcomes(of: [experiment(with: script)])[0]
+        guard let found = outcome.failure, found.isOfRule, let script = outcome.script,
+            found.rule == failure.rule || failure.isUnsafe && found.isUnsafe
+        else { return }
+        best = Run(seed: best.seed, script: script, outcome: outcome)
     }
 
-    /// Without a server the run is another one, which needs luck of its own.
-    private mutating func tryOtherSeedsWithout() throws {
-        for (name, spare) in best.outcome.spare.sorted(by: { $0.key < $1.key }) where spare.count == 1 {
-            for amount in stride(from: spare.most, to: best.script[name, 0], by: -1) where canTry {
-                var script = best.script
-                script[name] = [amount]
-                _ = try take(
-                    (1...UInt64(Self.batch)).map { seed in
-                        let turn = ChoicePlan.Turn(step: 0, seed: seed)
-                        return Experiment(seed: best.seed, plan: ChoicePlan(script: script, turn: turn))
+    /// Omits all that remains of each kind of action, then halves of it, and so on (Zeller's delta debugging).
+    private mutating func omitParts() throws {
+        for parts in [1, 2, 4, 8, 16, 32, 64] {
+            for (name, spare) in spare {
+                let kept = (0..<spare.count).filter { best.script[name, $0] < spare.most }
+                guard kept.count > parts / 2 else { continue }
+                let length = (kept.count + parts - 1) / parts
+                let amounts =
+                    spare.count == 1 ? Array(1...spare.most) : length == 1 ? [spare.most, spare.most / 2] : [spare.most]
+                try apply(
+                    amounts.filter { $0 > 0 }.flatMap { amount in
+                        kept.chunks(of: length).map { part in { $0.raise(part, to: amount, of: name) } }
                     })
             }
         }
     }
 
-    /// The failure may not need all that the test does: all of a kind, then ever smaller parts of it.
-    private mutating func leaveOut() throws {
-        for (name, spare) in best.outcome.spare.sorted(by: { $0.key < $1.key }) {
-            var length = spare.count
-            while length > 0, canTry {
-                let parts = stride(from: 0, to: spare.count, by: length).map { $0..<min($0 + length, spare.count) }
-                var amount = spare.most
-                while amount > 0 {
-                    let left = parts.filter { part in part.contains { best.script[name, $0] < amount } }
-                    // There are thousands of single things in some tests.
-                    guard left.count <= Self.mostParts else { break }
-                    try apply(left.map { part in { [amount] in $0.raise(part, to: amount, of: name) } })
-                    // Of single things half may be left out.
-                    amount = length == 1 ? amount / 2 : 0
-                }
-                length /= 2
-            }
-        }
+    // MARK: - Random changes
+
+    /// Any change to a long run alters everything after it, so a rare failure seldom survives. But a much smaller
+    /// test is cheap to run, and fails again with some other choices.
+    private mutating func tryRandomChanges() throws {
+        while true { _ = try take((0..<4).map { _ in randomChange() }) }
     }
 
-    // MARK: - Simpler choices
+    private mutating func randomChange() -> Experiment {
+        var script = best.script
+        let rate = [0.15, 0.4, 0.8][Int(random.next(below: 3))]
+        for (name, spare) in spare where random.chance(rate) { script.omitSome(of: name, spare, using: &random) }
+        var change = experiment(with: script)
+        let seed = random.next() >> 32
+        switch random.next(below: 8) {
+        case 0, 1: break
+        case 2: change.plan.script = script.omissions
+        case 3, 4: change.plan.turn = .init(step: Int(random.next(below: UInt64(best.outcome.steps + 1))), seed: seed)
+        default: (change.seed, change.plan) = (seed, .init(script: script.omissions, turn: .init(step: 0, seed: seed)))
+        }
+        // Each doubling of the limit is half as frequent, so short and long attempts get equal shares of the budget.
+        if canOmit { change.steps = min(stepLimit, 3000 << min(random.next().trailingZeroBitCount, 16)) }
+        return change
+    }
 
-    private mutating func simplify() throws {
-        // Nothing odd, but for what is left out.
-        var plain = ChoiceScript()
-        for name in best.script.lists.keys where isOmission(name) { plain[name] = best.script[name] }
-        _ = try take([Experiment(seed: best.seed, plan: ChoicePlan(script: plain))])
-        // All choices of a kind, then all about one thing, then ever fewer of these.
-        let kinds = Dictionary(grouping: names) { name in name.filter { !$0.isNumber } }
-        try apply(kinds.keys.sorted().map { kind in { script in for name in kinds[kind]! { script[name] = [] } } })
+    // MARK: - Default choices
+
+    /// The lists that may be reset. What was omitted stays omitted.
+    private var names: [String] { best.script.lists.keys.filter { !Spare.isOmission($0) }.sorted() }
+
+    /// Resets all choices, then all of one kind, and then all about one topic.
+    private mutating func resetLists() throws {
+        try apply([{ $0 = $0.omissions }])
+        let kinds = Dictionary(grouping: names) { name in name.filter { !$0.isNumber } }.sorted { $0.key < $1.key }
+        try apply(kinds.map { kind in { script in for name in kind.value { script[name] = [] } } })
         try apply(names.map { name in { $0[name] = [] } })
-        var length = best.script.lists.values.map(\.count).max() ?? 0
-        while length > 0, canTry {
+    }
+
+    /// Resets ever shorter spans of the lists, or deletes them, so that what follows happens sooner.
+    private mutating func resetSpans() throws {
+        var length = names.map { best.script[$0].count }.max() ?? 0
+        while length > 0 {
             try apply(spans(of: length).map { name, span in { $0.clear(span, of: name) } })
-            // To delete zeroes, too, makes what follows happen sooner.
-            try apply(spans(of: length, andZeroes: true).map { name, span in { $0.delete(span, of: name) } })
+            try apply(spans(of: length, withDefaults: true).map { name, span in { $0.delete(span, of: name) } })
             length /= 2
         }
-        // Whatever the least number is that will do, its length is found in as many tries as a length has digits.
-        for digits in [32, 16, 8, 4, 2, 1] {
-            try apply(spans(of: 1).map { name, span in { $0.shorten(span, by: digits, of: name) } })
-        }
     }
 
-    /// The lists to make simpler. What was left out stays so.
-    private var names: [String] { best.script.lists.keys.filter { !isOmission($0) }.sorted() }
-
-    private func isOmission(_ name: String) -> Bool { name.hasPrefix(Spare.purpose + " ") }
-
-    /// The parts of this length of all lists, without those that hold nothing odd.
-    /// - Parameter andZeroes: whether those count, too, in lists with few parts.
-    private func spans(of length: Int, andZeroes: Bool = false) -> [(String, Range<Int>)] {
+    /// - Parameter withDefaults: whether to include spans that hold only defaults, if their list has few spans.
+    private func spans(of length: Int, withDefaults: Bool = false) -> [(String, Range<Int>)] {
         names.flatMap { name in
             let list = best.script[name]
-            let all = stride(from: 0, to: list.count, by: length).map { $0..<min($0 + length, list.count) }
-            let takesAll = andZeroes && all.count <= Self.batch
-            return all.filter { span in takesAll || list[span].contains { $0 != 0 } }.map { (name, $0) }
+            let all = list.chunks(of: length)
+            return all.filter { withDefaults && all.count <= 16 || $0.contains { $0 != 0 } }.map { (name, $0.indices) }
         }
     }
 
-    // MARK: - Trying
+    // MARK: - Running
 
-    /// Tries changes, and then all together that helped: most don't get in each other's way.
+    /// A run with fewer events may take a few more steps.
+    private var stepLimit: Int { best.outcome.steps + best.outcome.steps / 8 + 20 }
+
+    private func experiment(with script: ChoiceScript) -> Experiment {
+        var experiment = Experiment(seed: best.seed, plan: ChoicePlan(script: script))
+        (experiment.steps, experiment.wantsScript) = (stepLimit, true)
+        return experiment
+    }
+
+    /// Runs a pass until it ends, or has taken `patience` steps without a gain. It gets at least a few runs.
+    private mutating func pass(patience: Int, _ body: (inout Shrinker) throws -> Void) throws {
+        allowance = patience
+        renewPatience()
+        do { try body(&self) } catch is Stalled {}
+    }
+
+    private mutating func renewPatience() { (patience, lastGain) = (max(allowance, 3 * best.outcome.steps), best) }
+
+    /// Tries edits one by one, and then together all that helped, because most are independent.
     private mutating func apply(_ edits: [Edit]) throws {
-        for start in stride(from: 0, to: edits.count, by: Self.batch) where canTry {
-            let some = edits[start..<min(start + Self.batch, edits.count)]
-            let base = best
-            func experiment(_ edits: some Sequence<Edit>) -> Experiment {
-                var script = base.script
-                for edit in edits { edit(&script) }
-                return Experiment(seed: base.seed, plan: ChoicePlan(script: script))
+        // The size of a batch decides what is found, so it must not depend on the number of cores.
+        for batch in edits.chunks(of: min(16, max(2, 12_000 / stepLimit))) {
+            let base = experiment(with: best.script)
+            func edited(by edits: [Edit]) -> Experiment {
+                var experiment = base
+                for edit in edits { edit(&experiment.plan.script!) }
+                return experiment
             }
-            let helped = zip(some, try take(some.map { experiment([$0]) })).filter(\.1).map(\.0)
-            if helped.count > 1 { _ = try take([experiment(helped)]) }
+            let helped = zip(batch, try take(batch.map { edited(by: [$0]) })).filter(\.1).map(\.0)
+            if helped.count > 1 { _ = try take([edited(by: helped)]) }
         }
     }
 
-    /// Makes runs, and keeps the smallest, if it is smaller than all before.
-    /// - Returns: which of them are smaller than what was known.
+    /// Runs experiments, and keeps the smallest run that has the failure.
+    /// - Returns: for each experiment, whether it beat the run that was best before this call.
     private mutating func take(_ experiments: [Experiment]) throws -> [Bool] {
+        guard patience > 0 else { throw Stalled() }
         let known = best
-        // Where a run takes many steps, a whole batch would cost many times what is left.
-        let affordable = max(0, budget) / max(1, known.outcome.steps)
-        let new = experiments.filter { !tried.contains($0) }.prefix(affordable)
-        tried.formUnion(new)
-        let outcomes = try run(
-            new.map { experiment in
-                var experiment = experiment
-                // Fewer events may take a few more steps.
-                experiment.steps = known.outcome.steps + known.outcome.steps / 8 + 1
-                experiment.wantsScript = true
-                return experiment
-            })
+        let new = experiments.filter { tried.insert($0).inserted }
         var smaller: Set<Experiment> = []
-        for (experiment, outcome) in zip(new, outcomes) {
-            budget -= outcome.steps
-            guard outcome.failure?.rule == failure?.rule, outcome.failure?.isOfRule == failure?.isOfRule,
+        for (experiment, outcome) in zip(new, try outcomes(of: new)) {
+            patience -= outcome.steps + Self.overhead
+            guard outcome.failure?.rule == known.outcome.failure?.rule,
+                outcome.failure?.isOfRule == known.outcome.failure?.isOfRule,
                 outcome.eventCount <= known.outcome.eventCount, let script = outcome.script
             else { continue }
             let run = Run(seed: experiment.seed, script: script, outcome: outcome)
             if run.size < known.size { smaller.insert(experiment) }
             if run.size < best.size { best = run }
         }
+        if best.isGain(over: lastGain) { renewPatience() }
         return experiments.map(smaller.contains)
+    }
+
+    private mutating func outcomes(of experiments: [Experiment]) throws -> [Outcome] {
+        guard budget > 0 else { throw OutOfBudget() }
+        let outcomes = try run(experiments)
+        budget -= outcomes.reduce(0) { $0 + $1.steps }
+        return outcomes
     }
 }
 
-// MARK: - Changes
+extension Shrinker.Run {
+    /// Whether it is smaller by enough to justify searching on.
+    fileprivate func isGain(over other: Self) -> Bool { size < other.size - other.size / 32 }
+}
 
-extension ChoiceScript {
-    fileprivate mutating func clear(_ span: Range<Int>, of name: String) {
-        change(name) { list in for place in span.clamped(to: 0..<list.count) { list[place] = 0 } }
-    }
-
-    fileprivate mutating func delete(_ span: Range<Int>, of name: String) {
-        change(name) { list in list.removeSubrange(span.clamped(to: 0..<list.count)) }
-    }
-
-    fileprivate mutating func raise(_ span: Range<Int>, to number: UInt64, of name: String) {
-        change(name) { list in
-            list += repeatElement(0, count: max(0, span.upperBound - list.count))
-            for place in span { list[place] = max(list[place], number) }
-        }
-    }
-
-    /// Takes the last binary digits from the choices.
-    fileprivate mutating func shorten(_ span: Range<Int>, by digits: Int, of name: String) {
-        change(name) { list in for place in span.clamped(to: 0..<list.count) { list[place] >>= digits } }
-    }
-
-    private mutating func change(_ name: String, _ body: (inout [UInt64]) -> Void) {
-        var list = self[name]
-        body(&list)
-        self[name] = list
+extension Array {
+    fileprivate func chunks(of length: Int) -> [ArraySlice<Element>] {
+        stride(from: 0, to: count, by: length).map { self[$0..<Swift.min($0 + length, count)] }
     }
 }

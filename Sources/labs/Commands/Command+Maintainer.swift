@@ -12,9 +12,9 @@ extension Command {
             until the variant, the reference or the graders change, so an interrupted run resumes.
             """,
         options: [
-            Option("--only NAME", "Take only this variant."),
+            Option("--only NAME,...", "Take only these variants."),
             Option("--quick", "Run the test that a bug names, and the others only if that one passes."),
-            Option("--shrink", "Also shrink the run that caught each bug."),
+            Option("--shrink", "Also apply labs shrink and labs why to the run that caught each bug."),
             Option("--release", "Build in release mode, for many seeds."),
             Option("--afresh", "Ignore the results that were kept."),
             Option("--check", "Only check that each variant applies."),

@@ -5,11 +5,13 @@ extension Command {
         name: "replay", tool: .student, summary: "Show one run of a test, as text or as a timeline",
         forms: ["TEST", "FILE"],
         details: """
-            Runs one seed of a test and prints the whole run, with a column for each server, whether it passes or \
-            fails. FILE is the record of a run, or a run file that labs shrink or labs soak wrote.
+            Runs one seed of a test and prints the run, with a column for each server, whether it passes or fails. \
+            A terminal shows only the screenful before the failure of a long run. FILE is the record of a run, or a \
+            run file that labs shrink or labs soak wrote.
             """,
         options: [
             Option("--seed S", "Run this seed (default 1)."),
+            Option("--all", "Print all of a long run, even on a terminal."),
             Option("--html OUT", "Write the run as a timeline for the browser."),
             Option("--levels L,...", "Print only these kinds of event: faults, roles, messages, log, notes, clients."),
             Option("--server S0,...", "Print only the events of these servers."),
@@ -28,15 +30,13 @@ extension Command {
         statuses: "0 the run passed, 1 it failed, 2 wrong usage, 3 the code does not build.")
 
     private static let why: Command = Command(
-        name: "why", tool: .student, summary: "Find the moment at which a failed run went wrong",
-        forms: ["TEST --seed S"],
+        name: "why", tool: .student, summary: "Find the step at which a failed run went wrong",
+        forms: ["TEST --seed S", "FILE"],
         details: """
-            Repeats a failed run up to some moment, and continues it many times with other delays, timeouts and \
-            message losses. It reports the moment after which every continuation fails, and any earlier step that made \
-            the failure much more likely. The mistake is usually at one of the two.
+            Shrinks a failed run, and repeats it from several moments with other random choices. It marks a step if \
+            the evidence points at one, and otherwise says why it marks none. FILE is a run file.
             """,
-        options: [
-            Option("--seed S", "The seed that fails."),
+        options: ofFailedRun + [
             Option("--html OUT", "Write the timeline, with the share of failing continuations plotted above it."),
             .graders,
         ],
@@ -44,18 +44,20 @@ extension Command {
 
     private static let shrink: Command = Command(
         name: "shrink", tool: .student, summary: "Make a failed run as short as possible",
-        forms: ["TEST --seed S"],
+        forms: ["TEST --seed S", "FILE"],
         details: """
-            Searches for the smallest run that fails in the same way, by deleting and lowering the run's random \
-            choices. If an invariant was violated, it also leaves out servers, commands, faults and waits. Replay the \
-            result with LAB_REPLAY=FILE swift test, or with labs replay FILE.
+            Searches for the smallest run that fails in the same way. If an invariant or linearizability was violated, \
+            it also leaves out servers, clients, operations, faults and waits. FILE is a run file. Replay the result \
+            with labs replay, or with LAB_REPLAY=FILE swift test.
             """,
-        options: [
-            Option("--seed S", "The seed that fails."),
-            Option("--to FILE", "Write the run here (default .labs/runs/TEST.json)."),
-            .graders,
-        ],
+        options: ofFailedRun + [.graders],
         statuses: "0 done, 1 the run passes, 2 wrong usage, 3 the code does not build.")
+
+    private static let ofFailedRun: [Option] = [
+        Option("--seed S", "The seed that fails."),
+        Option("--seconds N", "Use at most about this many processor seconds (default 28)."),
+        Option("--to FILE", "Write the shrunk run here (default .labs/runs/TEST.json)."),
+    ]
 
     private static let soak: Command = Command(
         name: "soak", tool: .student, summary: "Run many seeds to find rare failures",
@@ -84,7 +86,7 @@ extension Command {
             For each kind of violation, it prints the report and saves a shrunk run in .labs/explore. The next call \
             tries those runs first, and continues with new seeds from the corpus in the same folder.
             """,
-        options: [Option("--minutes N", "Search for this long (default 2)."), .graders],
+        options: [Option("--minutes N", "Search and shrink for this long (default 2)."), .graders],
         statuses: "0 nothing was found, 1 a violation was found, 2 wrong usage, 3 the code does not build.")
 
     private static let compare: Command = Command(

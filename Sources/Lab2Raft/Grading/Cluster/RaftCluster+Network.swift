@@ -36,6 +36,7 @@ extension RaftCluster {
     /// Partitions the network until `heal()`, regardless of later crashes, restarts and connections. A server on no
     /// side is isolated, and a server on two sides can communicate with both.
     public func partition(_ sides: [[Int]]) {
+        if world.reduction != nil, world.leavesOut("partitions") { return }
         let parts = sides.map { names($0) }.joined(separator: " | ")
         recordLinks("partition \(parts)")
         self.sides = sides

@@ -45,7 +45,7 @@ public final class CurpClient<Clerk: CurpClerk>: StoreClient, @unchecked Sendabl
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String, at key: String) async throws {
         try await client.expect(expected, at: key)
-        rules.client(machine, didComplete: expected)
+        rules.client(machine, didComplete: client.lastChecked)
     }
 
     /// Starts `body` in the background. Do not use the client for anything else until it finishes.

@@ -34,7 +34,7 @@ final class RunningHunt {
         }
         var result = HuntResult(variant, outcome: outcome, seconds: Date().timeIntervalSince(start))
         if isShrinking, let killer = result.killers.first(where: { !$0.isWarning }) {
-            result.shrunk = ShrunkRun(of: killer, in: grader.bundle)
+            result.shrunk = ShrunkRun(of: killer, in: planted)
         }
         return result
     }

@@ -1,48 +1,45 @@
+import Experiments
 import Foundation
 
-/// How small `labs shrink` made the run that killed a bug.
+/// What `labs shrink` and `labs why` make of the run that killed a bug.
 struct ShrunkRun: Codable {
-    /// How long `labs shrink` may take: who waits for it wants to go on.
-    private static let patience = 30.0
+    /// The events of the run, and of the smallest run with the same failure.
+    private(set) var before: Int = 0
+    private(set) var after: Int = 0
+    /// The processor seconds for shrinking.
+    private(set) var seconds: Double = 0
+    /// The conclusion of `labs why`, and whether it marks a step.
+    private(set) var diagnosis: String?
+    private(set) var isMarked: Bool?
+    /// Why the run cannot be shrunk, if so.
+    private(set) var problem: String?
 
-    /// How many events the run had, and the smallest that fails alike.
-    let before: Int
-    let after: Int
-    /// Wall seconds that this took.
-    let seconds: Double
-    /// Why it can't be made smaller, if so; then no events are counted.
-    let problem: String?
-
-    /// Makes the run of a killer smaller, on all cores.
-    init(of killer: HuntResult.Killer, in bundle: String) {
-        let start = Date()
-        var events = (before: 0, after: 0)
-        var problem: String?
+    init(of killer: HuntResult.Killer, in planted: Planter.Planted) {
         do {
-            if let failed = try FailedRun(of: killer.test, seed: killer.seed, in: bundle, ProgressNote()) {
-                events = (failed.original.eventCount, try failed.shrink().smallest.outcome.eventCount)
-            } else {
-                problem = "\(killer.test) passes with seed \(killer.seed) when it is run again."
-            }
+            let failed = try FailedRun(
+                of: killer.test, Experiment(seed: killer.seed), seconds: Double(FailedRun.defaultSeconds),
+                in: planted.program.path, environment: planted.environment, ProgressNote())
+            guard let failed else { throw CommandError("\(killer.test) passes when it is run again.") }
+            let run = try failed.shrink(share: Evidence.shareOfShrinking).run
+            let path = try failed.save(run, to: VariantBuilder.home + "/shrunk.json").path
+            (before, after, seconds) = (failed.original.eventCount, run.outcome.eventCount, failed.spent)
+            let result = Diagnosis(try Evidence(about: run, savedIn: path, failed, needsRecord: false))
+            (diagnosis, isMarked) = (result.text, result.isMarked)
         } catch {
             problem = (error as? CommandError)?.message ?? "\(error)"
         }
-        (before, after) = events
-        seconds = Date().timeIntervalSince(start)
-        self.problem = problem
     }
 
     var words: String {
         if let problem { return "not shrunk: \(problem)" }
-        return "\(before) events shrunk to \(after) in " + String(format: "%.1f s", seconds)
+        return "\(before) events shrunk to \(after) in " + String(format: "%.1f s", seconds) + "\n    \(diagnosis ?? "")"
     }
 
-    /// A sentence about many.
+    /// A sentence about many runs.
     static func summary(_ all: [ShrunkRun]) -> String {
         let runs = all.filter { $0.problem == nil }
         func median(_ numbers: [Int]) -> Int { numbers.isEmpty ? 0 : numbers.sorted()[numbers.count / 2] }
-        let slow = runs.count { $0.seconds > patience }
         return "\(runs.count) of \(all.count) runs shrunk, in the median from \(median(runs.map(\.before))) events to "
-            + "\(median(runs.map(\.after))), \(slow) in more than \(Int(patience)) s"
+            + "\(median(runs.map(\.after))); labs why marks a step in \(runs.count { $0.isMarked == true })"
     }
 }

@@ -30,8 +30,7 @@ struct VariantHunt {
             running = [:]
         }
         let jobs = try jobs(for: variants)
-        // The processes that shrink a run would not know which bug to select.
-        var planter = try Planter(weaving: isShrinking ? [] : jobs, configuration: configuration)
+        var planter = try Planter(weaving: jobs, configuration: configuration)
         for job in jobs {
             try collect(report)
             do {

@@ -19,8 +19,11 @@ func zoo(_ arguments: inout Arguments) throws {
     }
     var variants = try Variant.all(in: folders)
     if let only {
-        variants = variants.filter { $0.name == only }
-        guard !variants.isEmpty else { throw CommandError("there is no bug '\(only)' there.", status: 2) }
+        let names = only.components(separatedBy: ",")
+        variants = variants.filter { names.contains($0.name) }
+        if let missing = names.first(where: { name in !variants.contains { $0.name == name } }) {
+            throw CommandError("there is no bug '\(missing)' there.", status: 2)
+        }
     }
     if isChecking || destination != nil { return try apply(variants, writingTo: destination) }
     try Programs.require(["git", "swift"])

@@ -3,67 +3,94 @@ import Foundation
 import GradePolicy
 import Simulation
 
-/// A run that failed, and the means to make it again with other choices.
+/// A run that failed, and the means to repeat it with other choices within a limit of processor time.
 package final class FailedRun {
+    /// The smallest run that was found.
+    package struct Shrunk {
+        package let run: Shrinker.Run
+        /// False if the time ran out while smaller runs were still being tried.
+        package let isComplete: Bool
+    }
+
+    /// The default limit in processor seconds. It leaves room for starting the command and printing the result.
+    package static let defaultSeconds: Int = 28
+
     /// `Target.Class/method`.
     let test: String
-    let seed: UInt64
+    /// The run as the user named it.
+    let name: String
     /// The outcome of the run, with the choices that it made.
     package let original: Outcome
     let failure: Outcome.Failure
+    /// The limit in processor seconds.
+    let seconds: Double
+    /// The processor seconds that all runs have taken.
+    private var timeOfRuns: Double
+    /// The seed of the failing run, which can be a later one of the series that the user's seed begins.
+    private let seed: UInt64
+    private let profile: Profile
     private let bundle: String
+    private let environment: [String: String]
     private let pool: ExperimentPool
     private let note: ProgressNote
-    private var count = 0
+    private let start: clock_t = clock()
+    private var totals: (runs: Int, steps: Int)
 
-    /// The display name of the run.
-    var name: String { "\(test), seed 0x\(String(seed, radix: 16))" }
-
-    /// Takes `TEST --seed S [--graders BUNDLE]`, and makes that run.
+    /// Takes `TEST --seed S` or `FILE`, with `--seconds` and `--graders`, and makes that run.
     /// - Returns: nil, after printing a note, if the run passes.
-    /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
     convenience init?(_ arguments: inout Arguments) throws {
         let seed = try Self.seed(in: arguments.option("--seed"))
+        let seconds = Double(try arguments.number("--seconds", in: 1...86_400) ?? Self.defaultSeconds)
         let graders = try arguments.option("--graders")
         let words = try arguments.rest()
-        guard let seed, words.count == 1 else {
-            throw CommandError("name one test and its seed, such as testReElection --seed 0x2a.", status: 2)
+        guard words.count == 1, (seed == nil) == (words[0].hasSuffix(".json") || Self.isFile(words[0])) else {
+            throw CommandError(
+                "name one test and its seed, such as testReElection --seed 0x2a, or one run file.", status: 2)
         }
+        let file = seed == nil ? try RunFile(named: words[0]) : nil
         let note = ProgressNote()
         defer { note.end() }
-        let bundle = try graders ?? TestBundle.build(for: words[0], note)
-        try self.init(of: TestBundle.find(words[0], in: bundle), seed: seed, in: bundle, note)
+        let bundle = try graders ?? TestBundle.build(for: file?.test ?? words[0], note)
+        try self.init(
+            of: TestBundle.find(file?.test ?? words[0], in: bundle), file?.experiment ?? Experiment(seed: seed ?? 1),
+            named: file.map { _ in words[0] }, profile: file?.profile(insteadOf: .chosen) ?? .chosen,
+            seconds: seconds, in: bundle, note)
     }
 
     /// Makes a run.
     /// - Parameters:
-    ///   - test: `Target.Class/method`.
-    ///   - bundle: the built graders.
+    ///   - file: the file that holds the run, if any.
+    ///   - environment: variables for the graders.
     /// - Returns: nil, after printing a note, if the run passes.
-    /// - Throws: `CommandError` if it took its process with it, so that nothing more can be learnt.
+    /// - Throws: `CommandError` if the run ends its process, which then cannot report its choices.
     package init?(
-        of test: String, seed: UInt64, plan: ChoicePlan = ChoicePlan(), profile: Profile = .chosen, in bundle: String,
-        _ note: ProgressNote
+        of test: String, _ experiment: Experiment, named file: String? = nil, profile: Profile = .chosen,
+        seconds: Double, in bundle: String, environment: [String: String] = [:], _ note: ProgressNote
     ) throws {
-        (self.test, self.bundle, self.note) = (test, bundle, note)
+        (self.test, self.profile, self.seconds) = (test, profile, seconds)
+        (self.bundle, self.environment, self.note) = (bundle, environment, note)
+        let origin = file ?? "seed 0x\(String(experiment.seed, radix: 16))"
+        name = "\(test), \(origin)"
         note.say("running \(test)")
-        pool = ExperimentPool(bundle: bundle, test: test, profile: profile)
-        var first = Experiment(seed: seed)
-        (first.plan, first.wantsScript, first.isSeries) = (plan, true, plan == ChoicePlan())
+        pool = ExperimentPool(bundle: bundle, test: test, profile: profile, environment: environment)
+        var first = experiment
+        (first.wantsScript, first.isSeries) = (true, experiment.plan == ChoicePlan())
         original = try pool.run([first])[0]
-        self.seed = original.seed ?? seed
+        seed = original.seed ?? experiment.seed
+        (timeOfRuns, totals) = (original.processorTime ?? 0, (1, original.steps))
         guard let failure = original.failure else {
-            print("\(test) passes with seed 0x\(String(seed, radix: 16)): there is no failure to analyze.")
+            print("\(test) passes with \(origin): there is no failure to analyze.")
             return nil
         }
         self.failure = failure
         guard original.script != nil else {
             throw CommandError(
                 "\(name) stops its whole process (\(failure.rule)), so this command cannot analyze it. "
-                    + "Run it with "
-                    + "'swift test': the lines above the report show where it happened.")
+                    + "Run it with 'swift test': the lines above the report show where it happened.")
         }
     }
+
+    private static func isFile(_ path: String) -> Bool { FileManager.default.contents(atPath: path) != nil }
 
     private static func seed(in text: String?) throws -> UInt64? {
         guard let text else { return nil }
@@ -73,42 +100,80 @@ package final class FailedRun {
         return seed
     }
 
-    /// The run as it was, up to a step.
-    /// - Parameter events: how many of the last events to return.
-    func look(until step: Int, events: Int = 0) -> Experiment {
-        var experiment = Experiment(seed: seed)
-        (experiment.steps, experiment.events) = (max(2, step), events)
-        return experiment
-    }
+    /// Removes the progress line.
+    func end() { note.end() }
+
+    // MARK: - Running within the limit
+
+    /// The processor seconds that this process and the graders have spent on the failure.
+    package var spent: Double { timeOfRuns + Double(clock() - start) / Double(CLOCKS_PER_SEC) }
+
+    /// Estimates the processor seconds for some steps.
+    private func time(for steps: Int) -> Double { Double(steps) * timeOfRuns / Double(totals.steps + 500 * totals.runs) }
 
     /// Runs experiments, and shows their count on a terminal.
-    func run(_ experiments: [Experiment]) throws -> [Outcome] {
-        note.say("\(count) runs with different random choices")
-        count += experiments.count
-        return try pool.run(experiments)
+    /// - Parameter share: the fraction of the limit that may have been spent afterwards.
+    /// - Throws: `OutOfBudget` if they would take too long.
+    func run(_ experiments: [Experiment], share: Double = 1) throws -> [Outcome] {
+        let steps = experiments.reduce(0) { $0 + ($1.steps ?? original.steps) }
+        guard spent + time(for: steps) <= seconds * share else { throw OutOfBudget() }
+        note.say("\(totals.runs) runs with different random choices")
+        return try count(pool.run(experiments))
     }
 
-    /// Makes the run once more, and writes all of it down.
-    func record() throws -> Data { try recordRun(of: test, seed: "\(seed)", in: bundle, note) }
-
-    /// Makes the run smaller.
-    /// - Returns: the smallest run that fails in the same way, and the outcome of repeating it, with its
-    ///   last events.
-    package func shrink() throws -> (smallest: Shrinker.Run, outcome: Outcome) {
-        var shrinker = Shrinker(seed: seed, original: original, run: run)
-        let smallest = try shrinker.shrink()
-        // Run it exactly as a replay will.
-        var last = Experiment(seed: smallest.seed, plan: ChoicePlan(script: smallest.script))
-        last.events = 1024
-        let outcome = try run([last])[0]
-        guard outcome.digest == smallest.outcome.digest else {
-            throw CommandError(
-                "the smallest run of \(name) changed when it was repeated. Check your code for nondeterminism."
-            )
+    private func count(_ outcomes: [Outcome]) -> [Outcome] {
+        for outcome in outcomes {
+            // A process that has died reports no time, and another must be started.
+            timeOfRuns += outcome.processorTime ?? 0.2
+            totals = (totals.runs + 1, totals.steps + outcome.steps)
         }
-        return (smallest, outcome)
+        return outcomes
     }
 
-    /// No more runs follow.
-    func end() { note.end() }
+    // MARK: - Shrinking
+
+    /// Searches for a smaller run that fails in the same way.
+    /// - Parameter share: the fraction of the limit that the search may use.
+    package func shrink(share: Double) throws -> Shrunk {
+        var shrinker = Shrinker(seed: seed, original: original, steps: .max) { try self.run($0, share: share) }
+        return Shrunk(run: try shrinker.shrink(), isComplete: shrinker.isComplete)
+    }
+
+    /// Writes a shrunk run to a file, after repeating it exactly as a replay will.
+    /// - Parameter path: nil for the default.
+    /// - Returns: the file's path, and the last events of the run.
+    package func save(_ run: Shrinker.Run, to path: String?) throws -> (path: String, events: [String]) {
+        var last = Experiment(seed: run.seed, plan: ChoicePlan(script: run.script))
+        last.events = 30
+        let outcome = try count(pool.run([last]))[0]
+        guard outcome.digest == run.outcome.digest else {
+            throw CommandError(
+                "the run of \(name) changed when it was repeated. Check your code for nondeterminism.")
+        }
+        let path = path ?? ".labs/runs/\(TestName(test).method).json"
+        do {
+            try FileManager.default.createDirectory(
+                at: URL(fileURLWithPath: path).deletingLastPathComponent(), withIntermediateDirectories: true)
+            try file(of: run).write(to: path)
+        } catch {
+            throw CommandError("\(path) can't be written: name another file with --to.", status: 2)
+        }
+        return (path, outcome.events)
+    }
+
+    func file(of run: Shrinker.Run) -> RunFile {
+        RunFile(
+            test: test, rule: (run.outcome.failure ?? failure).rule, seed: run.seed, choices: run.script,
+            profile: profile, kit: .current)
+    }
+
+    /// Records a saved run.
+    /// - Parameter isOptional: whether to return nil instead of exceeding the limit.
+    func record(_ run: Shrinker.Run, savedIn path: String, isOptional: Bool) throws -> Data? {
+        // Writing the record and reading it back take several times as long as the run.
+        let cost = 6 * time(for: run.outcome.steps)
+        guard !isOptional || spent + cost <= seconds else { return nil }
+        timeOfRuns += cost / 3
+        return try recordRun(of: test, seed: "\(run.seed)", in: bundle, shrunk: path, environment: environment, note)
+    }
 }

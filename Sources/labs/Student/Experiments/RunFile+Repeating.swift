@@ -2,6 +2,13 @@ import Experiments
 import GradePolicy
 
 extension RunFile {
+    /// Reads a file that the user has named.
+    init(named path: String) throws {
+        do { try self.init(contentsOf: path) } catch let problem as Problem {
+            throw CommandError(problem.description, status: 2)
+        }
+    }
+
     var experiment: Experiment {
         var experiment = Experiment(seed: seedNumber)
         experiment.plan.script = choices

@@ -1,60 +1,61 @@
-import GradePolicy
 import Experiments
-import Foundation
+import GradePolicy
 import Simulation
 
-/// `labs shrink`: the smallest run that breaks the same rule.
-/// - Returns: the status to exit with: 0 if it is written, 1 if the run passes.
+/// `labs shrink`: searches for the smallest run that fails in the same way.
+/// - Returns: the exit status: 0 if a run was saved, 1 if the run passes.
 func shrink(_ arguments: inout Arguments) throws -> Int32 {
     let file = try arguments.option("--to")
     guard let failed = try FailedRun(&arguments) else { return 1 }
     defer { failed.end() }
-    let (smallest, outcome) = try failed.shrink()
+    let shrunk = try failed.shrink(share: 0.9)
+    let (path, events) = try failed.save(shrunk.run, to: file)
     failed.end()
-    // It breaks the same rule, for it is the same run.
-    let found = outcome.failure ?? failed.failure
-    let path = file ?? ".labs/runs/\(failed.test.split(separator: "/").last ?? "run").json"
-    let result = RunFile(
-        test: failed.test, rule: found.rule, seed: smallest.seed, choices: smallest.script, profile: .chosen,
-        kit: .current)
-    try write(result, to: path)
+    print(failed.summary(of: shrunk).joined(separator: "\n"))
+    print(shrunk.run.outcome.eventCount > events.count ? "\n  Its last events:" : "\n  Its events:")
+    for event in events { print(Terminal.folded("    \(event)")) }
     print(
         """
-        \(failed.name): \(failed.failure.rule) at \(VirtualTime(nanoseconds: failed.original.end))
-        \(Terminal.folded("  \(failed.failure.message)"))
 
-          The smallest run that was found fails in the same way at \(VirtualTime(nanoseconds: outcome.end)):
-        \(Terminal.folded("  \(found.message)"))
-                         before  after
-            steps      \(column(failed.original.steps))\(column(outcome.steps))
-            events     \(column(failed.original.eventCount))\(column(outcome.eventCount))
-            non-default\(column(failed.original.script?.oddChoices ?? 0))\(column(smallest.script.oddChoices))
-        \(leftOut(by: smallest.script))
+          The run is saved in \(path). Give that file to labs replay or labs why, or run it with:
+        LAB_REPLAY=\(path) swift test --filter '\(failed.test)$'
         """)
-    for event in outcome.events.suffix(30) { print(Terminal.folded("    \(event)")) }
-    print("\n  The run is saved in \(path). Run it with:\nLAB_REPLAY=\(path) swift test --filter '\(failed.test)$'")
     return 0
 }
 
-/// Describes the parts of the test that were omitted. Returns an empty line if there are none.
-private func leftOut(by script: ChoiceScript) -> String {
-    let words = ["servers", "agreements", "commands", "operations", "faults", "waiting"].compactMap { thing in
-        let list = script["\(Spare.purpose) \(thing)"]
-        let count = thing == "servers" ? Int(list.first ?? 0) : list.count { $0 > 0 }
-        guard count > 0 else { return String?.none }
-        return thing == "waiting" ? "part of \(counted(count, "pause"))" : counted(count, String(thing.dropLast()))
+extension FailedRun {
+    /// The failure, and what shrinking made of its run.
+    func summary(of shrunk: Shrunk) -> [String] {
+        let (outcome, script) = (shrunk.run.outcome, shrunk.run.script)
+        let found = outcome.failure ?? failure
+        let size =
+            outcome.eventCount < original.eventCount
+            ? "The run was shrunk from \(original.eventCount) to \(counted(outcome.eventCount, "event"))."
+            : "No smaller run was found: it has \(counted(outcome.eventCount, "event"))."
+        let scope =
+            script.omitsExpectations
+            ? Self.omissions(in: script)
+            : "The failure is a check of the test itself, so no part of the test can be left out."
+        let timeOut = "The search gave up at its time limit. Raise the limit with --seconds \(Int(seconds) * 4)."
+        var lines = ["\(name): \(failure.rule) at \(VirtualTime(nanoseconds: original.end))"]
+        lines += Terminal.paragraph(failure.message) + [""]
+        lines += Terminal.paragraph([size, scope, shrunk.isComplete ? nil : timeOut].compactMap(\.self).joined(separator: " "))
+        guard found.message != failure.message || outcome.end != original.end else { return lines }
+        return lines + ["", "  It fails with \(found.rule) at \(VirtualTime(nanoseconds: outcome.end)):"]
+            + Terminal.paragraph(found.message)
     }
-    return words.isEmpty ? "" : "\n  The smaller run omits \(words.joined(separator: ", ")).\n"
-}
 
-private func column(_ number: Int) -> String { column("\(number)", 8) }
-
-private func write(_ run: RunFile, to path: String) throws {
-    let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
-    do {
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-        try run.write(to: path)
-    } catch {
-        throw CommandError("\(path) can't be written: name another file with --to.", status: 2)
+    private static func omissions(in script: ChoiceScript) -> String? {
+        func list(_ name: String) -> [UInt64] { script["\(Spare.purpose) \(name)"] }
+        let servers = list("servers").first.map { [counted(Int($0), "server")] } ?? []
+        let counts = ["client": "clients", "key": "keys"].sorted { $0.key < $1.key }.compactMap { noun, name in
+            list(name).isEmpty ? nil : counted(list(name).count { $0 > 0 }, noun)
+        }
+        let others = [
+            ("commands", ["agreements", "commands"]), ("operations", ["operations"]),
+            ("faults", ["faults", "crashes", "partitions"]), ("waiting", ["waiting"]),
+        ].filter { $0.1.contains { !list($0).isEmpty } }.map { "some \($0.0)" }
+        let parts = servers + counts + others
+        return parts.isEmpty ? nil : "It leaves out \(parts.joined(separator: ", ")), and the test's own checks."
     }
 }

@@ -2,23 +2,26 @@ import Experiments
 import Foundation
 import RunRecord
 
-/// `labs why`: the moment at which a run was lost.
+/// `labs why`: marks the step at which a run went wrong, or says why it cannot.
 /// - Returns: the exit status: 0 if a report was printed, 1 if the run passes.
 func why(_ arguments: inout Arguments) throws -> Int32 {
     let html = try arguments.option("--html")
+    let file = try arguments.option("--to")
     guard let failed = try FailedRun(&arguments) else { return 1 }
     defer { failed.end() }
-    let finding = try MomentSearch(seed: failed.seed, original: failed.original, run: failed.run).find()
-    let report = try MomentReport(failed, finding)
-    let record = try html.map { _ in try failed.record() }
+    let shrunk = try failed.shrink(share: Evidence.shareOfShrinking)
+    let path = try failed.save(shrunk.run, to: file).path
+    let evidence = try Evidence(about: shrunk.run, savedIn: path, failed, needsRecord: html != nil)
     failed.end()
-    print(report.text)
-    guard let html, let record else { return 0 }
+    let report = WhyReport(evidence)
+    print((failed.summary(of: shrunk) + [""] + report.lines).joined(separator: "\n"))
+    print("\n  The run is saved in \(path). Give that file to labs replay to see all of it.")
+    guard let html, let record = report.recordWithCurve else { return 0 }
     do {
-        try Data(RunPage(of: report.record(adding: record)).html).write(to: URL(fileURLWithPath: html))
+        try Data(RunPage(of: record).html).write(to: URL(fileURLWithPath: html))
     } catch {
         throw CommandError("--html \(html) can't be written: name a file in a folder that exists.", status: 2)
     }
-    print("\n  The timeline, with this curve: \(html)")
+    print("  Its timeline: \(html)")
     return 0
 }

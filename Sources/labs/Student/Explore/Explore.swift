@@ -23,32 +23,37 @@ func explore(_ arguments: inout Arguments) throws -> Int32 {
     Interruption.watch()
     let store = try ExploreFolder(".labs/explore")
     let corpora = Dictionary(uniqueKeysWithValues: try tests.map { ($0, try store.corpus(of: $0)) })
-    let known = corpora.values.reduce(0) { $0 + $1.states.count }
-    if known > 0 { print("Continuing from \(counted(known, "state")) in \(store.path).") }
+    let end = ContinuousClock.now + .seconds(minutes * 60)
+    @Sendable func secondsLeft() -> Double { (end - .now) / .seconds(1) }
+    if corpora.values.contains(where: { $0.lastSeed > 0 }) { print("Continuing from the corpus in \(store.path).") }
     let earlier = try store.failingRuns(of: tests, in: bundle)
     if !earlier.isEmpty {
         print("These saved runs still fail: \(earlier.map(\.failure.rule).joined(separator: ", ")).")
     }
-    let end = ContinuousClock.now + .seconds(minutes * 60)
     let progress = try Explorer(tests: tests, in: bundle, corpora: corpora).search { progress in
-        let left = max(0, Int((end - .now) / .seconds(1)))
-        let summary = progress.summary(kinds: Set((earlier + progress.violations).map(\.failure.rule)).count)
-        note.sayAndLog("\(summary), \(left / 60):\(String(format: "%02d", left % 60)) left")
-        return .now >= end
+        let left = max(0, Int(secondsLeft()))
+        let kinds = Set((earlier + progress.violations).map(\.failure.rule)).count
+        note.sayAndLog("\(progress.summary(kinds: kinds)), \(left / 60):\(String(format: "%02d", left % 60)) left")
+        // Shrinking gets ten seconds for each kind of violation, and at most half of the time.
+        return secondsLeft() <= min(Double(kinds) * 10, minutes * 30)
     }
     note.end()
     for (test, corpus) in progress.corpora { try store.save(corpus, of: test) }
     let wasInterrupted = Interruption.takeRequest()
     let new = progress.violations.filter { new in !earlier.contains { $0.failure.rule == new.failure.rule } }
     let report = ViolationReport(bundle: bundle, isChosen: graders != nil, store: store, note: note)
-    for violation in earlier + new { try report.print(violation) }
-    print((wasInterrupted ? "Stopped early: " : "") + progress.summary(kinds: earlier.count + new.count))
-    return earlier.isEmpty && new.isEmpty ? 0 : 1
+    let violations = earlier + new
+    for (index, violation) in violations.enumerated() {
+        let share = secondsLeft() / Double(violations.count - index)
+        try report.print(violation, shrinkingFor: min(max(share, 1), 10))
+    }
+    print((wasInterrupted ? "Stopped early: " : "") + progress.summary(kinds: violations.count))
+    return violations.isEmpty ? 0 : 1
 }
 
 extension Explorer.Progress {
     fileprivate func summary(kinds: Int) -> String {
         let found = kinds == 0 ? "no violation" : "\(counted(kinds, "kind")) of violation"
-        return "\(counted(runs, "run")), \(counted(states, "distinct state")), \(found)"
+        return "\(counted(runs, "run")), \(found)"
     }
 }

@@ -24,7 +24,6 @@ package final class Explorer: Sendable {
         fileprivate var isOver: Bool = false
         fileprivate var problem: (any Error)?
 
-        package var states: Int { corpora.values.reduce(0) { $0 + $1.states.count } }
         /// The processor time of all runs, in seconds.
         package var processorTime: Double { times.values.reduce(0, +) }
     }
@@ -74,7 +73,6 @@ package final class Explorer: Sendable {
             if let failure = outcome.failure, failure.isSlip != true {
                 progress.add(Violation(test: test, experiment: experiment, failure: failure, steps: outcome.steps))
             }
-            progress.corpora[test]?.states.formUnion(outcome.states ?? [])
             // A process that died reports no time.
             let time = outcome.processorTime ?? (.now - start) / .seconds(1)
             progress.times[test, default: 0] += time

@@ -10,8 +10,9 @@ struct ViolationReport {
     let store: ExploreFolder
     let note: ProgressNote
 
-    func print(_ violation: Explorer.Violation) throws {
-        let (run, remark) = try smallestRun(of: violation)
+    /// - Parameter seconds: the limit in processor seconds.
+    func print(_ violation: Explorer.Violation, shrinkingFor seconds: Double) throws {
+        let (run, remark) = try smallestRun(of: violation, seconds: seconds)
         note.end()
         let file = try store.save(run)
         let variables = [
@@ -34,20 +35,20 @@ struct ViolationReport {
             """)
     }
 
-    private func smallestRun(of violation: Explorer.Violation) throws -> (RunFile, remark: String) {
-        let (test, experiment, rule) = (violation.test, violation.experiment, violation.failure.rule)
-        func file(seed: UInt64, choices: ChoiceScript?) -> RunFile {
-            RunFile(test: test, rule: rule, seed: seed, choices: choices, profile: violation.profile, kit: .current)
-        }
+    private func smallestRun(of violation: Explorer.Violation, seconds: Double) throws -> (RunFile, remark: String) {
+        let (test, experiment, profile) = (violation.test, violation.experiment, violation.profile)
         // A process that dies cannot report its choices.
         guard violation.steps > 0,
-            let failed = try FailedRun(
-                of: test, seed: experiment.seed, plan: experiment.plan, profile: violation.profile, in: bundle, note)
+            let failed = try FailedRun(of: test, experiment, profile: profile, seconds: seconds, in: bundle, note)
         else {
-            return (file(seed: experiment.seed, choices: nil), "")
+            let file = RunFile(
+                test: test, rule: violation.failure.rule, seed: experiment.seed, choices: experiment.plan.script,
+                profile: profile, kit: .current)
+            return (file, "")
         }
-        let (smallest, outcome) = try failed.shrink()
-        let remark = ", shrunk from \(failed.original.eventCount) to \(outcome.eventCount) events,"
-        return (file(seed: smallest.seed, choices: smallest.script), remark)
+        let shrunk = try failed.shrink(share: 1)
+        let (before, after) = (failed.original.eventCount, shrunk.run.outcome.eventCount)
+        let size = after < before ? "shrunk from \(before) to \(after) events" : "with \(after) events"
+        return (failed.file(of: shrunk.run), ", \(size)\(shrunk.isComplete ? "" : " (labs shrink may remove more)"),")
     }
 }

@@ -1,7 +1,7 @@
 import Foundation
 import RunRecord
 
-/// `labs replay`: runs one seed of a test, or reads a record, and shows the whole run.
+/// `labs replay`: runs one seed of a test, or reads a record, and shows the run.
 /// - Returns: the status to exit with: 0 if the run passed, 1 if it failed, 3 if the graders don't build.
 func replay(_ arguments: inout Arguments) throws -> Int32 {
     let options = try ReplayOptions(&arguments)
@@ -17,7 +17,7 @@ func replay(_ arguments: inout Arguments) throws -> Int32 {
     try options.write(.html) { RunPage(of: Array(bytes)).html }
     try options.write(.shiviz) { Array(ShiVizLog.text(of: run).utf8) }
     try options.write(.perfetto) { PerfettoTrace.json(of: run) }
-    if options.outputs.isEmpty || options.filter != nil {
+    if options.outputs.isEmpty || options.filter != nil || options.showsAll {
         print(text(of: run, options), terminator: "")
     } else {
         print(headline(of: run))
@@ -29,10 +29,35 @@ func replay(_ arguments: inout Arguments) throws -> Int32 {
 private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
     let filter = options.filter ?? RecordFilter()
     let text = ColumnText(run, width: Terminal.width, isColoured: Terminal.isColoured, only: filter.machines)
-    var lines = [headline(of: run)] + text.lines(filter)
-    if let failure = run.failure { lines += words(for: failure) }
-    return lines.joined(separator: "\n") + "\n"
+    let warnings = run.verdict?["warnings"]?.list ?? []
+    let findings = warnings.flatMap { words(for: $0, isWarning: true) } + (run.failure.map { words(for: $0) } ?? [])
+    var events = text.lines(filter)
+    // A file or a pipe gets everything, and so does a user who has chosen a part of the run.
+    if Terminal.isOutput, !options.showsAll, filter.last == nil, filter.times == RecordFilter().times,
+        events.count > 5 * Terminal.height
+    {
+        let time = (run.failure ?? warnings.first)?["t"]?.number.map(UInt64.init(clamping:))
+        events = screenful(of: text, filter, until: time, height: max(15, Terminal.height - findings.count - 6))
+    }
+    return ([headline(of: run)] + events + findings).joined(separator: "\n") + "\n"
 }
+
+/// The last events up to a time that fit into some lines.
+private func screenful(of text: ColumnText, _ filter: RecordFilter, until time: UInt64?, height: Int) -> [String] {
+    var filter = filter
+    (filter.times, filter.last) = (0...(time ?? .max), height)
+    var (count, lines) = (height, text.lines(filter))
+    // An event can take several lines.
+    while lines.count > height, count > 1 {
+        count = max(1, min(count - 1, count * height / lines.count))
+        filter.last = count
+        lines = text.lines(filter)
+    }
+    let end = time.map { " until \(seconds($0))" } ?? ""
+    return ["This run is long, so only its last events\(end) are shown. --all shows everything."] + lines
+}
+
+private func seconds(_ nanoseconds: UInt64) -> String { String(format: "%.6f s", Double(nanoseconds) / 1e9) }
 
 private func headline(of run: RecordedRun) -> String {
     let (test, seed) = (run.header["test"]?.text ?? "a run", run.header["seed"]?.text ?? "?")
@@ -41,15 +66,16 @@ private func headline(of run: RecordedRun) -> String {
     return "\(test), seed \(seed), \(end)\n\(run.header["options"]?.text ?? "")\n"
 }
 
-/// The failure, as the report describes it.
-private func words(for failure: RecordValue) -> [String] {
-    let section = failure["section"]?.text.map { "See section \($0) of \(failure["paper"]?.text ?? "the paper")." }
-    let time = failure["t"]?.number.map { String(format: "%.6f s", Double($0) / 1e9) } ?? ""
+/// A failure or a warning, as the report describes it.
+private func words(for failure: RecordValue, isWarning: Bool = false) -> [String] {
+    let section = failure["section"]?.text.map {
+        "See \($0.first?.isNumber == true ? "section " : "")\($0) of \(failure["paper"]?.text ?? "the paper")."
+    }
+    let time = failure["t"]?.number.map { seconds(UInt64(clamping: $0)) } ?? ""
     let cited = [failure["severity"]?.text, failure["requirement"]?.text].compactMap(\.self).joined(separator: ", ")
-    return ["", "\(time)  \(failure["kind"]?.text ?? "")\(cited.isEmpty ? "" : " (\(cited))")"]
-        + [failure["message"]?.text, failure["question"]?.text, section].compactMap(\.self).flatMap {
-            ColumnText.wrapped($0, to: min(Terminal.width, 100) - 2).map { "  \($0)" }
-        }
+    let kind = (isWarning ? "warning: " : "") + (failure["kind"]?.text ?? "")
+    return ["", "\(time)  \(kind)\(cited.isEmpty ? "" : " (\(cited))")"]
+        + [failure["message"]?.text, failure["question"]?.text, section].compactMap(\.self).flatMap(Terminal.paragraph)
 }
 
 private func runRecorded(_ options: ReplayOptions) throws -> Data {
@@ -67,7 +93,8 @@ private func runRecorded(_ options: ReplayOptions) throws -> Data {
 ///   - shrunk: the file of the run, if the seed alone doesn't make it.
 /// - Returns: the lines of the record.
 func recordRun(
-    of test: String, seed: String, in bundle: String, shrunk: String? = nil, _ note: ProgressNote
+    of test: String, seed: String, in bundle: String, shrunk: String? = nil,
+    environment: [String: String] = [:], _ note: ProgressNote
 ) throws -> Data {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -77,7 +104,7 @@ func recordRun(
         environment: [
             "LAB_TRACE": folder.path, "LAB_SEED": seed, "LAB_RESULTS": "", "LAB_PICTURES": "", "LAB_EVENTS": "",
             "LAB_REPLAY": shrunk ?? "",
-        ])
+        ].merging(environment) { $1 })
     let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     guard let file = files.first(where: { $0.hasSuffix(".jsonl") }) else {
         throw CommandError("\(test) wrote no record. Its output was:\n\(output.suffix(2000))", status: 2)

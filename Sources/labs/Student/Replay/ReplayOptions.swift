@@ -30,6 +30,8 @@ struct ReplayOptions {
     let outputs: [Output: String]
     /// The events to print, or nil if no filter was given.
     let filter: RecordFilter?
+    /// Whether to print all of a long run, even on a terminal.
+    let showsAll: Bool
 
     init(_ arguments: inout Arguments) throws {
         let seed = try arguments.option("--seed")
@@ -38,6 +40,7 @@ struct ReplayOptions {
         for output in Output.allCases { outputs[output] = try arguments.option("--\(output.rawValue)") }
         self.outputs = outputs
         filter = try Self.filter(&arguments)
+        showsAll = arguments.flag("--all")
         let words = try arguments.rest()
         guard words.count == 1 else {
             throw CommandError(

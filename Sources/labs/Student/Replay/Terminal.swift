@@ -3,7 +3,8 @@ import RunRecord
 
 /// The terminal to which a command prints.
 enum Terminal {
-    private static let isOutput = isatty(STDOUT_FILENO) == 1
+    /// Whether standard output is a terminal.
+    static let isOutput: Bool = isatty(STDOUT_FILENO) == 1
 
     /// Whether to write colours: only on a terminal, and only if `NO_COLOR` is not set (no-color.org).
     static let isColoured = isOutput && ProcessInfo.processInfo.environment["NO_COLOR"]?.isEmpty != false
@@ -20,6 +21,11 @@ enum Terminal {
         let indent = String(line.prefix { $0 == " " })
         let parts = ColumnText.wrapped(String(line.dropFirst(indent.count)), to: max(width - indent.count - 4, 20))
         return indent + parts.joined(separator: "\n\(indent)    ")
+    }
+
+    /// The lines of an indented paragraph of readable width.
+    static func paragraph(_ text: String) -> [String] {
+        ColumnText.wrapped(text, to: max(20, min(width, 100) - 2)).map { "  \($0)" }
     }
 
     private static func measure(_ variable: String, _ side: KeyPath<winsize, UInt16>) -> Int? {

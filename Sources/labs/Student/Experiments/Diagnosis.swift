@@ -1,0 +1,110 @@
+import Experiments
+import RunRecord
+import Simulation
+
+/// The conclusion of `labs why`. It marks a step only if the evidence points at that step and at no other.
+package struct Diagnosis {
+    /// What one machine did at one instant.
+    struct Step: Equatable {
+        let machine: String
+        let time: UInt64
+    }
+
+    /// Nil if no step is marked.
+    let step: Step?
+    /// The conclusion and its reason.
+    package let text: String
+
+    package var isMarked: Bool { step != nil }
+
+    package init(_ evidence: Evidence) {
+        guard let run = evidence.run, let isCertain = evidence.failsWithEverySeed else {
+            self.init(unknown: "the run is too long to analyze in the time limit. Raise the limit with --seconds.")
+            return
+        }
+        let isInvariant = evidence.outcome.failure?.isOfRule == true
+        if isCertain {
+            let advice = isInvariant ? "Work backwards from the last event below." : "Follow the report's Check."
+            self.init(
+                unknown: """
+                    this run fails in the same way with all \(MomentSearch.seeds) other seeds that were tried, so no \
+                    timing or random choice reveals the cause. \(advice)
+                    """)
+        } else if let point = evidence.turningPoint, let machine = point.racingMachine, run.isServer(machine) {
+            self.init(
+                Step(machine: machine, time: point.time), in: run,
+                because: "The order of its tasks here decides the run. Check what can change during each await.")
+        } else if evidence.outcome.failure?.rule == "notLinearizable" {
+            self.init(ofReadEndingAt: evidence.harm, in: run)
+        } else if isInvariant {
+            self.init(ofViolationAt: evidence.harm, in: run)
+        } else if evidence.turningPoint != nil {
+            self.init(unknown: "one moment triggers the failure, but the mistake can be in any step that reacts to it.")
+        } else {
+            self.init(unknown: "the test noticed the failure in a later check, and no earlier step stands out.")
+        }
+    }
+
+    /// Invariants are checked after every step, so the last step broke this one. But it may only have exposed a mistake
+    /// that was made before a crash, or on another machine.
+    private init(ofViolationAt time: UInt64, in run: RecordedRun) {
+        let involved = run.failure?["on"]?.list?.compactMap(\.text) ?? []
+        guard let machine = run.events.last(where: { $0.time == time && involved.contains($0.machine ?? "") })?.machine
+        else {
+            self.init(unknown: "the violation was not detected in a step of a machine that it involves.")
+            return
+        }
+        let crashed = run.events.first { $0.kind == .crash && $0.time <= time && involved.contains($0.machine ?? "") }
+        if let crash = crashed, let name = crash.machine {
+            self.init(
+                unknown: """
+                    \(machine) violates the invariant at \(VirtualTime(nanoseconds: time)), but the failure needs a \
+                    crash of \(name). The mistake can be in that step, or in what \(name) saved or restored.
+                    """)
+        } else {
+            self.init(Step(machine: machine, time: time), in: run, because: "The invariant held until this step.")
+        }
+    }
+
+    /// A server that answers a read without asking anybody is responsible for the result. Otherwise it may just have
+    /// reported a state that was wrong already.
+    private init(ofReadEndingAt time: UInt64, in run: RecordedRun) {
+        let past = run.events.prefix { $0.time <= time }
+        let client = past.last { $0.kind == .answer }?.machine
+        if let arrival = past.last(where: { $0.kind == .receive && $0.machine == client }),
+            let reply = run.message(of: arrival), reply.isReply, run.hasPeers(reply.from),
+            case let sending = run.events[reply.sending],
+            past.contains(where: { $0.kind == .receive && $0.time == sending.time && $0["id"] == sending["answers"] })
+        {
+            self.init(
+                Step(machine: reply.from, time: sending.time), in: run,
+                because: "It answers the bad read at once from its own state, which is not up to date.")
+        } else {
+            self.init(
+                unknown: """
+                    the bad read may only reveal an earlier mistake. Follow the writes to its key in the shrunk run.
+                    """)
+        }
+    }
+
+    private init(unknown reason: String) { (step, text) = (nil, "No step is marked: \(reason)") }
+
+    private init(_ step: Step, in run: RecordedRun, because reason: String) {
+        let arrivals = run.events.filter { $0.kind == .receive && $0.time == step.time && $0.machine == step.machine }
+        let messages = arrivals.compactMap(run.message).map { "\($0.from)'s \($0.rpc)\($0.isReply ? " reply" : "")" }
+        let cause =
+            messages.isEmpty ? "which no message started" : "in which it handles \(messages.joined(separator: ", "))"
+        self.step = step
+        text = "Look at \(step.machine)'s step at \(VirtualTime(nanoseconds: step.time)), \(cause). \(reason)"
+    }
+}
+
+extension RecordedRun {
+    fileprivate func isServer(_ machine: String) -> Bool { servers.contains { $0.name == machine } }
+
+    /// Whether a machine is one of several replicas.
+    fileprivate func hasPeers(_ machine: String) -> Bool {
+        let group = servers.first { $0.name == machine }?.group
+        return servers.count { $0.group == group } > 1
+    }
+}

@@ -57,6 +57,18 @@ public actor Raft: RaftPeer {
         nil
     }
 
+    /// A leader's `nextIndex` for each server, or nil on any other server. Only the timeline shows it.
+    public func nextIndexes() -> [Int]? {
+        // Optional, from step 8 (2B) on.
+        nil
+    }
+
+    /// Discards the entries up to `index`, which the service's `state` replaces. Lab 2 never calls this method.
+    public func snapshot(upTo index: Int, state: [UInt8]) {
+        node.log("begin here (Lab 3B): snapshot(upTo:state:) discards no entries yet")
+        // See Sources/Lab3KVRaft/HANDOUT.md#step-6-add-snapshots-to-raft.
+    }
+
     /// Calls a method of the core and carries out its effects. This is the only way to change the core.
     private func step<Result>(_ rule: (inout RaftCore) -> Result) -> Result {
         let (result, _) = durable.step(rule)

@@ -53,6 +53,7 @@ public actor ReadServer: ReadPeer {
 
     /// Starts to transfer leadership, if this server is the leader. The tests call it only with this exact signature.
     public func transferLeadership(to server: Int) {
+        node.log("begin here (Lab 6B): transferLeadership(to:) does nothing yet")
         // 6B: Run Raft's transfer in a separate task, and refuse new commands until it ends. See
         // Sources/Lab6Reads/HANDOUT.md#step-8-transfer-leadership.
     }

@@ -47,4 +47,16 @@ public actor MemberServer: MemberPeer {
         // do the work in a task, and never run two such tasks. See
         // Sources/Lab7Membership/HANDOUT.md#step-6-reach-any-goal.
     }
+
+    /// The index that must be applied before a get is answered, or nil if this server cannot confirm that it leads.
+    public func readIndex() async -> Int? {
+        // This version works. You may replace it with ReadIndex from Lab 6A, which needs no entry. See
+        // Sources/Lab7Membership/HANDOUT.md#step-7-reads-and-shrinking-quorums.
+        let entry = await raft.start([])
+        guard entry.isLeader else { return nil }
+        while await raft.inspect().commitIndex < entry.index {
+            guard (try? await node.clock.sleep(for: .milliseconds(5))) != nil else { return nil }
+        }
+        return await raft.logTerm(at: entry.index) == entry.term ? entry.index : nil
+    }
 }

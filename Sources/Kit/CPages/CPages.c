@@ -19,6 +19,7 @@ static const unsigned char run_page_script[] = {
 #embed "../RunRecord/Page/record.js" suffix(,)
 #embed "../RunRecord/Page/scale.js" suffix(,)
 #embed "../RunRecord/Page/lanes.js" suffix(,)
+#embed "../RunRecord/Page/causes.js" suffix(,)
 #embed "../RunRecord/Page/draw.js" suffix(,)
 #embed "../RunRecord/Page/labels.js" suffix(,)
 #embed "../RunRecord/Page/messages.js" suffix(,)

@@ -51,8 +51,10 @@ public protocol RaftPeer: LabActor {
 }
 
 extension RaftPeer {
-    /// By default, a server keeps all entries.
-    public func snapshot(upTo index: Int, state: [UInt8]) {}
+    /// Keeps all entries. A failure report says that this default ran.
+    public func snapshot(upTo index: Int, state: [UInt8]) {
+        node.reportMissingMethod("func snapshot(upTo index: Int, state: [UInt8])")
+    }
 
     /// By default, the timeline does not show `nextIndex`.
     public func nextIndexes() -> [Int]? { nil }

@@ -30,6 +30,8 @@ public protocol ReadPeer: RaftService {
 }
 
 extension ReadPeer {
-    /// Does nothing, so that Lab 6A compiles without a transfer.
-    public func transferLeadership(to server: Int) {}
+    /// Does nothing, so that Lab 6A compiles without a transfer. A failure report says that this default ran.
+    public func transferLeadership(to server: Int) {
+        node.reportMissingMethod("func transferLeadership(to server: Int)")
+    }
 }

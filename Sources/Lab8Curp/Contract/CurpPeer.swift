@@ -46,8 +46,10 @@ extension CurpPeer {
     /// Returns nil, which means that all servers are always members.
     public func membership() -> MembershipEntry? { nil }
 
-    /// Does nothing.
-    public func change(to members: [Int]) {}
+    /// Does nothing. A failure report says that this default ran.
+    public func change(to members: [Int]) {
+        node.reportMissingMethod("func change(to members: [Int])")
+    }
 }
 
 /// The status of a command on one server.

@@ -7,7 +7,7 @@ import XCTest
 final class LabelLayoutTests: PageTestCase {
     /// `isLegible(draw)` draws a frame and throws if two of its texts overlap. It measures what reaches the canvas, and
     /// so does not depend on how the page lays out its labels.
-    private let overlaps = """
+    static let overlaps = """
         function textsOf(draw) {
           const context = canvas.getContext('2d'), texts = [];
           context.fillText = function (text, x, y, most = Infinity) {
@@ -42,7 +42,7 @@ final class LabelLayoutTests: PageTestCase {
                     ("with any event selected", everyEvent),
                     ("in linear time", "toggleScale(), " + everyZoom),
                     ("on a phone", "canvas.style.width = '360px', " + everyZoom),
-                ], inPage: String(decoding: RunPage(of: record).html, as: UTF8.self), helpers: overlaps)
+                ], inPage: String(decoding: RunPage(of: record).html, as: UTF8.self), helpers: Self.overlaps)
         }
     }
 
@@ -53,7 +53,8 @@ final class LabelLayoutTests: PageTestCase {
                 ("the violation", "showAll(), shows('noLeader')"),
                 ("the selected message", "select(run.messages.get(21).send), shows('AppendEntries term')"),
                 ("a note, given room", "times(3).forEach(() => zoom(0.5)), shows('sends heartbeat')"),
-            ], inPage: String(decoding: RunPage(of: crowdedRecord()).html, as: UTF8.self), helpers: overlaps + shows)
+            ], inPage: String(decoding: RunPage(of: crowdedRecord()).html, as: UTF8.self),
+            helpers: Self.overlaps + shows)
     }
 
     func testTheTimelineOfAHistory() throws {
@@ -67,7 +68,7 @@ final class LabelLayoutTests: PageTestCase {
         try expect(
             [("at every zoom", "show(first, last), times(10).every(() => (zoom(0.7), isLegible(drawChart)))")],
             inPage: Explanation(of: try check(history, model), history, model, marks: marks).page(title: "crowded"),
-            helpers: overlaps)
+            helpers: Self.overlaps)
     }
 
     func testThePageRewordsStoredTextAsReportsDo() throws {

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import RunRecord
 
-/// Tries a picture's script in a browser, where Chromium is installed.
+/// Runs a page's script in a browser, where Chromium is installed.
 class PageTestCase: XCTestCase {
     private static let runHelpers = """
         const vote = run.events.find((event) => event.kind === 'send' && event.answers);
@@ -31,6 +31,7 @@ class PageTestCase: XCTestCase {
     /// Each condition holds in any page of the kit. Conditions can use the page's own script and `helpers`.
     func expect(
         _ conditions: [(what: String, script: String)], inPage html: String, helpers: String,
+        window: String = "1280,720",
         file: StaticString = #filePath, line: UInt = #line
     ) throws {
         let browser = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"]
@@ -51,7 +52,7 @@ class PageTestCase: XCTestCase {
         defer { try? FileManager.default.removeItem(at: folder) }
         let page = folder.appendingPathComponent("page.html")
         try Data(text.utf8).write(to: page)
-        let dom = try contents(of: page, by: browser, in: folder)
+        let dom = try contents(of: page, by: browser, window: window, in: folder)
         let result = dom.components(separatedBy: "data-result=\"").dropFirst().first?.prefix { $0 != "\"" }
         XCTAssertEqual(result.map(String.init), "all is well", file: file, line: line)
     }
@@ -59,12 +60,12 @@ class PageTestCase: XCTestCase {
     private func literal(_ text: String) -> String { "'\(text.replacingOccurrences(of: "'", with: "\\'"))'" }
 
     /// What a browser makes of a page once its scripts have run.
-    private func contents(of page: URL, by browser: String, in folder: URL) throws -> String {
+    private func contents(of page: URL, by browser: String, window: String, in folder: URL) throws -> String {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: browser)
         process.arguments = [
             "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile",
-            "--window-size=1280,720", "--virtual-time-budget=5000", "--dump-dom", page.absoluteString,
+            "--window-size=\(window)", "--virtual-time-budget=5000", "--dump-dom", page.absoluteString,
         ]
         let output = Pipe()
         process.standardOutput = output

@@ -68,7 +68,7 @@ final class PageTests: PageTestCase {
             ("lanes that fit scroll nowhere", "scrolledAway() === 0"),
             (
                 "in a low frame they do",
-                "by('lanes').style.maxHeight = '60px', by('lanes').scrollTop = 40, draw(), scrolledAway() === 40"
+                "by('lanes').style.maxHeight = '40px', by('lanes').scrollTop = 40, draw(), scrolledAway() === 40"
             ),
             ("and the times move along", "(\(colour))(40) === (\(colour))(0)"),
             (

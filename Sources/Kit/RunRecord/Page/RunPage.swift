@@ -1,12 +1,9 @@
 import CPages
 import Foundation
 
-/// A recorded run as a picture: one web page that needs nothing else, and opens on the last moments before the
-/// violation.
-///
-/// It holds the lines of the record themselves; its scripts read them.
+/// The timeline of a recorded run: a self-contained web page that holds the record and the scripts that draw it.
 package struct RunPage: Sendable {
-    /// No page is longer, in bytes; a browser takes its time for more.
+    /// The size limit of a page, in bytes. Browsers are slow to open larger ones.
     package static let longest = 10_000_000
 
     /// The page, in UTF-8.
@@ -14,8 +11,7 @@ package struct RunPage: Sendable {
 
     /// - Parameters:
     ///   - record: the lines of a record, as they are written.
-    ///   - limit: how many bytes the record may take. Of a longer one, messages in the middle are left out, and the
-    ///     page says so.
+    ///   - limit: how many bytes the record may take. A longer one loses its earlier messages, and the page says so.
     package init(of record: [UInt8], limit: Int = longest - 100_000) {
         var html = Array(
             """
@@ -39,7 +35,6 @@ package struct RunPage: Sendable {
     }
 }
 
-/// A text of a file beside this one.
 private func text(_ text: quorum_text) -> UnsafeBufferPointer<UInt8> {
     UnsafeBufferPointer(start: text.bytes, count: text.count)
 }

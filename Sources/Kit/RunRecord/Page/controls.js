@@ -34,7 +34,7 @@ function select(event, { isCentred = false } = {}) {
 function seekLane() {
   if (!view.isLaneSought) return;
   view.isLaneSought = false;
-  const [frame, height] = [by('lanes'), heightOf(view.selected.on)];
+  const [frame, height] = [by('lanes'), heightOf(view.selected.on) ?? heightOf(run.verdict.failure?.on?.[0])];
   const isInSight = height - 20 > frame.scrollTop && height + 20 < frame.scrollTop + frame.clientHeight;
   if (height !== undefined && !isInSight) frame.scrollTop = height - frame.clientHeight / 2;
 }
@@ -63,27 +63,17 @@ function showAll() {
   refresh();
 }
 
-/** The events up to a time, and those of them that happened to whom the violation is about. */
-function eventsUntil(time) {
-  const about = run.verdict.failure?.on ?? [];
-  const events = run.events.filter((event) => event.t <= time && event.kind !== 'verdict');
-  return { events, concerned: events.filter((event) => !about.length || about.includes(event.on)) };
+/** Shows a period, with room for labels after it. */
+function showPeriod(from, to) {
+  const span = Math.max(placeOf(to) - placeOf(from), 2e6);
+  [view.from, view.to] = [placeOf(to) - span * 1.07, placeOf(to) + span * 0.22];
 }
 
-/** Shows the last moments before the violation was noticed, or the end of the run, and nothing is pale. */
+/** Shows the violation with its causes, or the end of the run, and nothing is pale. */
 function showEnd() {
   view.past = undefined;
-  const failure = run.verdict.failure;
-  const time = failure?.t ?? end;
-  const { events, concerned } = eventsUntil(time);
-  const final = concerned.at(-1) ?? events.at(-1) ?? run.events.at(-1);
-  // Of what happened at once, that which the violation is about.
-  const last = concerned.findLast((event) => event.t === final.t && sentence(event).includes(`index ${failure?.index},`)) ?? final;
-  // Long enough for some thirty events of those that it is about, none of which are hidden behind each other.
-  const place = placeOf(time);
-  const span = Math.max(place - placeOf(concerned.at(-40)?.t ?? 0), 5e6);
-  [view.from, view.to] = [place - span, place + span * 0.12];
-  select(last);
+  showPeriod(firstView?.lastPart ?? run.events.at(-40)?.t ?? 0, firstView?.to ?? end);
+  select(lastEvent);
 }
 
 /** Shows since when something was wrong, with what led there and what followed; the end if it was noticed at once. */

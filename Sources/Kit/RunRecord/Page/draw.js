@@ -21,12 +21,14 @@ const isSeen = (from, to) => placeOf(to) >= view.from && placeOf(from) <= view.t
 
 function readTheme() {
   const style = getComputedStyle(document.documentElement);
-  for (const name of ['ink', 'soft', 'line', 'paper', 'bad', 'veil', 'lane']) theme[name] = style.getPropertyValue(`--${name}`);
+  for (const name of ['ink', 'soft', 'line', 'paper', 'bad', 'veil', 'lane', 'cause']) theme[name] = style.getPropertyValue(`--${name}`);
 }
 
 function draw() {
   readTheme();
-  shown = lanes((client) => client.events.some((event) => isSeen(event.t, (event.kind === 'call' && answerTo(event)?.t) || event.t)));
+  const frame = canvas.parentElement;
+  const room = getComputedStyle(frame).overflowY === 'auto' ? Math.floor(frame.getBoundingClientRect().height) : undefined;
+  shown = lanes((client) => client.events.some((event) => isSeen(event.t, (event.kind === 'call' && answerTo(event)?.t) || event.t)), room);
   const ratio = window.devicePixelRatio || 1;
   canvas.style.height = `${shown.height}px`;
   canvas.width = canvas.clientWidth * ratio;
@@ -46,6 +48,7 @@ function draw() {
   drawMoves();
   drawAxis();
   drawVerdict();
+  drawCauses();
   drawCursor();
   drawLabels();
   pen.restore();
@@ -92,9 +95,9 @@ function eachSpan(spans, body) {
 
 function drawLane(lane) {
   box(gutter(), lane.top, canvas.clientWidth, lane.height - 4, theme.lane);
-  if (lane.kind === 'server') drawServer(lane.machines[0], lane.top);
+  if (lane.kind === 'server') drawServer(lane);
   if (lane.kind === 'group') drawGroup(lane);
-  if (lane.kind === 'client') drawOperations(lane.machines[0], lane.top + 2, lane.height - 8);
+  if (lane.kind === 'client') drawOperations(lane.machines[0], lane.rail - 6 - (lane.height > 30 ? 4 : 0), lane.height > 30 ? 20 : 12);
   if (lane.kind === 'test') drawTest(lane);
   if (lane.kind === 'failing') drawFailing(lane);
 }
@@ -106,7 +109,7 @@ function drawBand({ role, term, text, isDown }, left, right, top, height, visibl
   if (isDown) {
     box(left, top, width, height, theme.soft, 0.25);
     hatch(left, top, width, height, theme.soft);
-    return label(['down'], left, right, top + 13, style);
+    return label(['down'], left, right, top + height - 5, style);
   }
   if (term === undefined && !text) return;
   const isLeader = role === 'leader';
@@ -116,21 +119,28 @@ function drawBand({ role, term, text, isDown }, left, right, top, height, visibl
   const star = isLeader ? '★ ' : '';
   if (isLeader) Object.assign(style, { font: fonts.bold, colour: isLight(hueOf(term)) ? '#000' : '#fff' });
   const words = text ?? [`${star}${role ? `${role}, ` : ''}term ${term}`, `${star}${role ?? ''} ${term}`, `${star}${term}`];
-  label(words, left, visibleUntil, top + 13, style);
+  label(words, left, visibleUntil, top + height - 5, style);
 }
 
 const isLight = (colour) => ['#e69f00', '#56b4e9', '#cc79a7', '#b7a800', '#009e73', '#d55e00'].includes(colour);
 
-function drawServer(on, top) {
+/** A low lane leaves out the notes, and a very low one the log. */
+function drawServer(lane) {
+  const { machines: [on], top, height } = lane;
+  const bottom = top + height - 4;
   eachSpan(on.cuts, ({ text }, left, right) => {
     if (!text) return;
-    box(left, top, right - left, 60, theme.bad, 0.08);
-    hatch(left, top + 50, right - left, 10, theme.bad, 8);
-    label(`✂ ${text}`, left, right, top + 58, { colour: theme.bad, font: fonts.smallBold, rank: ranks.state, fill: theme.lane, canSlide: true });
+    box(left, top, right - left, bottom - top, theme.bad, 0.08);
+    const strip = height < 54 ? 4 : 10;
+    hatch(left, bottom - strip, right - left, strip, theme.bad, 8);
+    const rank = height < 54 ? ranks.detail : ranks.state;
+    label(`✂ ${text}`, left, right, bottom - 2, { colour: theme.bad, font: fonts.smallBold, rank, fill: theme.lane, canSlide: true });
   });
-  eachSpan(on.bands, (band, left, right) => drawBand(band, left, right, top + 3, 18));
-  eachSpan(on.strips, (strip, left, right) => drawLog(strip, left, right, top + 24));
-  drawNotes(on, top + 47);
+  if (lane.hasRail) box(gutter(), lane.rail, canvas.clientWidth, 1, theme.line);
+  eachSpan(on.bands, (band, left, right) => drawBand(band, left, right, top + Math.min(3, Math.max(height - 23, 0)), Math.min(18, height - 4)));
+  if (height >= 40) eachSpan(on.strips, (strip, left, right) => drawLog(strip, left, right, top + 24));
+  const rows = lane.hasRail ? [16, 29, 42, -8].map((offset) => lane.rail + offset) : [top + 47];
+  drawNotes(on, rows.filter(lane.isFree));
 }
 
 /** The end of a log: a cell for each entry in the colour of its term, the committed ones underlined, a snapshot hatched. */
@@ -156,14 +166,15 @@ function drawLog({ length, tail, commitIndex = 0, lastApplied, snapshotIndex, is
   label([committed + applied + snapshot, committed, `log ${length}`], left + cells * cell, right, top + 9, { colour: theme.soft, hasHalo: true });
 }
 
-function drawNotes(on, baseline) {
-  if (view.hidden.has('note')) return;
+function drawNotes(on, [baseline, ...rows]) {
+  if (view.hidden.has('note') || !baseline) return;
   for (const event of on.events) {
     if (event.kind !== 'note' || !isSeen(event.t, event.t)) continue;
     const place = x(event.t);
     box(place, baseline - 8, 1, 9, theme.soft);
     const text = event.text.length > 40 ? `${event.text.slice(0, 38)}…` : event.text;
-    label(text, place, Infinity, baseline, { colour: theme.soft, hasHalo: true });
+    const elsewhere = rows.map((row) => ({ left: place, baseline: row }));
+    label(text, place, Infinity, baseline, { colour: theme.soft, hasHalo: true, elsewhere });
   }
 }
 
@@ -178,7 +189,7 @@ function drawGroup(lane) {
   for (const on of lane.machines) {
     eachSpan(on.bands, (band, left, right) => {
       if (!band.isDown) return;
-      label([`${on.name} down`], left, Math.max(right, left + 90), lane.top + 55, { colour: theme.bad, canSlide: true, hasHalo: true });
+      label([`${on.name} down`], left, Math.max(right, left + 90), lane.top + Math.min(55, lane.height - 7), { colour: theme.bad, canSlide: true, hasHalo: true });
     });
   }
   eachSpan(shards.get(lane.group), ({ configuration, shards: tiles, isMaster }, left, right) => {
@@ -231,13 +242,13 @@ function drawOperations(on, top, height) {
     box(left, top, 1, height, theme.ink);
     if (answer) box(right - 1, top, 1, height, theme.ink); else hatch(left, top, right - left, height, theme.soft, 9);
     const output = answer?.output ? ` → ${answer.output}` : answer ? '' : ' … no reply';
-    label(operationWords(event) + output, left, right, top + height - 3, { rank: ranks.state, canSlide: true });
+    label(operationWords(event) + output, left, right, top + height / 2 + 3, { rank: ranks.state, canSlide: true, hasHalo: !answer });
     targets.push({ event, left, right, top, bottom: top + height });
   }
 }
 
 function drawTest(lane) {
-  const rows = [gutter(), gutter()];
+  const rows = Array(Math.max(1, Math.floor((lane.height - 6) / 16))).fill(gutter());
   for (const event of run.events) {
     const isNews = ['test', 'network'].includes(event.kind) || event.kind === 'call' && event.on === 'the test';
     if (!isNews || event.isSetUp || !isSeen(event.t, event.t)) continue;

@@ -9,7 +9,7 @@ const fonts = {
 };
 
 /** Lower ranks are placed first. Ranks up to `axis` belong to the time axis, which covers the lanes when they scroll. */
-const ranks = { mark: 0, axis: 1, selection: 2, state: 3, detail: 4, message: 5 };
+const ranks = { mark: 0, axis: 1, number: 2, cause: 3, selection: 4, state: 5, detail: 6, message: 7 };
 /** The least horizontal distance between two labels, in pixels. */
 const labelGap = 3;
 /** A shortened label with fewer letters than this says nothing. */
@@ -29,11 +29,14 @@ function widthOf(text, font) {
  * @param style.canSlide whether it may start further right, because it describes the whole span and not one instant
  * @param style.fill the colour of a box behind it
  * @param style.hasHalo whether an outline separates it from the lines that cross it
+ * @param style.elsewhere other places to try: each has `left` and `baseline`, and may have `right` and `isRightAligned`
  */
 function label(text, left, right, baseline, style = {}) {
-  [left, right] = [Math.max(left, gutter()) + 3, Math.min(right, canvas.clientWidth) - 2];
-  if (!text || right - left < 5) return;
-  labels.push({ text, left, right, baseline, colour: theme.ink, font: fonts.small, rank: ranks.detail, alpha: pen.globalAlpha, ...style });
+  const places = [{ left, right, baseline }, ...style.elsewhere ?? []].map((place) => ({
+    ...place, left: Math.max(place.left, gutter()) + 3, right: Math.min(place.right ?? Infinity, canvas.clientWidth) - 2,
+  })).filter((place) => place.right - place.left >= 5);
+  if (!text || !places.length) return;
+  labels.push({ text, ...places[0], places, colour: theme.ink, font: fonts.small, rank: ranks.detail, alpha: pen.globalAlpha, ...style });
 }
 
 /** The longest form of a text that fits into a width in the current font, if any. */
@@ -69,14 +72,23 @@ function drawLabels() {
   for (const request of labels.sort((one, other) => one.rank - other.rank)) {
     pen.font = request.font;
     const extent = pen.measureText([request.text].flat().join(''));
-    const area = { ...request, top: request.baseline - extent.actualBoundingBoxAscent, bottom: request.baseline + extent.actualBoundingBoxDescent };
-    if (request.rank > ranks.axis && area.top < axisBottom) continue;
-    const gaps = gapsIn(area, stripsOf(area).flat());
-    const forms = (request.canSlide ? gaps : gaps.slice(0, 1)).filter(({ width }) => width > 0)
-      .map(({ left, width }) => ({ left, text: fitted(request.text, width) })).filter(({ text }) => text);
+    const padding = request.rank === ranks.number ? 3 : request.fill ? 1 : 0;
+    const forms = request.places.flatMap((place) => {
+      const area = {
+        ...place, top: place.baseline - extent.actualBoundingBoxAscent - padding, bottom: place.baseline + extent.actualBoundingBoxDescent + padding,
+      };
+      if (request.rank > ranks.axis && area.top < axisBottom) return [];
+      const gaps = gapsIn(area, stripsOf(area).flat());
+      return (request.canSlide ? gaps : [gaps.at(place.isRightAligned ? -1 : 0)]).flatMap(({ left, width }) => {
+        const text = width > 0 && fitted(request.text, width);
+        if (!text) return [];
+        const size = pen.measureText(text).width;
+        const start = place.isRightAligned ? left + width - size : left;
+        return [{ ...area, text, left: start, right: start + size }];
+      });
+    });
     if (!forms.length) continue;
-    const { left, text } = forms.reduce((best, form) => (form.text.length > best.text.length ? form : best));
-    const placed = { ...area, text, left, right: left + pen.measureText(text).width };
+    const placed = { ...request, ...forms.reduce((best, form) => (form.text.length > best.text.length ? form : best)) };
     for (const strip of stripsOf(placed)) strip.push(placed);
     drawLabel(placed);
   }
@@ -85,7 +97,7 @@ function drawLabels() {
 
 function drawLabel({ text, left, right, top, bottom, baseline, colour, fill, hasHalo, alpha, rank }) {
   if (fill && rank === ranks.mark) box(left - 3, baseline - 13, right - left + 8, 18, fill);
-  else if (fill) box(left - 2, top - 1, right - left + 4, bottom - top + 2, fill, 0.9 * alpha);
+  else if (fill) box(left - 2, top, right - left + 4, bottom - top, fill, (rank === ranks.number ? 1 : 0.9) * alpha);
   pen.globalAlpha = alpha;
   if (hasHalo) {
     Object.assign(pen, { strokeStyle: theme.lane, lineWidth: 3, lineJoin: 'round' });

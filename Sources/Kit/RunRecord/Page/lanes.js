@@ -116,7 +116,35 @@ const shards = new Map(isFoldable ? groups.map((group) => [group, shardsOf(group
 const opened = new Set(run.header.isSideBySide || groups.length === 1 ? groups
   : (run.verdict.failure?.on ?? []).map((name) => machine(name).group).filter((group) => groups.includes(group)));
 
-const heights = { failing: 40, test: 40, server: 64, group: 62, client: 20 };
+/** For each kind of lane: its least height, its usual height, and its share of any further room. */
+const heights = {
+  failing: [40, 40, 0.3], test: [22, 40, 0.1], server: [20, 64, 1], group: [46, 62, 0.3], client: [18, 20, 0.25],
+};
+
+/** Gives the lanes heights that add up to the room, if they fit. Lanes that a failure involves shrink last, and grow fastest. */
+function fit(list, room) {
+  const isFavoured = (lane) => lane.kind === 'server' && isInvolved(lane.name);
+  const total = (measure) => list.reduce((sum, lane) => sum + measure(lane), 0);
+  const least = (lane) => (isFavoured(lane) ? 42 : heights[lane.kind][0]);
+  const usual = (lane) => heights[lane.kind][1];
+  const share = (lane) => heights[lane.kind][2] * (isFavoured(lane) ? 1.25 : 1);
+  const spare = (room ?? total(usual)) - total(usual);
+  const squeeze = Math.min(1, -spare / (total(usual) - total(least) || 1));
+  const sizes = list.map((lane) => usual(lane) + (spare >= 0 ? spare * share(lane) / total(share) : squeeze * (least(lane) - usual(lane))));
+  let bottom = above;
+  list.forEach((lane, place) => {
+    const top = Math.round(bottom);
+    bottom += sizes[place];
+    const height = Math.round(bottom) - top;
+    // A tall server lane has a free area below the band and the log. Its messages then start there, away from the text.
+    const [freeTop, freeBottom] = [top + 38, top + height - 15];
+    const hasRail = lane.kind === 'server' && height >= 84;
+    const rail = hasRail ? Math.max(Math.round((freeTop + freeBottom) / 2), freeTop + 22) : top + (lane.kind === 'client' ? height / 2 - 2 : Math.min(13, height - 12));
+    const isFree = (baseline) => lane.kind === 'server' && baseline - 9 >= freeTop - 1 && baseline <= freeBottom;
+    Object.assign(lane, { top, height, hasRail, rail, isFree });
+  });
+  list.height = Math.round(bottom);
+}
 
 /** Each shard's ways from one group to another: when the one stopped to serve it, and when the other began. */
 const moves = (() => {
@@ -143,8 +171,9 @@ const above = 22;
 /**
  * The lanes from top to bottom, by what is folded now. Of clients there can be many; those that do nothing meanwhile have none.
  * @param isBusy says whether a machine does anything in the time that is shown
+ * @param room the height to fill, or undefined if the page grows with the lanes
  */
-function lanes(isBusy) {
+function lanes(isBusy, room) {
   const list = [];
   const others = [...run.machines.values()].filter((on) => !on.isServer);
   if (run.header.failing) list.push({ kind: 'failing', name: 'failing', machines: [] });
@@ -162,13 +191,7 @@ function lanes(isBusy) {
       list.push({ kind: 'client', name: client.name, machines: [client] });
     }
   }
-  let top = above;
-  for (const lane of list) {
-    lane.top = top;
-    lane.height = heights[lane.kind];
-    top += lane.height;
-  }
-  list.height = top + 4;
+  fit(list, room && room - above);
   list.of = new Map(list.flatMap((lane) => lane.machines.map((on) => [on.name, lane])));
   return list;
 }

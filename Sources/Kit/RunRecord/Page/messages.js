@@ -2,9 +2,7 @@
 
 /** Where on a machine's lane messages begin and end. */
 function heightOf(name) {
-  const lane = shown.of.get(name);
-  if (!lane) return undefined;
-  return lane.top + (lane.kind === 'client' ? lane.height / 2 : 13);
+  return shown.of.get(name)?.rail;
 }
 
 const all = [...run.messages.values()];
@@ -34,7 +32,7 @@ const blocked = (() => {
 const isUnderWay = (message) => !message.receives.length && !message.lost && !message.held && !blocked.has(message);
 
 /** Most messages of a run tell that nothing is new; with many of them in view no other is seen. */
-const mostMessages = 4000;
+const mostMessages = 1200;
 
 function drawMessages() {
   const visible = all.filter((message) => {
@@ -43,10 +41,12 @@ function drawMessages() {
     return isSeen(message.send.t, last);
   });
   // The more there are, the paler each.
-  const strength = Math.min(0.75, Math.max(0.07, 150 / visible.length));
+  const hasCauses = visible.some((message) => causeMessages.has(message));
+  const strength = Math.min(hasCauses ? 0.45 : 0.75, Math.max(0.04, (hasCauses ? 50 : 150) / visible.length));
   const step = Math.ceil(visible.length / mostMessages);
   visible.forEach((message, place) => {
-    if (place % step === 0 || message === view.selected?.message) drawMessage(message, strength, visible.length < 40);
+    const isSingledOut = message === view.selected?.message || causeMessages.has(message);
+    if (place % step === 0 || isSingledOut) drawMessage(message, strength, visible.length < (hasCauses ? 12 : 40) || isSingledOut);
   });
   drawAwaited();
 }
@@ -74,25 +74,27 @@ function drawMessage(message, strength, isNamed) {
   if (from === undefined || to === undefined || from === to) return;
   const isSelected = view.selected?.message === message;
   const isPale = view.past && !isInPast(message.send);
-  pen.strokeStyle = pen.fillStyle = isSelected ? theme.bad : theme.ink;
-  pen.lineWidth = isSelected ? 2.5 : 1;
-  pen.globalAlpha = isSelected ? 1 : isPale ? Math.min(0.12, strength) : strength;
+  const isCause = causeMessages.has(message) && !isPale;
+  pen.strokeStyle = pen.fillStyle = isSelected ? theme.bad : isCause ? theme.cause : theme.ink;
+  pen.lineWidth = isSelected ? 2.5 : isCause ? 2 : 1;
+  pen.globalAlpha = isSelected || isCause ? 1 : isPale ? Math.min(0.12, strength) : strength;
   const start = x(message.send.t);
   if (isUnderWay(message)) drawUnderWay(message, start, from, to);
   else if (!message.receives.length) drawBroken(message, start, from, to);
   message.receives.forEach((arrival, copy) => {
     const isLate = arrival.t - message.send.t > lateness;
     pen.setLineDash(isReply(message) ? [4, 3] : []);
-    if (isLate && !isSelected) pen.strokeStyle = pen.fillStyle = theme.bad;
+    if (isLate && !isSelected && !isCause) pen.strokeStyle = pen.fillStyle = theme.bad;
     arrow(start, from, x(arrival.t), to);
     const style = { colour: theme.bad, rank: ranks.message, fill: theme.lane };
     if (copy || isLate) label([copy ? 'duplicate' : 'late'], x(arrival.t), Infinity, to + 3, style);
     targets.push({ line: [start, from, x(arrival.t), to], event: message.send, arrival });
   });
   pen.setLineDash([]);
-  pen.globalAlpha = 1;
+  pen.globalAlpha = isPale ? 0.25 : 1;
   const width = x(message.receives[0]?.t ?? message.send.t) - start;
   if (isNamed && width > 24 || isSelected) nameMessage(message, start, from, to);
+  pen.globalAlpha = 1;
 }
 
 /** What all messages have in common, dashed if that was asked for; what its end looks like is never dashed. */
@@ -157,7 +159,7 @@ function drawAwaited() {
     const text = `${count} in transit`;
     const width = widthOf(text, fonts.small) + 6;
     const left = x(end) + 4 + width > canvas.clientWidth ? x(end) - 4 - width : x(end) + 4;
-    label([text], left, Infinity, height + 3, { fill: theme.lane });
+    label([text], left, Infinity, height + 3, { fill: theme.lane, canSlide: true });
   }
 }
 
@@ -165,14 +167,16 @@ function nameMessage(message, start, from, to) {
   const body = message.send.body ?? {};
   const term = body.term === undefined ? '' : ` term ${body.term}`;
   const news = Object.values(body).some((value) => Array.isArray(value) && value.length) ? ' +' : '';
-  const said = Object.entries(body).find(([, value]) => typeof value === 'boolean');
-  const text = isReply(message) ? (said ? `${said[1] ? 'yes' : 'no'}${term}` : `reply${term}`) : `${message.send.rpc}${term}${news}`;
-  // Beside the line, where a lane has its notes and mostly nothing.
-  const baseline = from + (to > from ? 34 : -30);
+  const text = isReply(message) ? `${replyWords(message) || 'reply'}${term}` : `${message.send.rpc}${term}${news}`;
+  // Beside the line, at the first of several points that is free.
   const arrival = message.receives[0];
-  const left = start + (arrival ? ((baseline - from) / (to - from)) * (x(arrival.t) - start) : 4);
+  const [first, ...elsewhere] = [0.3, 0.45, 0.6, 0.75, 0.15].map((share) => ({
+    left: Math.min(start + (arrival ? share * (x(arrival.t) - start) + 6 : 12), canvas.clientWidth - widthOf(text, fonts.small) - 6),
+    baseline: from + share * (to - from) + 3,
+  }));
   const rank = view.selected?.message === message ? ranks.selection : ranks.message;
-  label([text], Math.min(left + 2, canvas.clientWidth - widthOf(text, fonts.small) - 6), Infinity, baseline, { rank, fill: theme.lane });
+  const colour = causeMessages.has(message) ? theme.cause : theme.ink;
+  label([text], first.left, Infinity, first.baseline, { rank, colour, fill: theme.lane, elsewhere });
 }
 
 // --- What lies over the lanes
@@ -195,20 +199,12 @@ function drawVeil() {
   }
 }
 
-/** Marks when a violation was noticed, with whom it is about, and since when it was wrong, if that was long before. */
+/** Marks when a violation was noticed, and since when it was wrong, if that was long before. */
 function drawVerdict() {
   const failure = run.verdict.failure;
   if (!failure) return;
   drawMark(failure.t, `✗ ${failure.kind}`, 1);
   if (isTime(failure.since)) drawMark(failure.since, 'problem begins', -1);
-  if (!isSeen(failure.t, failure.t)) return;
-  for (const name of failure.on) {
-    const lane = shown.of.get(name);
-    if (!lane) continue;
-    pen.strokeStyle = theme.bad;
-    pen.lineWidth = 2;
-    pen.strokeRect(Math.max(x(failure.t) - 70, gutter()), lane.top + 1, 72, lane.height - 6);
-  }
 }
 
 /** A red line through all lanes, with words above them on one of its sides: on the other where there is no room. */
@@ -244,7 +240,7 @@ function drawCursor() {
   const moment = momentOf(event);
   if (moment.length < 2) return;
   const text = `${moment.indexOf(event) + 1} of ${moment.length}`;
-  label([text], place - 14 - widthOf(text, fonts.small), place, height + 4, { rank: ranks.selection, fill: theme.lane });
+  label([text], place - 14 - widthOf(text, fonts.small), place, height + 4, { rank: ranks.detail, fill: theme.lane });
 }
 
 // --- Names and times
@@ -256,7 +252,7 @@ function drawNames() {
     const mark = lane.kind === 'group' ? (opened.has(lane.group) ? '▾ ' : '▸ ') : '';
     pen.font = lane.kind === 'client' ? '11px system-ui, sans-serif' : 'bold 13px system-ui, sans-serif';
     pen.fillStyle = isGuilty ? theme.bad : theme.ink;
-    const baseline = lane.top + (lane.kind === 'client' ? 13 : 18);
+    const baseline = lane.kind === 'client' ? lane.rail + 4 : lane.top + Math.min(16, lane.height - 7);
     pen.fillText(mark + lane.name, 8, baseline, gutter() - (isGuilty ? 25 : 12));
     if (isGuilty) pen.fillText('✗', gutter() - 14, baseline);
     if (lane.kind === 'group') targets.push({ group: lane.group, left: 0, right: gutter(), top: lane.top, bottom: lane.top + lane.height });

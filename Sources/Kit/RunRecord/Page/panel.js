@@ -46,6 +46,7 @@ function aboutFailure(failure) {
     element('p', { text: `Problem: ${first ?? failure.kind}`, style: 'message' }),
     failure.requirement && element('p', { text: `Requirement: ${failure.requirement}` }),
     question && element('p', { text: `Check: ${question}`, style: 'question' }),
+    ...causeList(),
     ...wordsOnElections(failure).map(({ text, event }) => (
       event ? element('p', { style: 'cause' }, link(event, text)) : element('p', { text }))),
     rest && element('p', { text: rest }),
@@ -169,6 +170,7 @@ showHead();
 showFilters();
 const wanted = location.hash;
 showBeginning();
+if (firstView) showPeriod(firstView.from, firstView.to);
 if (wanted === '#past') {
   togglePast();
 } else if (wanted) {
@@ -176,3 +178,6 @@ if (wanted === '#past') {
   openLink();
 }
 refreshNow();
+// With many servers, the rows of those that the failure names may be out of sight.
+const guilty = [...document.querySelectorAll('#servers .guilty')].map((row) => row.offsetTop + row.offsetHeight);
+by('states').scrollTop = Math.max(0, ...guilty) - by('states').clientHeight;

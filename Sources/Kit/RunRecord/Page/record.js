@@ -10,8 +10,9 @@ function machine(name) {
 }
 
 /** Takes one line. Every event but the first few gets a place in `run.events`, its number in the page. */
-function read(line) {
+function read(line, number) {
   const event = JSON.parse(line);
+  event.line = number;
   if (event.kind === 'run') { run.header = event; return; }
   if (event.kind === 'machine') {
     const named = machine(event.on);
@@ -193,9 +194,16 @@ const isReply = (message) => message.send?.answers !== undefined;
 
 function messageWords(message) {
   if (!message.send) return 'a message whose send event was omitted';
-  const { rpc, body } = message.send;
+  const { rpc, body, text } = message.send;
+  if (text) return isReply(message) ? `${rpc} reply: ${text}` : text;
   const contents = body && typeof body === 'object' ? fields(body) : brief(body);
   return `${rpc}${isReply(message) ? ' reply' : ''}${contents && ` (${contents})`}`;
+}
+
+/** A reply's first Boolean field, which usually says whether the request succeeded. */
+function replyWords({ send }) {
+  const said = Object.values(send.body ?? {}).find((value) => typeof value === 'boolean');
+  return said === undefined ? '' : said ? 'yes' : 'no';
 }
 
 const linkWords = (links) => links.map(([from, to]) => `${from}→${to}`).join(' ');
@@ -231,7 +239,11 @@ function sentence(event) {
     case 'crash': return `${event.on} crashes`;
     case 'send': return `${event.on} sends to ${event.to}: ${messageWords(event.message)}`;
     case 'receive': return `${event.on} receives from ${event.message.send?.on ?? 'an unknown machine'}: ${messageWords(event.message)}`;
-    case 'lost': return `${event.message.send?.on ?? 'an unknown machine'}'s message ${reasons[event.why] ?? event.why} ${event.on}: ${
+    case 'lost':
+      if (event.why === 'unanswered' && event.message.send) {
+        return `${event.on} gets no reply, because ${event.message.send.to}'s handler returned nil: ${messageWords(event.message)}`;
+      }
+      return `${event.message.send?.on ?? 'an unknown machine'}'s message ${reasons[event.why] ?? event.why} ${event.on}: ${
       messageWords(event.message)}`;
     case 'held': return `the test holds a message from ${event.on}: ${messageWords(event.message)}`;
     case 'state': return `${event.on} now has ${changes(event)}`;
@@ -254,7 +266,7 @@ function sentence(event) {
 const isTime = (value) => Number.isFinite(value);
 const seconds = (time) => `${(time / 1e9).toFixed(6)} s`;
 
-for (const line of document.getElementById('record').textContent.split('\n')) if (line) read(line);
+document.getElementById('record').textContent.trimStart().split('\n').forEach((line, number) => line && read(line, number));
 
 // --- The set-up
 

@@ -27,5 +27,15 @@ function translate(value, from, to) {
   return to[low] + ((value - from[low]) / (from[high] - from[low])) * (to[high] - to[low]);
 }
 
+/** Evens out the distances between some times, so that a millisecond between two of them stays visible beside a second. */
+function stretch(times) {
+  const keys = [...new Set(times)].map((time) => translate(time, moments, shortened)).sort((one, other) => one - other);
+  if (keys.length < 3) return;
+  let sum = 0;
+  const sums = keys.map((place, number) => (sum += number ? Math.max(place - keys[number - 1], usualGap / 20) ** 0.25 : 0));
+  const stretched = sums.map((part) => keys[0] + (part / sum) * (keys.at(-1) - keys[0]));
+  shortened.forEach((place, number) => { shortened[number] = translate(place, keys, stretched); });
+}
+
 const placeOf = (time) => (isShortened ? translate(time, moments, shortened) : time);
 const timeOf = (place) => (isShortened ? translate(place, shortened, moments) : place);

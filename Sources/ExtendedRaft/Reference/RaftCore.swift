@@ -165,6 +165,7 @@ struct RaftCore {
 
     /// Sends a follower the entries from its `nextIndex` on, or the snapshot if the log no longer has them.
     private mutating func sendEntries(to peer: Int) {
+        guard !mustWaitToSendSnapshot(to: peer) else { return }
         guard case .leader(var progress) = role else { return }
         let number = progress[peer].beginRequest()
         role = .leader(progress: progress)
@@ -182,6 +183,13 @@ struct RaftCore {
                 data: snapshot, membership: log.memberships.entry(at: log.snapshotIndex))
             effects.send(.snapshot(request, number: number), to: peer)
         }
+    }
+
+    /// Heartbeats repeat a small snapshot, like any other request. One above 1 MiB may take longer to send than the
+    /// time between heartbeats, so it waits until the request in flight has ended.
+    private func mustWaitToSendSnapshot(to peer: Int) -> Bool {
+        guard snapshot.count > 1 << 20, case .leader(let progress) = role else { return false }
+        return progress[peer].isAwaited && progress[peer].nextIndex <= log.snapshotIndex
     }
 
     /// Updates a follower's progress from its reply, unless the request was sent in an earlier term.

@@ -16,7 +16,7 @@ public actor Replica<Machine: StateMachine>: LabActor {
     public nonisolated let raft: Raft
     private let committed: AsyncStream<ApplyMessage>
     private var coder: Coder = Coder()
-    private let maxRaftState: Int?
+    private var maxRaftState: Int?
 
     /// The state of the service after the commands that this server has executed. Other servers may be ahead.
     public private(set) var machine: Machine
@@ -100,6 +100,9 @@ public actor Replica<Machine: StateMachine>: LabActor {
     }
 
     // MARK: - Snapshots
+
+    /// Changes the size of Raft's state at which to take a snapshot.
+    func setMaxRaftState(_ bytes: Int) { maxRaftState = bytes }
 
     private func takeSnapshotIfDue() async {
         guard let maxRaftState, node.disk.raftState.count >= maxRaftState else { return }

@@ -32,6 +32,22 @@ final class SnapshotTests: XCTestCase {
         }
     }
 
+    func testHeartbeatsRepeatOnlyASmallSnapshot() {
+        for (size, copies) in [(1 << 20, 3), (1 << 20 + 1, 1)] {
+            var core = RaftCore.leader(term: 1)
+            _ = core.append([1])
+            core.receiveSuccess(upTo: 1, from: 1)
+            _ = core.applyAll()
+            core.compact(upTo: 1, into: [UInt8](repeating: 0, count: size))
+            core.effects = Effects()
+            for _ in 0..<3 { core.sendHeartbeats() }
+            XCTAssertEqual([1, 2].map { peer in core.effects.requests.count { $0.peer == peer } }, [3, copies])
+            // A lost snapshot is sent again.
+            core.receive(nil, to: install(term: 1, index: 1, of: 1), number: copies, from: 2)
+            XCTAssertNotNil(core.nextRequest(to: 2))
+        }
+    }
+
     func testARestartBeginsAtTheSnapshot() {
         var core = follower(log: [1, 1, 2], applied: 3)
         core.compact(upTo: 2, into: [7])

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # `labs serve` with real processes, sockets and disks. Needs the launcher in .build/reference, or LABS naming another.
-# Nothing here asserts how long something takes. What needs redis-cli, Python's redis or network namespaces is skipped
-# without them.
+# What needs redis-cli, Python's redis, node-redis, mounts or network namespaces is skipped without them. Nothing here
+# depends on how long something takes, except the long checks that `serve.sh --all` adds, which want an idle machine.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -10,6 +10,7 @@ work=.build/serve-check
 rm -rf "$work"
 mkdir -p "$work"
 export LAB_SOLUTION=reference
+ulimit -c 0
 started=()
 namespaces=()
 
@@ -18,6 +19,7 @@ clean_up() {
     for pid in $(jobs -p); do kill "$pid" 2>/dev/null || true; done
     wait || true
     for namespace in "${namespaces[@]}"; do ip netns delete "$namespace"; done
+    umount "$work/small" 2>/dev/null || true
 }
 trap clean_up EXIT
 
@@ -46,7 +48,7 @@ start() {
     patience=900 eventually "labs serve $* starts" has_started
     expect 0 "Try: redis-cli -p " cat "$work/cluster.log"
     mapfile -t ports < <(sed -n 's/^  S[0-9]*  127.0.0.1:\([0-9]*\) .*/\1/p' "$work/cluster.log")
-    mapfile -t started < <(sed -n 's/^  S.* pid //p' "$work/cluster.log")
+    mapfile -t started < <(awk '/^  S[0-9]/ { print $4 }' "$work/cluster.log")
 }
 
 # stop: types Ctrl-C.
@@ -96,9 +98,9 @@ LAB_SOLUTION=nowhere expect 2 "there is no solution in nowhere/Lab3KVRaft" "$lab
 # --- A killed leader, and a value that survives
 
 data=$work/data
-start Lab3 --data "$data" --restart 1s --timeout 60s
+start Lab3 --data "$data" --restart 1s --timeout 60s --append-length
 holds "a write" says +OK ask 0 "SET greeting hello"
-holds "an append at another server" says +OK ask 1 "APPEND greeting -world"
+holds "an append at another server" says :11 ask 1 "APPEND greeting -world"
 eventually "there is a leader" find_leader
 kill -9 "${started[leader]}"
 holds "the value survives kill -9 of the leader" says hello-world ask $(((leader + 1) % 3)) "GET greeting"
@@ -121,14 +123,66 @@ else
     echo "skipped: redis-cli is not installed"
 fi
 if python3 -c 'import redis' 2>/dev/null; then
-    expect 0 "[True, b'OK', b'\\xff\\x00\\xc3', None] True" python3 -c "
+    expect 0 "[True, 3, b'\\xff\\x00\\xc3', None] True" python3 -c "
 import redis
-client = redis.Redis(host='127.0.0.1', port=${ports[1]}, socket_timeout=60)
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+client = redis.Redis(
+    host='127.0.0.1', port=${ports[1]}, socket_timeout=60, client_name='a', retry=Retry(NoBackoff(), 0))
+assert client.client_getname() in ('a', b'a')
 pipeline = client.pipeline(transaction=False).set('b', b'\xff\x00').append('b', b'\xc3').get('b').get('none')
 print(pipeline.execute(), client.info()['term'] > 1)"
 else
     echo "skipped: Python's redis is not installed"
 fi
+export NODE_PATH=${NODE_PATH:+$NODE_PATH:}/usr/share/nodejs
+if node -e 'require("redis")' 2>/dev/null; then
+    expect 0 '["OK",2,"12",null,"a"]' node -e "
+const socket = { host: '127.0.0.1', port: ${ports[1]}, connectTimeout: 60000, reconnectStrategy: () => new Error() };
+const client = require('redis').createClient({ socket, name: 'a' });
+client.connect()
+    .then(() => Promise.all([
+        client.set('n', '1'), client.append('n', '2'), client.get('n'), client.get('none'), client.clientGetName()]))
+    .then(answers => { console.log(JSON.stringify(answers)); return client.quit(); });"
+else
+    echo "skipped: node-redis is not installed"
+fi
+
+# A process that knows all but the secret. It opens the handshake as S1, and signs with the empty key.
+expect 0 "the secrets differ" python3 -c "
+import hashlib, hmac, socket
+peer = socket.create_connection(('127.0.0.1', ${ports[0]})).makefile('rwb', 0)
+def exchange(message):
+    peer.write((len(message) + 1).to_bytes(4, 'big') + b'\1' + message)
+    return peer.read(4096)[5:]
+hello = bytes([1, 1, 0]) + hashlib.sha256(b'a 3-server Lab3 cluster named $(cut -d ' ' -f 2 "$data/cluster")').digest()
+hello += bytes(16)
+print(exchange(hmac.digest(b'', b'caller' + hello + exchange(hello), 'sha256')))"
+stop
+
+# --- Clients that never read, under a cap on memory
+
+start Lab3 --data "$work/capped" --servers 1 --timeout 60s
+prlimit --pid "${started[0]}" --as=$((768 << 20))
+holds "a large write" says +OK ask 0 $'*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$262144\r\n'"$(printf '%0262144d' 0)"$'\r'
+has_few_sockets() { [ "$(find "/proc/${started[0]}/fd" -lname 'socket:*' | wc -l)" -lt 5 ]; }
+(
+    for _ in $(seq 120); do
+        exec {client}<>"/dev/tcp/127.0.0.1/${ports[0]}"
+        printf 'GET k\n%.0s' {1..200} >&"$client"
+    done
+    holds "another client is served meanwhile" says +PONG ask 0 PING
+    patience=600 eventually "clients that do not read are dropped" has_few_sockets
+)
+holds "the server survives them" says +OK ask 0 "SET a 1"
+stop
+
+# --- A cluster that an earlier version wrote, with a snapshot and later entries
+
+tar -xzf Tests/Project/Compatibility/serve-data.tar.gz -C "$work"
+start Lab3 --data "$work/stored" --timeout 60s
+holds "stored data opens" says "$(seq -s '' 40)" ask 0 "GET digits"
+holds "by default, APPEND answers OK" says +OK ask 1 "APPEND digits ."
 stop
 
 # --- The next start has the data, unless something is wrong with it
@@ -146,15 +200,49 @@ eventually "a server does not outlive labs serve" is_closed
 
 serve=("$labs" serve Lab3 --port 0 --data "$data")
 expect 2 "holds a cluster of 3: use --servers 3" "${serve[@]}" --servers 5
+
+# survives PROBLEM: a cluster starts without S0, and says why.
+survives() {
+    start Lab3 --data "$data" --timeout 60s --restart 0s
+    expect 0 "$1" cat "$work/cluster.log"
+    expect 0 "S0  127.0.0.1:${ports[0]}  down" cat "$work/cluster.log"
+    holds "the majority has the data" says hello-world ask 1 "GET greeting"
+}
 mv "$data/S0" "$work/S0"
-expect 1 "S0 is missing or empty" "${serve[@]}"
+survives "S0 is missing or empty"
+mv "$data/S2" "$work/S2"
+kill -9 "${started[2]}"
+eventually "a server whose directory has gone is not restarted" grep "S2 stopped with status 1" "$work/cluster.log"
+holds "the last server keeps running" says +PONG ask 1 PING
+stop
+expect 1 "1 of 3 servers started, which is not a majority" "${serve[@]}"
+mv "$work/S2" "$data/S2"
 cp -R "$data/S1" "$data/S0"
-expect 1 "belongs to S1 of a 3-server Lab3 cluster" "${serve[@]}"
+survives "belongs to S1 of a 3-server Lab3 cluster"
+stop
 cp "$work/S0/journal" "$data/S0"
 printf 'damage' | dd of="$data/S0/journal" bs=1 seek=130 conv=notrunc status=none
-expect 1 "S0/journal is corrupt at byte" "${serve[@]}"
+survives "S0/journal is corrupt at byte"
+stop
 rm "$data/S0/journal"
-expect 1 "S0/journal is missing" "${serve[@]}"
+survives "S0/journal is missing"
+stop
+
+# The first start fails at the cluster's file, at a server's journal, or at its second file.
+mkdir "$work/small"
+if mount -t tmpfs -o size=4m tmpfs "$work/small" 2>/dev/null; then
+    for pages in 0 1 2; do
+        head -c $(((4 << 20) - pages * $(getconf PAGESIZE))) /dev/zero >"$work/small/filler"
+        expect $((pages == 0 ? 2 : 1)) "free space" "$labs" serve Lab3 --port 0 --data "$work/small/data"
+        rm "$work/small/filler"
+        start Lab3 --data "$work/small/data" --timeout 60s
+        holds "after a start on a full disk, all servers start" test "$(grep -c '^  S.* pid' "$work/cluster.log")" -eq 3
+        stop
+        rm -r "$work/small/data"
+    done
+else
+    echo "skipped: a small file system cannot be mounted"
+fi
 
 # A limit on the size of files stands in for a full disk.
 printf '#!/usr/bin/env bash\nulimit -f 400\nexec "%s" "$@"\n' "$labs" >"$work/limited"
@@ -226,6 +314,34 @@ fi
 for lab in Lab3 Lab6 Lab8; do
     expect 0 "history.jsonl: linearizable" env -C "$work" "$labs" serve "$lab" --check --minutes 0.1
 done
+
+# A crash ends the check, and its history is kept.
+env -C "$work" "$labs" serve Lab3 --check --minutes 10 >"$work/check.log" 2>&1 &
+supervisor=$!
+patience=600 eventually "the check has caused two faults" awk '/ s  / { n++ } END { exit n < 2 }' "$work/check.log"
+crash_servers() { xargs -r kill -ABRT <"/proc/$supervisor/task/$supervisor/children" || true; }
+has_crashed() { is_gone "$supervisor" || ! crash_servers; }
+eventually "a crash ends the check" has_crashed
+expect 0 "history.jsonl: linearizable" cat "$work/check.log"
+expect 0 "see its message above. The history is in" cat "$work/check.log"
+
+if [ "${1:-}" = --all ]; then
+    start Lab3 --data "$work/growing"
+    eventually "there is a leader" find_leader
+    term=$(ask "$leader" INFO | grep term:)
+    expect 0 '"SET"' redis-benchmark -p "${ports[leader]}" -t set -n 102400 -r 1000000000 -d 1024 --csv
+    holds "100 MiB cause no election" says "$term" ask "$leader" INFO
+    for pid in "${started[@]}"; do
+        holds "a server peaks below 600 MiB" test "$(awk '/VmHWM/ { print $2 }' "/proc/$pid/status")" -lt $((600 << 10))
+    done
+    stop
+    for bug in Lab2Raft/leaders-do-not-save-their-entries Lab3KVRaft/table-not-in-the-snapshot; do
+        "$labs" zoo "Tests/${bug%/*}/Bugs" --only "${bug#*/}" --to "$work/${bug#*/}"
+        for _ in 1 2 3; do
+            LAB_SOLUTION=$work/${bug#*/} expect 1 "not linearizable" env -C "$work" "$labs" serve Lab3 --check
+        done
+    done
+fi
 
 # --- A planted bug, and an unfinished solution
 

@@ -6,7 +6,7 @@ package final class ClientConnection {
     private let socket: Socket
     private let address: Address
     package var input: ByteQueue = ByteQueue()
-    package var output: ByteQueue = ByteQueue()
+    package var output: OutputQueue = OutputQueue()
 
     /// - Throws: if no connection is made, so that nothing can have been sent.
     package init(to address: Address, timeout: Duration) throws {
@@ -38,7 +38,7 @@ package final class ClientConnection {
 
     /// - Returns: what to wait for next.
     private func write() throws -> pollfd {
-        guard output.isEmpty || socket.write(from: &output) else { throw closed }
+        guard output.write(to: socket) else { throw closed }
         return pollfd(fd: socket.descriptor, events: Int16(POLLIN | (output.isEmpty ? 0 : POLLOUT)), revents: 0)
     }
 

@@ -3,7 +3,7 @@ import LiveSupport
 /// A client for the part of the Redis protocol that `labs serve` speaks.
 package final class RedisClient {
     package enum Answer: Equatable {
-        /// A status or a string; empty for nil.
+        /// A status, a number or a string; empty for nil.
         case text(String)
         case error(String)
     }
@@ -53,7 +53,7 @@ package final class RedisClient {
         var rest = bytes[(end + 1)...]
         let answer: Answer
         switch (Unicode.Scalar(bytes[bytes.startIndex]), Int32(line)) {
-        case ("+", _): answer = .text(line)
+        case ("+", _), (":", _): answer = .text(line)
         case ("-", _): answer = .error(line)
         case ("$", -1): answer = .text("")
         case ("$", let length?) where length >= 0:

@@ -14,6 +14,11 @@ enum Limits {
     static let spareConnections: Int = 64
     /// The unsent bytes beyond which a client is disconnected and messages to a peer are dropped.
     static let queuedOutput: Int = 8 << 20
+    /// The input and output buffers of all clients together.
+    static let clientBuffers: Int = 128 << 20
+    /// A larger message between servers is too costly to repeat.
+    static let largeMessage: Int = 1 << 20
+    static let clientNameSize: Int = 256
     /// The bytes of each block that lab code saves.
     static let blockSize: Int = 1 << 30
 

@@ -7,6 +7,7 @@ final class Listener: EventSource {
     private let loop: EventLoop
     private let transport: Transport
     private let store: RedisStore
+    private let budget: BufferBudget = BufferBudget(limit: Limits.clientBuffers)
     /// Connections that hold one of the slots for clients.
     private var clients: Int = 0
     /// Connections that came when those slots were taken, oldest first. Only peers get further.
@@ -24,14 +25,16 @@ final class Listener: EventSource {
 
     func handle(events: Int32) {
         for _ in 0..<Limits.spareConnections {
-            guard let accepted = socket.accept() else { return errno == EMFILE || errno == ENFILE ? pause() : () }
+            guard let accepted = socket.accept() else {
+                return [EAGAIN, EINTR, ECONNABORTED].contains(errno) ? () : pause()
+            }
             accepted.keepAlive()
-            let connection = Connection(accepted, on: loop)
+            let connection = Connection(accepted, on: loop, budget: budget)
             if clients < Limits.clients { admit(connection) } else { admitSpare(connection) }
         }
     }
 
-    /// Without a free descriptor, the waiting connection would wake the loop again and again.
+    /// Without a free descriptor or memory, the waiting connection would wake the loop again and again.
     private func pause() {
         isPaused = true
         loop.after(.milliseconds(100)) { self.isPaused = false }

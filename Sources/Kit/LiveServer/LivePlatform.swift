@@ -13,9 +13,13 @@ final class LivePlatform: Platform, @unchecked Sendable {
     private let disk: GroupCommit?
     private var memory: Storage = Storage()
     private let isVerbose: Bool
+    private let isGateway: Bool
+    /// Until then, all calls of a gateway's clerk fail.
+    private var cutOffUntil: UInt64 = 0
 
     init(settings: ServerSettings, loop: EventLoop, transport: Transport, disk: GroupCommit?) {
         (self.loop, self.transport, self.disk, isVerbose) = (loop, transport, disk, settings.isVerbose)
+        isGateway = settings.gateway != nil
         (name, life) = disk == nil ? ("C\(settings.id)", 2) : ("S\(settings.id)", 1)
     }
 
@@ -24,6 +28,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
 
     func sleep(untilNanoseconds deadline: UInt64, isolation: isolated (any Actor)?) async throws {
         _ = await Waiter(on: loop).wait(until: deadline, isolation: isolation) {}
+        if disk != nil { await transport.grace.wait(isolation: isolation) }
         try Task.checkCancellation()
     }
 
@@ -43,8 +48,15 @@ final class LivePlatform: Platform, @unchecked Sendable {
     func call<R: RPC>(
         _ type: R.Type, at address: Int, arguments: [UInt8], timeout: Duration?, isolation: isolated (any Actor)?
     ) async -> [UInt8]? {
-        await transport.call(
+        if isGateway, uptime() < cutOffUntil {
+            return await Waiter(on: loop).wait(until: uptime(after: PeerLink.failureTime), isolation: isolation) {}
+        }
+        let reply = await transport.call(
             type, at: address, arguments: arguments, timeout: timeout, isFromClerk: disk == nil, isolation: isolation)
+        guard isGateway, reply != nil, Int.random(in: 0..<20) == 0 else { return reply }
+        // The clerk loses this reply, and repeats its command only after snapshots and restarts have had time to occur.
+        cutOffUntil = uptime(after: .milliseconds(.random(in: 1000...4000)))
+        return nil
     }
 
     func log(_ line: String) {

@@ -8,8 +8,12 @@ final class ServerProcess {
     let loop: EventLoop
     private let disk: GroupCommit
     private let name: String
-    private let server: Service.Server
+    private let grace: LeaderGrace
+    private let setup: Service.Setup
+    /// Nil for a gateway.
+    private let server: Service.Server?
     private var announcedTerm: Int?
+    private var maxRaftState: Int
 
     init(_ service: Service, settings: ServerSettings, files: any FileLayer, loop: EventLoop) throws {
         (self.loop, name) = (loop, "S\(settings.id)")
@@ -19,17 +23,21 @@ final class ServerProcess {
         }
         disk = GroupCommit(journal)
         let transport = Transport(settings: settings, loop: loop, disk: disk)
-        func setup(disk: GroupCommit?) -> Service.Setup {
+        func makeSetup(disk: GroupCommit?) -> Service.Setup {
             let node = Node(platform: LivePlatform(settings: settings, loop: loop, transport: transport, disk: disk))
             let peers = settings.addresses.indices.map { Peer(from: node, to: $0, name: "S\($0)") }
             return Service.Setup(node: node, peers: peers, me: settings.id, options: settings.options)
         }
-        server = service.makeServer(setup(disk: disk))
-        let clerks = ClerkPool(loop: loop, timeout: settings.timeout) { service.makeClient(setup(disk: nil)) }
-        let store = RedisStore(settings: settings, clerks: clerks, disk: disk, status: server.status)
-        loop.add(try Listener(on: settings.addresses[settings.id], loop: loop, transport: transport, store: store))
-        loop.executor.start { [name, actor = server.actor] _ in
-            do { try await actor.run() } catch { Console.stop("\(name) stops: run() threw \(error).") }
+        (grace, setup) = (transport.grace, makeSetup(disk: disk))
+        maxRaftState = setup.maxRaftState
+        server = settings.gateway == nil ? service.makeServer(setup) : nil
+        let clerks = ClerkPool(loop: loop, timeout: settings.timeout) { service.makeClient(makeSetup(disk: nil)) }
+        let status = server?.status ?? { ("gateway", 0, 0) }
+        let store = RedisStore(settings: settings, clerks: clerks, disk: disk, status: status)
+        let address = settings.gateway ?? settings.addresses[settings.id]
+        loop.add(try Listener(on: address, loop: loop, transport: transport, store: store))
+        loop.executor.start { [name, actor = server?.actor] _ in
+            do { try await actor?.run() } catch { Console.stop("\(name) stops: run() threw \(error).") }
         }
     }
 
@@ -37,16 +45,26 @@ final class ServerProcess {
     /// - Throws: if the disk fails. The process must end then.
     func turn(waitingAtMost longest: Duration = .seconds(60)) throws {
         loop.turn(waitingAtMost: disk.needsCommit ? .zero : longest)
+        updateRole()
+        updateMaxRaftState()
         guard disk.needsCommit else { return }
         try disk.commit()
         loop.finishWork()
     }
 
-    fileprivate func announceLeadership() {
-        let status = server.status()
+    private func updateRole() {
+        guard let status = server?.status() else { return }
+        grace.isFollower = status.role == "follower"
         guard status.role == "leader", status.term != announcedTerm else { return }
         announcedTerm = status.term
         disk.whenDurable { [name] in Console.print("\(name) is the leader of term \(status.term)") }
+    }
+
+    private func updateMaxRaftState() {
+        let bytes = setup.maxRaftState
+        guard bytes != maxRaftState, let actor = server?.actor as? any SnapshottingServer else { return }
+        maxRaftState = bytes
+        loop.executor.start { _ in await actor.setMaxRaftState(bytes) }
     }
 }
 
@@ -63,12 +81,9 @@ extension Service {
         do {
             let loop = EventLoop()
             loop.executor.replaceGlobalExecutor()
-            let process = try ServerProcess(
-                self, settings: settings, files: DataDirectory(settings.dataDirectory), loop: loop)
-            while true {
-                try process.turn()
-                process.announceLeadership()
-            }
+            let files = try DataDirectory(settings.dataDirectory, mustExist: settings.needsExistingDirectory)
+            let process = try ServerProcess(self, settings: settings, files: files, loop: loop)
+            while true { try process.turn() }
         } catch {
             Console.stop("S\(settings.id) stops: \(error)")
         }

@@ -1,5 +1,15 @@
 import LabKit
 
+/// A server that is notified when `Service.Setup.maxRaftState` changes.
+package protocol SnapshottingServer: Actor {
+    func setMaxRaftState(_ bytes: Int) async
+}
+
+extension SnapshottingServer {
+    /// A solution need not have this method. It then keeps the value that it was created with.
+    package func setMaxRaftState(_ bytes: Int) async {}
+}
+
 /// How a lab is served. Its `Serve/main.swift` describes one and calls `run()`.
 package struct Service {
     /// The inputs from which a server or a clerk is created.
@@ -14,9 +24,15 @@ package struct Service {
 
         /// All servers, starting with the one in this process.
         package var nearestFirst: [Peer] { Array(peers[me...] + peers[..<me]) }
+
+        /// The size of Raft's state at which to take a snapshot. By default it grows with the snapshot, which keeps the
+        /// work of snapshots proportional to the bytes that clients write.
+        package var maxRaftState: Int {
+            options["--max-raft-state"].flatMap { Int($0) } ?? max(64 << 10, node.disk.snapshot.count / 8)
+        }
     }
 
-    /// The status that `INFO` reports. The role is `leader`, or any other word.
+    /// The status that `INFO` reports. The role is `leader`, `follower` or any other word.
     package typealias Status = (role: String, term: Int, commitIndex: Int)
 
     /// The lab's server.

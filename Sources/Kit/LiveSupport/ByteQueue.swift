@@ -7,6 +7,8 @@ package struct ByteQueue {
 
     package var bytes: ArraySlice<UInt8> { storage[start...] }
     package var count: Int { storage.count - start }
+    /// The bytes of memory that it takes.
+    package var capacity: Int { storage.capacity }
     package var isEmpty: Bool { count == 0 }
 
     package mutating func append(_ bytes: [UInt8]) { storage += bytes }
@@ -15,7 +17,7 @@ package struct ByteQueue {
     package mutating func removeFirst(_ count: Int) {
         start += count
         if isEmpty {
-            storage.removeAll(keepingCapacity: storage.capacity <= 1 << 18)
+            storage.removeAll(keepingCapacity: storage.capacity <= 1 << 16)
             start = 0
         } else if start > 1 << 16, start > self.count {
             storage.removeFirst(start)

@@ -4,6 +4,8 @@ import Wire
 package struct ServerSettings: Codable, Sendable {
     /// The environment variable that carries the settings. Other users can read arguments, but not the environment.
     package static let variable: String = "QUORUM_SERVER"
+    /// The name under which a journal is written before it is complete.
+    package static let unfinishedJournal: String = "journal.new"
 
     package var lab: String
     /// The name that all members of the cluster share.
@@ -11,6 +13,8 @@ package struct ServerSettings: Codable, Sendable {
     package var id: Int = 0
     package var addresses: [Address] = []
     package var dataDirectory: String = ""
+    /// Whether a missing or empty data directory is an error, and not a new disk.
+    package var needsExistingDirectory: Bool = false
     /// The lab's own options, by name.
     package var options: [String: String]
     /// The shared secret with which peers authenticate.
@@ -19,8 +23,13 @@ package struct ServerSettings: Codable, Sendable {
     package var password: [UInt8]?
     /// Added to every message between two nodes.
     package var delay: Duration = .zero
-    /// How long a client's command may take.
-    package var timeout: Duration = .seconds(5)
+    /// How long a client's command may take. Common clients give up after 3 or 5 s, and then repeat the command.
+    package var timeout: Duration = .milliseconds(2500)
+    /// Whether `APPEND` reads its key afterwards, to answer with a length.
+    package var answersAppendWithLength: Bool = false
+    /// The address of this process if it is the gateway of `labs serve --check`, which runs clerks and no server. Its
+    /// ID follows those of the servers.
+    package var gateway: Address?
     /// Whether `node.log` prints.
     package var isVerbose: Bool = false
     /// The process that the server must not outlive.

@@ -87,10 +87,10 @@ package final class Socket {
     /// The result of a read.
     package enum Reading { case open, ended, failed }
 
-    /// Appends what has arrived, up to about a megabyte.
-    package func read(into queue: inout ByteQueue) -> Reading {
+    /// Appends what has arrived, up to a number of pieces of 64 KiB.
+    package func read(into queue: inout ByteQueue, pieces: Int = 16) -> Reading {
         withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 1 << 16) { buffer in
-            for _ in 0..<16 {
+            for _ in 0..<pieces {
                 let count = recv(descriptor, buffer.baseAddress, buffer.count, 0)
                 if count == 0 { return .ended }
                 if count < 0 { return errno == EAGAIN || errno == EINTR ? .open : .failed }
@@ -101,12 +101,13 @@ package final class Socket {
         }
     }
 
-    /// Sends as much as the kernel takes, and removes that from the queue.
-    /// - Returns: false if the connection is broken.
-    package func write(from queue: inout ByteQueue) -> Bool {
-        let count = queue.bytes.withUnsafeBytes { send(descriptor, $0.baseAddress, $0.count, Int32(MSG_NOSIGNAL)) }
-        if count < 0 { return errno == EAGAIN || errno == EINTR }
-        queue.removeFirst(count)
-        return true
+    /// Sends as much as the kernel takes.
+    /// - Returns: the number of bytes sent; nil if the connection is broken.
+    package func write(_ bytes: ArraySlice<UInt8>) -> Int? {
+        let count = bytes.withUnsafeBytes { send(descriptor, $0.baseAddress, $0.count, Int32(MSG_NOSIGNAL)) }
+        return count >= 0 ? count : errno == EAGAIN || errno == EINTR ? 0 : nil
     }
+
+    /// Sends the end of the stream. Reading goes on.
+    package func endOutput() { shutdown(descriptor, Int32(SHUT_WR)) }
 }

@@ -4,10 +4,11 @@ import Lab3KVRaftSolution
 import LabKit
 import LiveServer
 
+extension KVServer: SnapshottingServer {}
+
 func service<Server: KeyValueServer, Clerk: KeyValueClerk>(_: Server.Type, _: Clerk.Type) -> Service {
     Service { setup in
-        let maxRaftState = setup.options["--max-raft-state"].flatMap { Int($0) }
-        let server = Server(node: setup.node, peers: setup.peers, me: setup.me, maxRaftState: maxRaftState)
+        let server = Server(node: setup.node, peers: setup.peers, me: setup.me, maxRaftState: setup.maxRaftState)
         return Service.Server(server) {
             let state = server.raft.assumeIsolated { $0.inspect() }
             return (state.role.rawValue, state.term, state.commitIndex)

@@ -4,12 +4,13 @@ import Lab8CurpSolution
 import LabKit
 import LiveServer
 
+extension CurpServer: SnapshottingServer {}
+
 func service<Server: CurpPeer, Clerk: CurpClerk>(_: Server.Type, _: Clerk.Type) -> Service {
     Service { setup in
-        let maxRaftState = setup.options["--max-raft-state"].flatMap { Int($0) }
         let server = Server(
             node: setup.node, peers: setup.peers, me: setup.me, members: Array(setup.peers.indices),
-            maxRaftState: maxRaftState)
+            maxRaftState: setup.maxRaftState)
         return Service.Server(server) {
             let state = server.raft.assumeIsolated { $0.inspect() }
             return (state.role.rawValue, state.term, state.commitIndex)

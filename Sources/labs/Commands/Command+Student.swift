@@ -181,7 +181,8 @@ extension Command {
             Option("--check", "Test a temporary cluster under faults."),
             Option("--minutes N", "Test for this long (default 1)."),
             Option("--delay TIME", "Delay each message."),
-            Option("--timeout TIME", "Fail a command after this time (default 5s)."),
+            Option("--timeout TIME", "Fail a command after this time (default 2.5s)."),
+            Option("--append-length", "Answer APPEND with the value's length instead of OK."),
             Option("--verbose", "Print what the servers write with node.log."),
         ],
         statuses: """

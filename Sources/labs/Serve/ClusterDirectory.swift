@@ -1,50 +1,22 @@
 import Foundation
+import LiveSupport
 
 /// The data of a local cluster: a directory for each server, and a file `cluster` with its size and its random name.
-enum ClusterDirectory {
-    /// Checks the directory, or creates it.
-    /// - Returns: the cluster's name.
-    static func open(_ path: String, servers: Int) throws -> String {
-        let files = FileManager.default
-        let directories = (0..<servers).map { "\(path)/S\($0)" }
-        let file = "\(path)/cluster"
-        guard files.fileExists(atPath: file) else {
-            let entries = (try? files.contentsOfDirectory(atPath: path)) ?? []
-            guard entries.allSatisfy({ $0 == "lost+found" }) else {
-                throw CommandError("\(path) holds other files and no cluster; choose another with --data.", status: 2)
-            }
-            return try create(directories, file: file, in: path)
-        }
-        let words = ((try? String(contentsOfFile: file, encoding: .utf8)) ?? "").split(whereSeparator: \.isWhitespace)
-        guard words.count == 2, let size = Int(words[0]) else {
-            throw CommandError("\(file) cannot be read; restore it, or start a new cluster with another --data.")
-        }
-        guard size == servers else {
-            throw CommandError(
-                "\(path) holds a cluster of \(size): use --servers \(size), or another --data.", status: 2)
-        }
-        let empty = directories.filter { (try? files.contentsOfDirectory(atPath: $0))?.isEmpty ?? true }
-        if let missing = empty.first, empty.count < servers {
-            throw CommandError(
-                "\(missing) is missing or empty, and a server that forgets its votes and entries can lose "
-                    + "acknowledged writes. Put it back, or start a new cluster with another --data.")
-        }
-        return String(words[1])
-    }
+/// It is locked for the lifetime of this object.
+final class ClusterDirectory {
+    let name: String
+    private let lock: FileHandle
 
-    private static func create(_ directories: [String], file: String, in path: String) throws -> String {
-        let name = UUID().uuidString.lowercased()
-        do {
-            for directory in [path] + directories {
-                try FileManager.default.createDirectory(
-                    atPath: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-            }
-            try Data("\(directories.count) \(name)\n".utf8).write(to: URL(fileURLWithPath: file))
-            try FileHandle(forWritingTo: URL(fileURLWithPath: file)).synchronize()
-        } catch {
-            throw CommandError("\(path) cannot be written; choose another directory with --data.", status: 2)
+    /// Opens the directory, or creates it.
+    init(_ path: String, servers: Int) throws {
+        guard (try? Self.makeDirectory(path)) != nil, case let descriptor = open(path, O_RDONLY | O_CLOEXEC),
+            descriptor >= 0
+        else { throw Self.unwritable(path) }
+        lock = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+        guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK else {
+            throw CommandError("\(path) is in use by another server. Stop that one, or choose another with --data.")
         }
-        return name
+        name = try Self.isUnused(path) ? Self.create(path, servers: servers) : Self.readName(path, servers: servers)
     }
 
     /// Runs something with a new directory on the kit's disk, and removes that afterwards.
@@ -52,5 +24,67 @@ enum ClusterDirectory {
         let path = "\(ServerProgram.scratch)/data-\(UUID().uuidString)"
         defer { try? FileManager.default.removeItem(atPath: path) }
         return try body(path)
+    }
+
+    /// Whether the directory holds no more than a start leaves that fails before any server has a journal.
+    private static func isUnused(_ path: String) -> Bool {
+        func entries(_ path: String) -> [String]? { try? FileManager.default.contentsOfDirectory(atPath: path) }
+        return entries(path)?.allSatisfy { entry in
+            guard entry.hasPrefix("S"), Int(entry.dropFirst()) != nil else {
+                return entry == "lost+found" || (entry == "cluster" && isClusterFileOrEmpty("\(path)/cluster"))
+            }
+            return entries("\(path)/\(entry)")?.allSatisfy { $0 == ServerSettings.unfinishedJournal } ?? false
+        } ?? false
+    }
+
+    private static func isClusterFileOrEmpty(_ file: String) -> Bool {
+        parse(file) != nil || FileManager.default.contents(atPath: file)?.isEmpty == true
+    }
+
+    private static func parse(_ file: String) -> (size: Int, name: String)? {
+        let words = ((try? String(contentsOfFile: file, encoding: .utf8)) ?? "").split(whereSeparator: \.isWhitespace)
+        return words.count == 2 ? Int(words[0]).map { ($0, String(words[1])) } : nil
+    }
+
+    private static func readName(_ path: String, servers: Int) throws -> String {
+        let file = "\(path)/cluster"
+        guard FileManager.default.fileExists(atPath: file) else {
+            throw CommandError("\(path) holds other files and no cluster; choose another with --data.", status: 2)
+        }
+        guard let (size, name) = parse(file) else {
+            throw CommandError("\(file) cannot be read; restore it, or start a new cluster with another --data.")
+        }
+        guard size == servers else {
+            throw CommandError(
+                "\(path) holds a cluster of \(size): use --servers \(size), or another --data.", status: 2)
+        }
+        return name
+    }
+
+    private static func create(_ path: String, servers: Int) throws -> String {
+        let name = UUID().uuidString.lowercased()
+        do {
+            for id in 0..<servers {
+                try makeDirectory("\(path)/S\(id)")
+                // This file distinguishes a server that has yet to start from one whose data was deleted.
+                try Data().write(to: URL(fileURLWithPath: "\(path)/S\(id)/\(ServerSettings.unfinishedJournal)"))
+            }
+            let file = URL(fileURLWithPath: "\(path)/cluster")
+            try Data("\(servers) \(name)\n".utf8).write(to: file)
+            try FileHandle(forWritingTo: file).synchronize()
+        } catch {
+            throw unwritable(path)
+        }
+        return name
+    }
+
+    private static func makeDirectory(_ path: String) throws {
+        try FileManager.default.createDirectory(
+            atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    }
+
+    private static func unwritable(_ path: String) -> CommandError {
+        CommandError(
+            "\(path) cannot be written; check the free space, or choose another directory with --data.", status: 2)
     }
 }

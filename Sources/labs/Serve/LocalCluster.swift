@@ -9,9 +9,10 @@ final class LocalCluster {
     private let isQuiet: Bool
     /// Keeps each port while its server is down.
     private let reservations: [Socket]
+    private let directory: ClusterDirectory
     private(set) var servers: [ServerChild] = []
 
-    /// Starts all servers, and waits until they listen.
+    /// Starts all servers, and waits until each one listens or has stopped with an error.
     /// - Parameters:
     ///   - port: that of the first server; 0 for any free ports.
     ///   - isQuiet: whether the servers' standard output is discarded.
@@ -19,13 +20,12 @@ final class LocalCluster {
         (self.program, self.settings, self.isQuiet) = (program, settings, isQuiet)
         reservations = try (0..<count).map { try Socket.reserving(.loopback(port: port == 0 ? 0 : UInt16(port + $0))) }
         self.settings.addresses = reservations.map(\.localAddress)
-        self.settings.cluster = try ClusterDirectory.open(settings.dataDirectory, servers: count)
+        directory = try ClusterDirectory(settings.dataDirectory, servers: count)
+        self.settings.cluster = directory.name
+        self.settings.secret = (0..<32).map { _ in .random(in: 0...255) }
         self.settings.supervisor = getpid()
-        // One at a time, so that a bad directory gives one error.
-        for id in 0..<count {
-            servers.append(try spawn(id))
-            try waitUntilListening(id)
-        }
+        servers = try (0..<count).map(spawn)
+        for (server, address) in zip(servers, addresses) { try Self.wait(for: server, toListenOn: address) }
     }
 
     /// Runs something with a new cluster on free ports, and leaves nothing behind.
@@ -38,6 +38,7 @@ final class LocalCluster {
             let cluster = try LocalCluster(
                 program: program, settings: settings, servers: servers, port: 0, isQuiet: !settings.isVerbose)
             defer { cluster.stop() }
+            try cluster.checkForCrashes()
             return try body(cluster)
         }
     }
@@ -50,9 +51,19 @@ final class LocalCluster {
 
     func restart(_ id: Int) throws {
         servers[id].kill()
-        // Its directory may have been deleted while it was down.
-        _ = try ClusterDirectory.open(settings.dataDirectory, servers: servers.count)
         servers[id] = try spawn(id)
+    }
+
+    /// Starts a process that takes Redis commands and runs only clerks. It ends with the object that is returned.
+    func startGateway(timeout: Duration) throws -> (process: ServerChild, address: Address) {
+        let reservation = try Socket.reserving(.loopback(port: 0))
+        let address = reservation.localAddress
+        var settings = settings
+        (settings.id, settings.gateway, settings.timeout) = (servers.count, address, timeout)
+        settings.dataDirectory += "/gateway"
+        let process = try spawn(with: settings)
+        try withExtendedLifetime(reservation) { try Self.wait(for: process, toListenOn: address) }
+        return (process, address)
     }
 
     /// The fields of a server's `INFO`; none if it does not answer.
@@ -75,18 +86,22 @@ final class LocalCluster {
 
     private func spawn(_ id: Int) throws -> ServerChild {
         var settings = settings
-        settings.id = id
+        (settings.id, settings.needsExistingDirectory) = (id, true)
         settings.dataDirectory += "/S\(id)"
-        return try ServerChild(
+        return try spawn(with: settings)
+    }
+
+    private func spawn(with settings: ServerSettings) throws -> ServerChild {
+        try ServerChild(
             [program], environment: [ServerSettings.variable: try settings.encoded()],
             output: isQuiet ? nil : STDOUT_FILENO, errors: STDERR_FILENO)
     }
 
-    private func waitUntilListening(_ id: Int) throws {
-        let connection = try retry(for: .seconds(120)) {
-            try checkForCrashes()
-            return try? ClientConnection(to: addresses[id], timeout: .seconds(1))
+    /// Also returns if the process has ended.
+    private static func wait(for process: ServerChild, toListenOn address: Address) throws {
+        let isOver = try retry(for: .seconds(120)) {
+            process.end != nil || (try? ClientConnection(to: address, timeout: .seconds(1))) != nil ? true : nil
         }
-        if connection == nil { throw CommandError("S\(id) did not start to listen within two minutes.") }
+        if isOver == nil { throw CommandError("no server started to listen on \(address) within two minutes.") }
     }
 }

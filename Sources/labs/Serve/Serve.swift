@@ -40,6 +40,9 @@ private func becomeServer(_ program: String, _ settings: ServerSettings) throws 
         note(
             "warning: traffic is not encrypted. Anyone on the network path can read or alter it, and see the password.")
     }
+    if settings.secret.isEmpty, settings.addresses.count > 1 {
+        note("warning: without --secret-file, any process on this machine can pose as a member.")
+    }
     report("Try:  redis-cli -h \(address.host) -p \(address.port)\(settings.password == nil ? "" : " --askpass") PING")
     setenv(ServerSettings.variable, try settings.encoded(), 1)
     execv(program, [strdup(program), nil])

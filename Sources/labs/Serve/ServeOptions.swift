@@ -23,6 +23,7 @@ struct ServeOptions {
         settings.delay = try arguments.duration("--delay", in: .zero ... .seconds(1)) ?? settings.delay
         settings.timeout =
             try arguments.duration("--timeout", in: .milliseconds(1) ... .seconds(3600)) ?? settings.timeout
+        settings.answersAppendWithLength = arguments.flag("--append-length")
         settings.isVerbose = arguments.flag("--verbose")
         let home = ".labs/serve/\(ServerProgram.label(of: lab))"
         if arguments.flag("--check") {

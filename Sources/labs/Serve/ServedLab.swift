@@ -4,7 +4,7 @@ import Foundation
 struct ServedLab {
     /// An entry of `Serve/options.json`. Without choices, the value is a positive number.
     private struct Option: Decodable {
-        let `default`: String
+        let `default`: String?
         let choices: [String]?
     }
 
@@ -30,7 +30,7 @@ struct ServedLab {
     }
 
     var name: String { lab.number }
-    var defaults: [String: String] { options.mapValues(\.default) }
+    var defaults: [String: String] { options.compactMapValues(\.default) }
 
     /// Takes the lab's own options, and fills in their defaults.
     func takeOptions(from arguments: inout Arguments) throws -> [String: String] {

@@ -13,7 +13,7 @@ struct Supervisor {
     /// - Returns: the status to exit with.
     func run() throws -> Int32 {
         defer { cluster.stop() }
-        introduce()
+        try introduce()
         let (ids, data) = (cluster.servers.indices, cluster.settings.dataDirectory)
         // When each server that is down will be restarted.
         var restarts: [Int: UInt64] = [:]
@@ -37,12 +37,20 @@ struct Supervisor {
         return 0
     }
 
-    private func introduce() {
-        let settings = cluster.settings
-        let servers = cluster.servers.enumerated().map { "  S\($0)  \(settings.addresses[$0])  pid \($1.pid)" }
+    private func introduce() throws {
+        let (settings, ids) = (cluster.settings, cluster.servers.indices)
+        let running = ids.filter { cluster.servers[$0].end == nil }
+        guard 2 * running.count > ids.count else {
+            throw CommandError(
+                "\(running.count) of \(ids.count) servers started, which is not a majority; see the messages above.")
+        }
+        let servers = ids.map { id in
+            "  S\(id)  \(settings.addresses[id])  "
+                + (running.contains(id) ? "pid \(cluster.servers[id].pid)" : "down; see its message above")
+        }
         let lines =
             ["\(settings.lab) is running, with its data in \(Self.shown(settings.dataDirectory)). Ctrl-C stops it."]
-            + servers + ["Try: redis-cli -p \(settings.addresses[0].port) SET greeting hello"]
+            + servers + ["Try: redis-cli -p \(settings.addresses[running[0]].port) SET greeting hello"]
         report(lines.joined(separator: "\n"))
     }
 

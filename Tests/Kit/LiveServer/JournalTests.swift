@@ -141,6 +141,29 @@ final class JournalTests: XCTestCase {
         XCTAssertEqual(try open(DataDirectory("\(folder)/S0")).blocks, Self.states.last)
     }
 
+    func testARecordThatIsWrittenInPiecesIsRecovered() throws {
+        let files = LossyFiles()
+        let journal = try open(files, slack: 8 << 20)
+        var state: State = [[1], [UInt8](repeating: 2, count: 2 << 20), [3]]
+        try journal.commit(state)
+        let size = try XCTUnwrap(files.read("journal")).count
+        state[1].insert(4, at: 70_001)
+        try journal.commit(state)
+        XCTAssertEqual(files.read("journal")?.count, size + 51)
+        XCTAssert(try open(files.synced).blocks == state)
+    }
+
+    func testOnlyANewServerMayHaveAnEmptyDirectory() throws {
+        let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString).path
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        for _ in ["missing", "empty"] {
+            XCTAssertThrowsError(try DataDirectory(folder, mustExist: true)) { XCTAssert("\($0)".contains("or empty")) }
+            _ = try DataDirectory(folder)
+        }
+        try DataDirectory(folder).create(ServerSettings.unfinishedJournal)
+        XCTAssertEqual(try open(DataDirectory(folder, mustExist: true)).blocks, Self.empty)
+    }
+
     func testTheChecksumIsCRC32C() {
         XCTAssertEqual(Checksum.of(Array("123456789".utf8)[...]), 0xE306_9283)
     }

@@ -36,8 +36,8 @@ final class LossyFiles: FileLayer {
         unsyncedNames.append(names)
     }
 
-    func append(_ bytes: [UInt8]) throws {
-        current.bytes += remainingOperations > 0 ? bytes[...] : bytes.prefix(bytes.count / 2)
+    func append(_ bytes: ArraySlice<UInt8>) throws {
+        current.bytes += remainingOperations > 0 ? bytes : bytes.prefix(bytes.count / 2)
         try countOperation()
     }
 

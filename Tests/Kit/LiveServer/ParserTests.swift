@@ -8,7 +8,8 @@ import XCTest
 final class ParserTests: XCTestCase {
     private typealias Parser<Item> = (inout ByteQueue) throws -> Item?
 
-    private static let pipeline: String = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$4\r\na\r\nb\r\nPING  x\r\n\n*1\r\n$0\r\n\r\n"
+    private static let pipeline: String =
+        "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$4\r\na\r\nb\r\nPING  \"x\"\r\n\n*1\r\n$0\r\n\r\n"
     private static let frames: [Frame] = [
         .handshake([1, 2]), .refusal("no"), .request(id: 1 << 40, method: "A.B", arguments: [0, 255]),
         .reply(id: 7, result: []), .reply(id: 8, result: nil),
@@ -40,12 +41,23 @@ final class ParserTests: XCTestCase {
         }
     }
 
+    func testInlineCommandsAreReadAsRedisReadsThem() {
+        let cases: KeyValuePairs<String, [String]> = [
+            #"SET a "b c" """#: ["SET", "a", "b c", ""], #"a"\x41\n\"\q\xZ" 'b\'\n'"#: ["aA\n\"qxZ", #"b'\n"#],
+            "SET a HTTP/1.1": ["SET", "a", "HTTP/1.1"], "*-1": [], "*0": [],
+        ]
+        for (line, words) in cases {
+            let items = parse(Array("\(line)\r\n".utf8), piece: 1, with: redis).items
+            XCTAssertEqual(items, [words.map { Array($0.utf8) }], line)
+        }
+    }
+
     func testMalformedCommands() {
         let cases: KeyValuePairs<String, String> = [
-            "*-1\r\n": "expected '*'", "*1\r\n+PING\r\n": "expected '$'", "*1\r\n$1\r\nab\r\n": "longer than announced",
+            "*-2\r\n": "expected '*'", "*1\r\n+PING\r\n": "expected '$'", "*1\r\n$1\r\nab\r\n": "longer than announced",
             "*17\r\n": "17 words exceed", "*1\r\n$262145\r\n": "262145 bytes exceed",
-            "*1\r\n$99999999999999999999\r\n": "expected '$'", "SET a \"b c\"\r\n": "quotes",
-            "POST / HTTP/1.1\r\n": "not an HTTP server", String(repeating: "a", count: 4096): "a line exceeds",
+            "*1\r\n$99999999999999999999\r\n": "expected '$'", "SET a \"b c\r\n": "unbalanced quotes",
+            "SET a 'b'c\r\n": "unbalanced quotes", String(repeating: "a", count: 4096): "a line exceeds",
             "*1\r\n$6000\r\n" + String(repeating: "a", count: 5000): "a command exceeds",
         ]
         for (text, reason) in cases {

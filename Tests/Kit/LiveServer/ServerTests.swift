@@ -121,9 +121,30 @@ final class ServerTests: XCTestCase {
 
     func testAPipelineKeepsItsOrder() throws {
         XCTAssertEqual(
-            try started(2).talk("GET a\nset a 1\nAPPEND a 2\nPING\nGET a\nECHO x\nHELLO 3\nGET b").joined(
-                separator: " "),
-            "$-1 +OK +OK +PONG $2 12 $1 x %3 $6 server $6 quorum $5 proto :3 $4 mode $10 standalone _ +OK")
+            try started(2).talk("GET a\nset a 1\nAPPEND a 2\nPING\nGET a\nECHO x").joined(separator: " "),
+            "$-1 +OK +OK +PONG $2 12 $1 x +OK")
+    }
+
+    func testHelloAndClientNames() throws {
+        let answers = try started(1).talk(
+            "AUTH default x\nHELLO 3 SETNAME a AUTH default x\nCLIENT GETNAME\nclient setname b\nCLIENT GETNAME\nGET k")
+        XCTAssertEqual(
+            answers.filter { !$0.hasPrefix("$") }.joined(separator: " "),
+            "+OK %7 server quorum version 6.0.0 proto :3 id :1 mode standalone role master modules *0 a +OK b _ +OK")
+    }
+
+    func testAppendCanAnswerWithTheLengthInBytes() throws {
+        let cluster = try started(1) { $0.answersAppendWithLength = true }
+        XCTAssertEqual(try cluster.talk("SET a 1\nAPPEND a \u{E9}"), ["+OK", ":3", "+OK"])
+    }
+
+    func testTheBodyOfAnHTTPRequestIsNotExecuted() throws {
+        let cluster = try started(1)
+        for request in ["POST / HTTP/1.1", "PUT / HTTP/1.1\r\nHost: localhost"] {
+            XCTAssertEqual(
+                try cluster.talk("\(request)\r\n\r\nSET a 1").last, "-ERR Protocol error: this is not an HTTP server")
+        }
+        XCTAssertEqual(try cluster.talk("GET a"), ["$-1", "+OK"])
     }
 
     func testInfo() throws {
@@ -131,7 +152,10 @@ final class ServerTests: XCTestCase {
     }
 
     func testWhatIsNotSupportedGetsAnErrorAndHasNoEffect() throws {
-        let commands = ["DEL a", "SET a 1 NX", "GET", "SELECT 1", "AUTH x", "HELLO 4", "MULTI", "SET a 1", "EXEC"]
+        let commands = [
+            "DEL a", "SET a 1 NX", "GET", "SELECT 1", "AUTH x", "AUTH other x", "HELLO 4", "HELLO 3 SETNAME",
+            "CLIENT SETNAME 'a b'", "CLIENT KILL", "MULTI", "SET a 1", "EXEC",
+        ]
         let answers = try started(1).talk(commands.joined(separator: "\n") + "\nGET a")
         XCTAssertEqual(answers.map { $0.hasPrefix("-") ? "-" : $0 }, commands.map { _ in "-" } + ["$-1", "+OK"])
     }

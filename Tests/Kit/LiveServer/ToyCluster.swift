@@ -17,15 +17,23 @@ final class ToyCluster {
         typealias Reply = String
     }
 
-    private actor Server: LabActor {
+    actor Server: LabActor, SnapshottingServer {
         nonisolated let node: Node
         private let next: Peer
+        nonisolated(unsafe) var maxRaftState: Int?
+        nonisolated(unsafe) var requests = 0
 
         init(_ node: Node, next: Peer) { (self.node, self.next) = (node, next) }
+
+        func setMaxRaftState(_ bytes: Int) { maxRaftState = bytes }
+
+        /// Sends a request to the next server.
+        func read(_ key: String) async -> String? { await next.call(Command(key: key)) }
 
         func run() { node.serve(Command.self) { await self.answer($0) } }
 
         private func answer(_ command: Command) async -> String? {
+            requests += 1
             var values = node.disk.load([String: String].self) ?? [:]
             guard let value = command.value else { return values[command.key] ?? "" }
             values[command.key] = value
@@ -38,7 +46,7 @@ final class ToyCluster {
     /// A raw connection to a server.
     final class Client {
         private let socket: Socket
-        private var (input, output): (ByteQueue, ByteQueue) = (ByteQueue(), ByteQueue())
+        private var (input, output): (ByteQueue, OutputQueue) = (ByteQueue(), OutputQueue())
         var isReading: Bool = true
         private(set) var isClosed: Bool = false
 
@@ -53,7 +61,7 @@ final class ToyCluster {
 
         fileprivate func pump() {
             guard !isClosed else { return }
-            let isBroken = !output.isEmpty && !socket.write(from: &output)
+            let isBroken = !output.write(to: socket)
             if (isReading && socket.read(into: &input) != .open) || isBroken { isClosed = true }
         }
     }
@@ -64,6 +72,8 @@ final class ToyCluster {
     let disks: [LossyFiles]
     /// Nil for a server that is down.
     private(set) var processes: [ServerProcess?]
+    private(set) var servers: [Int: Server] = [:]
+    var role = "toy"
     private let reservations: [Socket]
     private var clients: [Client] = []
 
@@ -83,8 +93,10 @@ final class ToyCluster {
     }
 
     func start(_ id: Int) throws {
-        let service = Service { setup in
-            Service.Server(Server(setup.node, next: setup.peers[(setup.me + 1) % setup.peers.count])) { ("toy", 2, 3) }
+        let service = Service { [unowned self] setup in
+            let server = Server(setup.node, next: setup.peers[(setup.me + 1) % setup.peers.count])
+            servers[id] = server
+            return Service.Server(server) { [role] in (role, 2, 3) }
         } client: { setup in
             let (node, server, hops) = (setup.node, setup.peers[setup.me], setup.peers.count - 1)
             let ask: @Sendable (String, String?) async throws -> String = { key, value in
@@ -103,6 +115,18 @@ final class ToyCluster {
     func stop(_ id: Int) {
         for case let connection as Connection in processes[id]?.loop.sources ?? [] { connection.close() }
         processes[id] = nil
+    }
+
+    /// The result of a task, once it has one.
+    final class Outcome<Value>: @unchecked Sendable {
+        var value: Value?
+    }
+
+    /// Starts a task on a server.
+    func spawn<Value: Sendable>(on id: Int, _ body: @escaping @Sendable (Server) async -> Value) -> Outcome<Value> {
+        let (outcome, server) = (Outcome<Value>(), servers[id]!)
+        processes[id]?.loop.executor.start { _ in outcome.value = .some(await body(server)) }
+        return outcome
     }
 
     func connect(to id: Int = 0) throws -> Client {

@@ -9,10 +9,11 @@ enum Checksum {
         return crc
     }
 
-    static func of(_ bytes: ArraySlice<UInt8>) -> Int {
+    /// - Parameter previous: the checksum of the bytes before these.
+    static func of(_ bytes: ArraySlice<UInt8>, after previous: Int = 0) -> Int {
         table.withUnsafeBufferPointer { table in
             bytes.withUnsafeBytes { bytes in
-                var (crc, offset) = (UInt32.max, 0)
+                var (crc, offset) = (~UInt32(previous), 0)
                 while offset + 8 <= bytes.count {
                     let word = bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian ^ UInt64(crc)
                     crc = 0

@@ -9,9 +9,16 @@ final class DataDirectory: FileLayer {
     private let directory: Int32
     private var file: (descriptor: Int32, name: String) = (-1, "")
 
-    /// - Parameter path: an absolute path; missing directories are created.
-    init(_ path: String) throws {
+    /// - Parameters:
+    ///   - path: an absolute path.
+    ///   - mustExist: whether a directory without any file of a journal is refused. Otherwise it is created if needed.
+    init(_ path: String, mustExist: Bool = false) throws {
         self.path = path
+        if mustExist, Journal.fileNames.allSatisfy({ access("\(path)/\($0)", F_OK) != 0 && errno == ENOENT }) {
+            throw LiveError(
+                "\(path) is missing or empty, and a server that forgets its votes and entries can lose acknowledged "
+                    + "writes. Put it back, leave this server stopped, or start a new cluster with another --data.")
+        }
         try Self.create(path)
         directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard directory >= 0 else { throw LiveError.system("open \(path)", remedy: "Choose another with --data.") }
@@ -30,13 +37,15 @@ final class DataDirectory: FileLayer {
     private static func create(_ path: String) throws {
         var parent = "/"
         for name in path.split(separator: "/") {
-            guard mkdir(parent + name, 0o700) == 0 || access(parent + name, F_OK) == 0 else {
+            guard access(parent + name, F_OK) == 0 || mkdir(parent + name, 0o700) == 0 || errno == EEXIST else {
                 throw LiveError.system("create \(path)", remedy: "Choose another directory with --data.")
             }
-            // An ancestor that cannot be read or synced is not one that this user has just created.
             let descriptor = open(parent, O_RDONLY | O_DIRECTORY)
-            fsync(descriptor)
-            close(descriptor)
+            defer { close(descriptor) }
+            // An ancestor that cannot be read, or whose file system does not sync, was not changed by this user.
+            guard descriptor < 0 || retrying({ fsync(descriptor) }) == 0 || errno == EINVAL || errno == EROFS else {
+                throw LiveError.system("sync \(parent)", remedy: remedy)
+            }
             parent += name + "/"
         }
     }
@@ -47,8 +56,10 @@ final class DataDirectory: FileLayer {
         try require(descriptor >= 0, "open", name)
         defer { close(descriptor) }
         var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 1 << 20))
+        var status = stat()
+        if fstat(descriptor, &status) == 0 { bytes.reserveCapacity(Int(status.st_size)) }
         while true {
-            let count = Glibc.read(descriptor, &buffer, buffer.count)
+            let count = retrying { Glibc.read(descriptor, &buffer, buffer.count) }
             try require(count >= 0, "read", name)
             if count == 0 { return bytes }
             bytes += buffer[..<count]
@@ -61,30 +72,39 @@ final class DataDirectory: FileLayer {
         try require(file.descriptor >= 0, "create", name)
     }
 
-    func append(_ bytes: [UInt8]) throws {
-        var rest = bytes[...]
+    func append(_ bytes: ArraySlice<UInt8>) throws {
+        var rest = bytes
         while !rest.isEmpty {
-            let count = rest.withUnsafeBytes { write(file.descriptor, $0.baseAddress, $0.count) }
+            let count = retrying { rest.withUnsafeBytes { write(file.descriptor, $0.baseAddress, $0.count) } }
             try require(count > 0, "write", file.name)
             rest = rest.dropFirst(count)
         }
     }
 
     func pad(with count: Int) throws {
-        try append([UInt8](repeating: 0, count: count))
+        try append(ArraySlice(repeating: 0, count: count))
         try require(lseek(file.descriptor, -count, SEEK_CUR) >= 0, "seek in", file.name)
     }
 
-    func sync() throws { try require(fdatasync(file.descriptor) == 0, "sync", file.name) }
+    func sync() throws { try require(retrying { fdatasync(file.descriptor) } == 0, "sync", file.name) }
 
     func rename(_ name: String, to newName: String) throws {
         try require(renameat(directory, name, directory, newName) == 0, "rename", name)
         if file.name == name { file.name = newName }
     }
 
-    func syncDirectory() throws { try require(fsync(directory) == 0, "sync", "") }
+    func syncDirectory() throws { try require(retrying { fsync(directory) } == 0, "sync", "") }
 
     private func require(_ succeeded: Bool, _ action: String, _ name: String) throws {
         if !succeeded { throw LiveError.system("\(action) \(path)/\(name)", remedy: Self.remedy) }
+    }
+}
+
+/// Repeats a system call that a signal has interrupted. Other failures are final: after a failed sync, a second one can
+/// succeed although the data is lost.
+private func retrying<Result: SignedInteger>(_ call: () -> Result) -> Result {
+    while true {
+        let result = call()
+        if result >= 0 || errno != EINTR { return result }
     }
 }

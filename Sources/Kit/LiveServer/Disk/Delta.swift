@@ -5,14 +5,12 @@ import LiveSupport
 ///
 /// Lab code saves its whole log each time, but usually only the end differs.
 enum Delta {
-    static func append(from old: [UInt8], to new: [UInt8], onto payload: inout [UInt8]) {
-        let prefix = commonPrefix(old, new)
-        var suffix = 0
-        while prefix + suffix < min(old.count, new.count), old[old.count - 1 - suffix] == new[new.count - 1 - suffix] {
-            suffix += 1
-        }
-        for number in [prefix, suffix, new.count - prefix - suffix] { payload.append(number: number, width: 4) }
-        payload += new[prefix..<new.count - suffix]
+    /// The bytes of a delta, in two pieces.
+    static func encoding(from old: [UInt8], to new: [UInt8]) -> [ArraySlice<UInt8>] {
+        let (prefix, suffix) = commonEnds(old, new)
+        var lengths: [UInt8] = []
+        for number in [prefix, suffix, new.count - prefix - suffix] { lengths.append(number: number, width: 4) }
+        return [lengths[...], new[prefix..<new.count - suffix]]
     }
 
     /// Takes one delta from a payload and applies it.
@@ -25,17 +23,26 @@ enum Delta {
         return true
     }
 
-    private static func commonPrefix(_ old: [UInt8], _ new: [UInt8]) -> Int {
-        let (limit, chunk) = (min(old.count, new.count), 512)
+    private static func commonEnds(_ old: [UInt8], _ new: [UInt8]) -> (prefix: Int, suffix: Int) {
+        let limit = min(old.count, new.count)
         return old.withUnsafeBufferPointer { old in
             new.withUnsafeBufferPointer { new in
                 // An unchanged snapshot shares its storage, and may be many megabytes.
-                guard let left = old.baseAddress, let right = new.baseAddress, left != right else { return limit }
-                var count = 0
-                while count + chunk <= limit, memcmp(left + count, right + count, chunk) == 0 { count += chunk }
-                while count < limit, left[count] == right[count] { count += 1 }
-                return count
+                guard let left = old.baseAddress, let right = new.baseAddress, left != right else { return (limit, 0) }
+                let prefix = matchingLength(upTo: limit) { memcmp(left + $0, right + $0, $1) == 0 }
+                let suffix = matchingLength(upTo: limit - prefix) {
+                    memcmp(left + old.count - $0 - $1, right + new.count - $0 - $1, $1) == 0
+                }
+                return (prefix, suffix)
             }
         }
+    }
+
+    private static func matchingLength(upTo limit: Int, _ matches: (_ offset: Int, _ count: Int) -> Bool) -> Int {
+        var length = 0
+        for step in [512, 16, 1] {
+            while length + step <= limit, matches(length, step) { length += step }
+        }
+        return length
     }
 }

@@ -7,7 +7,7 @@ protocol FileLayer: AnyObject {
     func read(_ name: String) throws -> [UInt8]?
     /// Creates an empty file, which `append` and `sync` then refer to.
     func create(_ name: String) throws
-    func append(_ bytes: [UInt8]) throws
+    func append(_ bytes: ArraySlice<UInt8>) throws
     /// Writes zeros after the appended bytes. Later appends overwrite them.
     func pad(with count: Int) throws
     /// Makes the file's contents durable.

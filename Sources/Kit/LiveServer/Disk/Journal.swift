@@ -5,7 +5,9 @@ final class Journal {
     private static let magic: [UInt8] = Array("QUORUMDB".utf8)
     private static let version: Int = 1
     private static let emptyBlocks: [[UInt8]] = [[], [], []]
-    private static let (name, newName, ownerName): (String, String, String) = ("journal", "journal.new", "owner")
+    private static let (name, ownerName): (String, String) = ("journal", "owner")
+    private static let newName: String = ServerSettings.unfinishedJournal
+    static let fileNames: [String] = [name, ownerName, newName]
 
     private let files: any FileLayer
     private let owner: String
@@ -24,9 +26,10 @@ final class Journal {
     init(in files: any FileLayer, owner: String, slack: Int = 4 << 20) throws {
         (self.files, self.owner, self.slack) = (files, owner, slack)
         let wasUsed = try files.read(Self.ownerName) != nil
-        if let file = try files.read(Self.name) {
+        if var file = try files.read(Self.name) {
             // No record ends in a zero.
-            try recover(Array(file[..<(file.lastIndex { $0 != 0 }.map { $0 + 1 } ?? 0)]))
+            file.removeSubrange((file.lastIndex { $0 != 0 }.map { $0 + 1 } ?? 0)...)
+            try recover(file)
         } else if wasUsed {
             throw damaged("is missing")
         }
@@ -35,7 +38,7 @@ final class Journal {
         guard !wasUsed else { return }
         // The second file proves that there was a journal, should it ever go missing.
         try files.create(Self.ownerName)
-        try files.append(Array("\(owner)\n".utf8))
+        try files.append(ArraySlice("\(owner)\n".utf8))
         try files.sync()
         // Appends go to the file that was created last.
         try rewrite(blocks)
@@ -48,7 +51,7 @@ final class Journal {
         }
         guard new != blocks else { return }
         let payload = Self.payload(from: blocks, to: new)
-        if size + payload.count > 2 * new.reduce(0, { $0 + $1.count }) + slack {
+        if payload.reduce(size, { $0 + $1.count }) > 2 * new.reduce(0, { $0 + $1.count }) + slack {
             try rewrite(new)
         } else {
             try append(payload)
@@ -62,19 +65,27 @@ final class Journal {
         var start = Self.magic
         start.append(number: Self.version, width: 4)
         try files.create(Self.newName)
-        try files.append(start)
         (size, paddedSize) = (start.count, 0)
-        try append(Array(owner.utf8))
-        try append(Self.payload(from: Self.emptyBlocks, to: blocks))
-        try files.sync()
+        do {
+            try files.append(start[...])
+            try append([ArraySlice(owner.utf8)])
+            try append(Self.payload(from: Self.emptyBlocks, to: blocks))
+            try files.sync()
+        } catch {
+            // On a full disk, the unfinished file would take the space that other servers and the next start need.
+            try? files.create(Self.newName)
+            throw error
+        }
         try files.rename(Self.newName, to: Self.name)
         try files.syncDirectory()
     }
 
-    private func append(_ payload: [UInt8]) throws {
-        let record = Record.framing(payload, at: size)
-        try files.append(record)
-        size += record.count
+    private func append(_ payload: [ArraySlice<UInt8>]) throws {
+        let pieces = Record.framing(payload, at: size)
+        let count = pieces.reduce(0) { $0 + $1.count }
+        // A small record takes one system call, and a large one takes no copy.
+        try (count <= 1 << 20 ? [pieces.reduce(into: [UInt8](), +=)[...]] : pieces).forEach(files.append)
+        size += count
     }
 
     /// A sync is cheaper when the file has not grown, because the file system then has nothing of its own to commit.
@@ -84,10 +95,8 @@ final class Journal {
         paddedSize = size + slack / 16
     }
 
-    private static func payload(from old: [[UInt8]], to new: [[UInt8]]) -> [UInt8] {
-        var payload: [UInt8] = []
-        for (old, new) in zip(old, new) { Delta.append(from: old, to: new, onto: &payload) }
-        return payload
+    private static func payload(from old: [[UInt8]], to new: [[UInt8]]) -> [ArraySlice<UInt8>] {
+        zip(old, new).flatMap(Delta.encoding)
     }
 
     // MARK: - Recovery

@@ -16,12 +16,10 @@ enum Record {
     private static let trailerSize: Int = 5
     private static let sectorSize: Int = 512
 
+    /// A record, in pieces, so that a large payload need not be copied.
     /// - Parameter offset: where in the file the record will start.
-    static func framing(_ payload: [UInt8], at offset: Int) -> [UInt8] {
-        var bytes = header(length: payload.count, at: offset)
-        bytes.reserveCapacity(headerSize + payload.count + trailerSize)
-        bytes += payload
-        return bytes + trailer(of: payload[...])
+    static func framing(_ payload: [ArraySlice<UInt8>], at offset: Int) -> [ArraySlice<UInt8>] {
+        [header(length: payload.reduce(0) { $0 + $1.count }, at: offset)[...]] + payload + [trailer(of: payload)[...]]
     }
 
     /// At most one record is unsynced at any time. It can be cut short, or have sectors that were never written and
@@ -35,7 +33,7 @@ enum Record {
         let end = offset + headerSize + length + trailerSize
         guard end <= file.count else { return .torn }
         let payload = file[offset + headerSize..<end - trailerSize]
-        if file[payload.endIndex..<end] == trailer(of: payload)[...] { return .record(payload: payload, end: end) }
+        if file[payload.endIndex..<end] == trailer(of: [payload])[...] { return .record(payload: payload, end: end) }
         return end == file.count && hasUnwrittenSector(file, from: offset, before: end) ? .torn : .corrupt
     }
 
@@ -49,9 +47,9 @@ enum Record {
         return header
     }
 
-    private static func trailer(of payload: ArraySlice<UInt8>) -> [UInt8] {
+    private static func trailer(of payload: [ArraySlice<UInt8>]) -> [UInt8] {
         var trailer: [UInt8] = []
-        trailer.append(number: Checksum.of(payload), width: 4)
+        trailer.append(number: payload.reduce(0) { Checksum.of($1, after: $0) }, width: 4)
         return trailer + [marker]
     }
 

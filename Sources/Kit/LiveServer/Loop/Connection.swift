@@ -7,7 +7,11 @@ final class Connection: EventSource {
     private(set) var socket: Socket?
     private unowned let loop: EventLoop
     var input: ByteQueue = ByteQueue()
-    private var output: ByteQueue = ByteQueue()
+    private var output: OutputQueue = OutputQueue()
+    /// The budget that the two buffers count against; nil for a peer.
+    var budget: BufferBudget? {
+        didSet { oldValue?.update(self, size: 0) }
+    }
     /// Reading pauses while the input buffer holds more than this.
     var inputLimit: Int = Limits.unauthenticatedSize
     /// Whether the other side will send no more.
@@ -18,16 +22,18 @@ final class Connection: EventSource {
     var onInput: (() -> Void)?
     var onClose: (() -> Void)?
 
-    init(_ socket: Socket, on loop: EventLoop) {
-        (self.socket, self.loop) = (socket, loop)
+    init(_ socket: Socket, on loop: EventLoop, budget: BufferBudget? = nil) {
+        (self.socket, self.loop, self.budget) = (socket, loop, budget)
         loop.add(self)
     }
 
     var isOpen: Bool { socket != nil && !isClosing }
-    var isCongested: Bool { output.count > Limits.queuedOutput }
+    var isCongested: Bool { output.unsent > Limits.queuedOutput }
 
     func send(_ bytes: [UInt8]) {
-        if isOpen { output.append(bytes) }
+        guard isOpen else { return }
+        output.append(bytes)
+        updateBudget()
     }
 
     /// Closes the connection once its output is written.
@@ -42,9 +48,12 @@ final class Connection: EventSource {
 
     func close() {
         let onClose = onClose
-        (socket, input, output, onInput, self.onClose) = (nil, ByteQueue(), ByteQueue(), nil, nil)
+        (socket, input, output, onInput, self.onClose) = (nil, ByteQueue(), OutputQueue(), nil, nil)
+        updateBudget()
         onClose?()
     }
+
+    private func updateBudget() { budget?.update(self, size: input.capacity + output.size) }
 
     // MARK: - EventSource
 
@@ -57,7 +66,10 @@ final class Connection: EventSource {
 
     func handle(events: Int32) {
         guard events & POLLIN != 0 else { return events & (POLLERR | POLLHUP) != 0 ? close() : () }
-        guard let reading = socket?.read(into: &input), reading != .failed else { return close() }
+        // Little is read ahead for a client, so that a long pipeline waits in the kernel.
+        let reading = socket?.read(into: &input, pieces: budget == nil ? 16 : 1)
+        guard let reading, reading != .failed else { return close() }
+        defer { updateBudget() }
         hasEnded = reading == .ended
         guard isClosing else { return onInput?() ?? () }
         (input, isDraining) = (ByteQueue(), isDraining && !hasEnded)
@@ -65,7 +77,11 @@ final class Connection: EventSource {
 
     func flush() {
         guard let socket else { return }
-        let isBroken = !output.isEmpty && !socket.write(from: &output)
-        if isBroken || (isClosing && !isDraining && output.isEmpty) { close() }
+        if !output.isEmpty {
+            guard output.write(to: socket) else { return close() }
+            updateBudget()
+        }
+        guard isClosing, output.isEmpty else { return }
+        if isDraining { socket.endOutput() } else { close() }
     }
 }

@@ -20,7 +20,10 @@ enum Frame: Equatable {
 
     private static let idWidth: Int = 7
 
-    var bytes: [UInt8] {
+    var bytes: [UInt8] { parts.head + parts.tail }
+
+    /// The bytes in two parts, so that a large tail need not be copied.
+    var parts: (head: [UInt8], tail: [UInt8]) {
         var head: [UInt8]
         let tail: [UInt8]
         switch self {
@@ -35,12 +38,9 @@ enum Frame: Equatable {
             (head, tail) = ([result == nil ? 5 : 4], result ?? [])
             head.append(number: id, width: Self.idWidth)
         }
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(4 + head.count + tail.count)
-        bytes.append(number: head.count + tail.count, width: 4)
-        bytes += head
-        bytes += tail
-        return bytes
+        var length: [UInt8] = []
+        length.append(number: head.count + tail.count, width: 4)
+        return (length + head, tail)
     }
 
     /// Removes the first frame from the input.

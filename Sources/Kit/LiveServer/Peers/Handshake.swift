@@ -60,7 +60,8 @@ struct Handshake {
         guard message.dropFirst(3).starts(with: clusterHash) else {
             throw ProtocolError("the clusters differ; give every server the same lab, --peers and --cluster")
         }
-        guard message[2] == settings.id, message[1] != settings.id, message[1] < settings.addresses.count else {
+        // The ID after the last server's is that of a gateway.
+        guard message[2] == settings.id, message[1] != settings.id, message[1] <= settings.addresses.count else {
             throw ProtocolError("the IDs do not match; give every server its own --id and the same --peers")
         }
     }

@@ -8,6 +8,8 @@ final class PeerChannel {
     var onReady: (Int) -> Void = { _ in }
     /// Called for each frame after the handshake.
     var onFrame: (Frame) throws(ProtocolError) -> Void = { _ in }
+    /// Called whenever more of a large frame has arrived.
+    var onPartialFrame: () -> Void = {}
     /// Called before the channel closes because either side broke the protocol.
     var onFailure: (String) -> Void = { _ in }
 
@@ -26,12 +28,13 @@ final class PeerChannel {
     @discardableResult
     func send(_ frame: Frame) -> Bool {
         guard isReady, !connection.isCongested else { return false }
-        let bytes = frame.bytes
-        guard bytes.count <= Limits.frameSize else {
+        let (head, tail) = frame.parts
+        guard head.count + tail.count <= Limits.frameSize else {
             onFailure("a message exceeds \(Limits.frameSize >> 20) MiB and was dropped; store less data")
             return false
         }
-        connection.send(bytes)
+        connection.send(head)
+        connection.send(tail)
         return true
     }
 
@@ -40,6 +43,7 @@ final class PeerChannel {
             while connection.isOpen, let frame = try Frame.take(from: &connection.input, limit: frameLimit) {
                 try handle(frame)
             }
+            if connection.input.count > Limits.largeMessage { onPartialFrame() }
             if connection.hasEnded { connection.close() }
         } catch {
             onFailure(error.reason)
@@ -59,7 +63,7 @@ final class PeerChannel {
         case .handshake(let message):
             if let answer = try handshake.receive(message) { connection.send(Frame.handshake(answer).bytes) }
             guard handshake.isDone else { return }
-            connection.inputLimit = Limits.frameSize + 4
+            (connection.inputLimit, connection.budget) = (Limits.frameSize + 4, nil)
             onReady(handshake.peer)
         case .request, .reply:
             guard handshake.isDone else { throw ProtocolError("a message arrived before the handshake") }

@@ -13,6 +13,8 @@ final class PeerLink {
     private let loop: EventLoop
     private(set) var channel: PeerChannel?
     private var calls: [Int: Waiter] = [:]
+    /// The oldest call with a large request, such as a snapshot, and its caller if it has yet to be sent.
+    private var large: (id: Int, method: String, arguments: [UInt8], unsent: Waiter?)?
     private var lastWarning: String = ""
 
     init(to peer: Int, settings: ServerSettings, loop: EventLoop) {
@@ -22,6 +24,16 @@ final class PeerLink {
 
     func send(_ method: String, _ arguments: [UInt8], id: Int, for waiter: Waiter) {
         guard waiter.isWaiting else { return }
+        if arguments.count > Limits.largeMessage {
+            // Many leaders repeat a request with each heartbeat. The first copy is enough, so the others are lost.
+            if let large, large.method == method, large.arguments == arguments { return fail(waiter) }
+            if large == nil {
+                // The request waits for a connection, because a caller that fails would encode it again and again.
+                let isConnected = channel?.isReady == true
+                large = (id, method, arguments, isConnected ? nil : waiter)
+                guard isConnected else { return }
+            }
+        }
         if channel?.send(.request(id: id, method: method, arguments: arguments)) == true {
             calls[id] = waiter
         } else {
@@ -30,7 +42,16 @@ final class PeerLink {
     }
 
     /// The caller no longer waits.
-    func forget(_ id: Int) { calls[id] = nil }
+    func forget(_ id: Int) {
+        calls[id] = nil
+        if large?.id == id { large = nil }
+    }
+
+    private func sendWaitingRequest() {
+        guard let (id, method, arguments, waiter) = large, let waiter else { return }
+        large = nil
+        send(method, arguments, id: id, for: waiter)
+    }
 
     private func fail(_ waiter: Waiter?) {
         loop.after(Self.failureTime) { waiter?.finish(nil) }
@@ -42,7 +63,10 @@ final class PeerLink {
         let connection = Connection(socket, on: loop)
         let channel = PeerChannel(connection, handshake: handshake)
         let deadline = loop.after(Self.connectTime) { connection.close() }
-        channel.onReady = { _ in self.loop.timers.cancel(deadline) }
+        channel.onReady = { _ in
+            self.loop.timers.cancel(deadline)
+            self.sendWaitingRequest()
+        }
         channel.onFailure = warn
         channel.onFrame = receive
         connection.onClose = {

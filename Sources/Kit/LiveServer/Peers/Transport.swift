@@ -15,17 +15,19 @@ final class Transport: @unchecked Sendable {
     @TaskLocal private static var rejection: Rejection?
 
     let handlers: Handlers = Handlers()
+    let grace: LeaderGrace
     private let settings: ServerSettings
     private let loop: EventLoop
     private let disk: GroupCommit
     /// Nil for this server.
     private let links: [PeerLink?]
     private var incoming: [Int: Connection] = [:]
-    private var lastID: Int = 0
+    private var callCount: Int = 0
     private var lastWarning: UInt64?
 
     init(settings: ServerSettings, loop: EventLoop, disk: GroupCommit) {
         (self.settings, self.loop, self.disk) = (settings, loop, disk)
+        grace = LeaderGrace(loop: loop, disk: disk)
         links = settings.addresses.indices.map {
             $0 == settings.id ? nil : PeerLink(to: $0, settings: settings, loop: loop)
         }
@@ -35,8 +37,10 @@ final class Transport: @unchecked Sendable {
         _ type: Any.Type, at address: Int, arguments: [UInt8], timeout: Duration?, isFromClerk: Bool,
         isolation: isolated (any Actor)?
     ) async -> [UInt8]? {
-        lastID += 1
-        let (id, link, method, waiter) = (lastID, links[address], handlers.name(of: type), Waiter(on: loop))
+        callCount += 1
+        // The callee recognizes a server's call by its even ID.
+        let id = 2 * callCount + (isFromClerk ? 1 : 0)
+        let (link, method, waiter) = (links[address], handlers.name(of: type), Waiter(on: loop))
         // A clerk represents a remote client, so it has the same delay to the local server as to the others.
         let delay = link != nil || isFromClerk ? settings.delay : .zero
         let deliver = { [self] in
@@ -62,10 +66,12 @@ final class Transport: @unchecked Sendable {
             incoming.updateValue(connection, forKey: peer)?.close()
             onReady()
         }
+        channel.onPartialFrame = { [grace, weak connection] in grace.leader = connection }
         channel.onFrame = { [self, weak channel] frame throws(ProtocolError) in
             guard case .request(let id, let method, let arguments) = frame else {
                 throw ProtocolError("a reply arrived where a request was expected")
             }
+            if id.isMultiple(of: 2) { grace.noteRequest(on: channel?.connection) }
             answer(method, arguments, from: channel?.connection, delay: settings.delay) { [weak channel] in
                 channel?.send(.reply(id: id, result: $0))
             }

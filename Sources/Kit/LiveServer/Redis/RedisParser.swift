@@ -1,6 +1,6 @@
 import LiveSupport
 
-/// Reads commands in the Redis protocol (RESP): arrays of bulk strings, or lines of plain words.
+/// Reads commands in the Redis protocol (RESP): arrays of bulk strings, or lines of words.
 struct RedisParser {
     private var rest: ArraySlice<UInt8>
 
@@ -23,6 +23,8 @@ struct RedisParser {
     }
 
     private mutating func array() throws(ProtocolError) -> [[UInt8]]? {
+        // Redis skips a null array, as it does an empty one.
+        if rest.starts(with: "*-1\r\n".utf8) { return rest.take(5).map { _ in [] } }
         guard let count = try number(after: "*", limit: Limits.argumentCount, of: "words") else { return nil }
         var words: [[UInt8]] = []
         for _ in 0..<count {
@@ -50,16 +52,11 @@ struct RedisParser {
 
     private mutating func inline() throws(ProtocolError) -> [[UInt8]]? {
         guard let line = try line(limit: Limits.unauthenticatedSize) else { return nil }
-        let words = line.split { " \t\r".utf8.contains($0) }
-        guard words.joined().allSatisfy({ $0 >= 0x20 && !"\"'".utf8.contains($0) }) else {
-            throw ProtocolError("an inline command cannot hold quotes or control characters")
-        }
-        // A web page can make a browser post to a loopback port, with commands in the body.
-        guard words.last?.starts(with: "HTTP/".utf8) != true else { throw ProtocolError("this is not an HTTP server") }
+        let words = try InlineCommand.words(in: line)
         guard words.count <= Limits.argumentCount else {
             throw ProtocolError("\(words.count) words exceed the limit of \(Limits.argumentCount)")
         }
-        return words.map(Array.init)
+        return words
     }
 
     /// Reads up to a line feed, which is dropped.

@@ -6,6 +6,7 @@ enum RedisReply {
     case integer(Int)
     case string([UInt8])
     case null
+    case emptyArray
     case map(KeyValuePairs<String, RedisReply>)
 
     static var ok: RedisReply { .status("OK") }
@@ -21,6 +22,7 @@ enum RedisReply {
         case .integer(let number): Array(":\(number)\r\n".utf8)
         case .string(let bytes): Array("$\(bytes.count)\r\n".utf8) + bytes + "\r\n".utf8
         case .null: Array((version == 2 ? "$-1\r\n" : "_\r\n").utf8)
+        case .emptyArray: Array("*0\r\n".utf8)
         case .map(let pairs):
             pairs.reduce(Array((version == 2 ? "*\(2 * pairs.count)\r\n" : "%\(pairs.count)\r\n").utf8)) {
                 $0 + Self.text($1.key).bytes(version: version) + $1.value.bytes(version: version)

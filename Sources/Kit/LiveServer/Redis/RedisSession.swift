@@ -6,6 +6,8 @@ final class RedisSession {
     private let store: RedisStore
     private let onEnd: () -> Void
     private let onAuthentication: () -> Void
+    private let id: Int
+    private var clientName: [UInt8] = []
     private var isAuthenticated: Bool
     private var version: Int = 2
     private var isBusy: Bool = false
@@ -19,7 +21,7 @@ final class RedisSession {
         onAuthentication: @escaping () -> Void
     ) {
         (self.connection, self.store, self.onEnd, self.onAuthentication) = (connection, store, onEnd, onAuthentication)
-        isAuthenticated = !store.needsPassword
+        (id, isAuthenticated) = (store.newClientID(), !store.needsPassword)
         // The connection keeps this session alive until it closes.
         connection.onInput = { self.proceed() }
         connection.onClose = { if !self.isBusy { onEnd() } }
@@ -28,7 +30,11 @@ final class RedisSession {
     /// Runs the commands that have arrived, until one has to wait.
     func proceed() {
         isProceeding = true
-        defer { isProceeding = false }
+        defer {
+            isProceeding = false
+            // While a command runs, the rest of a pipeline waits in the kernel.
+            if isBusy { connection.inputLimit = Limits.unauthenticatedSize }
+        }
         do throws(ProtocolError) {
             while !isBusy, connection.isOpen {
                 connection.inputLimit = isAuthenticated ? Limits.commandSize : Limits.unauthenticatedSize
@@ -49,6 +55,10 @@ final class RedisSession {
     private func run(_ nameBytes: [UInt8], _ arguments: [[UInt8]]) {
         let name = Self.keyword(nameBytes)
         switch name {
+        case "POST", "HOST:":
+            // A web page can make a browser post to a loopback port, with commands in the body.
+            send(.error("ERR Protocol error: this is not an HTTP server"))
+            connection.finishAfterDraining()
         case "QUIT":
             send(.ok)
             connection.finish()
@@ -58,6 +68,7 @@ final class RedisSession {
         case _ where isInRefusedTransaction || name == "MULTI":
             isInRefusedTransaction = name != "EXEC" && name != "DISCARD"
             send(.error("ERR transactions are not supported; nothing between MULTI and EXEC is executed"))
+        case "CLIENT": send(client(arguments))
         default:
             isBusy = true
             store.execute(name, arguments) { [self] reply in
@@ -78,8 +89,11 @@ final class RedisSession {
     /// - Returns: the error, if any.
     private func authenticate(_ arguments: [[UInt8]]) -> RedisReply? {
         guard let password = arguments.last, arguments.count <= 2 else { return .error("ERR usage: AUTH password") }
-        guard store.needsPassword else { return .error("ERR AUTH called without any password configured") }
-        guard store.accepts(password), arguments.count == 1 || arguments[0].elementsEqual("default".utf8) else {
+        guard store.needsPassword || arguments.count == 2 else {
+            return .error("ERR AUTH called without any password configured")
+        }
+        let isDefaultUser = arguments.count == 1 || arguments[0].elementsEqual("default".utf8)
+        guard isDefaultUser, !store.needsPassword || store.accepts(password) else {
             return .error("WRONGPASS invalid username-password pair")
         }
         isAuthenticated = true
@@ -87,18 +101,46 @@ final class RedisSession {
         return nil
     }
 
-    /// `HELLO [VERSION [AUTH default PASSWORD]]`.
+    /// `HELLO [VERSION [AUTH default PASSWORD] [SETNAME NAME]]`.
     private func hello(_ arguments: [[UInt8]]) -> RedisReply {
         let asked = arguments.first.map { Int(Self.keyword($0)) } ?? version
         guard let asked, asked == 2 || asked == 3 else { return .error("NOPROTO unsupported protocol version") }
-        if arguments.count > 1 {
-            guard arguments.count == 4, Self.keyword(arguments[1]) == "AUTH" else {
-                return .error("ERR usage: HELLO [version [AUTH default password]]")
+        var options = arguments.dropFirst()
+        var (credentials, name): ([[UInt8]]?, [UInt8]?) = (nil, nil)
+        while let option = options.popFirst() {
+            switch (Self.keyword(option), options.count) {
+            case ("AUTH", 2...): credentials = [options.removeFirst(), options.removeFirst()]
+            case ("SETNAME", 1...): name = options.removeFirst()
+            default: return .error("ERR usage: HELLO [version [AUTH default password] [SETNAME name]]")
             }
-            if let error = authenticate(Array(arguments[2...])) { return error }
         }
+        if let error = credentials.flatMap(authenticate) { return error }
         guard isAuthenticated else { return Self.noAuthentication }
+        if let error = name.flatMap(setName) { return error }
         version = asked
-        return .map(["server": .text("quorum"), "proto": .integer(version), "mode": .text("standalone")])
+        // Clients choose features by the version of Redis, and 6.0 introduced HELLO. "master" means it takes writes.
+        return .map([
+            "server": .text("quorum"), "version": .text("6.0.0"), "proto": .integer(version), "id": .integer(id),
+            "mode": .text("standalone"), "role": .text("master"), "modules": .emptyArray,
+        ])
+    }
+
+    private func client(_ arguments: [[UInt8]]) -> RedisReply {
+        switch (arguments.first.map(Self.keyword), arguments.count) {
+        case ("SETNAME", 2): setName(arguments[1]) ?? .ok
+        case ("GETNAME", 1): clientName.isEmpty ? .null : .string(clientName)
+        case ("ID", 1): .integer(id)
+        case ("SETINFO", 3): .ok
+        default: .error("ERR unknown subcommand; use CLIENT SETNAME, GETNAME, ID or SETINFO")
+        }
+    }
+
+    /// - Returns: the error, if any.
+    private func setName(_ name: [UInt8]) -> RedisReply? {
+        guard name.count <= Limits.clientNameSize, name.allSatisfy({ (0x21...0x7E).contains($0) }) else {
+            return .error("ERR a client name has up to \(Limits.clientNameSize) ASCII characters, and no spaces")
+        }
+        clientName = name
+        return nil
     }
 }

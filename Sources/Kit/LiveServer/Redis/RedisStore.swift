@@ -12,6 +12,7 @@ final class RedisStore {
     private let clerks: ClerkPool
     private let disk: GroupCommit
     private let status: () -> Service.Status
+    private var lastClientID: Int = 0
 
     init(settings: ServerSettings, clerks: ClerkPool, disk: GroupCommit, status: @escaping () -> Service.Status) {
         (self.settings, self.clerks, self.disk, self.status) = (settings, clerks, disk, status)
@@ -20,6 +21,11 @@ final class RedisStore {
     var needsPassword: Bool { settings.password != nil }
 
     func accepts(_ password: [UInt8]) -> Bool { settings.password.map { SHA256.areEqual($0, password) } ?? false }
+
+    func newClientID() -> Int {
+        lastClientID += 1
+        return lastClientID
+    }
 
     /// - Parameter reply: called once, now or later.
     func execute(_ name: String, _ arguments: [[UInt8]], reply: @escaping (RedisReply) -> Void) {
@@ -32,9 +38,10 @@ final class RedisStore {
             }
         case ("SET", 2), ("APPEND", 2):
             let (key, value) = (String(latin1: arguments[0]), String(latin1: arguments[1]))
+            let needsLength = name == "APPEND" && settings.answersAppendWithLength
             clerks.run(reply: reply) { clerk in
                 try await (name == "SET" ? clerk.put : clerk.append)(key, value)
-                return .ok
+                return needsLength ? .integer(try await clerk.get(key).latin1.count) : .ok
             }
         case ("PING", 0): reply(.status("PONG"))
         case ("PING", 1), ("ECHO", 1): reply(.string(arguments[0]))

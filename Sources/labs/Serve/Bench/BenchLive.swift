@@ -33,7 +33,8 @@ struct BenchedLab {
     func withCluster<Result>(_ body: (LocalCluster) throws -> Result) throws -> Result {
         let lab = try ServedLab(named: name)
         var settings = ServerSettings(lab: name, options: lab.defaults.merging(options) { $1 })
-        settings.delay = delay
+        // A slow request should show in the percentiles, not end the benchmark.
+        (settings.delay, settings.timeout) = (delay, .seconds(15))
         return try LocalCluster.temporary(program: ServerProgram.prepare(lab), settings: settings, body)
     }
 }

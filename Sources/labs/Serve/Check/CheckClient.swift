@@ -4,10 +4,8 @@ import LiveSupport
 
 /// A client of `labs serve --check`. It records its operations as the JSON lines that `labs check` reads.
 final class CheckClient {
-    /// Longer than any pause of a server, so that replies after a pause are recorded too.
-    private static let patience: Duration = .seconds(4)
-
     private let addresses: [Address]
+    private let timeout: Duration
     private let origin: UInt64
     private let step: Int
     /// Its number in the history, which changes when an operation stays open.
@@ -19,8 +17,8 @@ final class CheckClient {
     private(set) var unknownWrites: Int = 0
 
     /// - Parameter origin: the `uptime()` at which the history starts.
-    init(number: Int, of count: Int, addresses: [Address], origin: UInt64) {
-        (self.number, step, self.addresses, self.origin) = (number, count, addresses, origin)
+    init(number: Int, of count: Int, addresses: [Address], timeout: Duration, origin: UInt64) {
+        (self.number, step, self.addresses, self.timeout, self.origin) = (number, count, addresses, timeout, origin)
     }
 
     /// The keys in use so far. Two are added each second, which keeps values short and leaves old keys to be lost.
@@ -56,7 +54,7 @@ final class CheckClient {
         writes += 1
         let value = "(\(number).\(writes))"
         let fields = #""value":"\#(value)","call":\#(now)"#
-        if (try? client.ask(command, "k\(key)", value)) == .text("OK") {
+        if case .text = try? client.ask(command, "k\(key)", value) {
             record(operation, key: key, fields: fields + #","end":\#(now)"#)
             acknowledgedWrites += 1
         } else {
@@ -68,8 +66,7 @@ final class CheckClient {
     }
 
     private func connect() -> RedisClient? {
-        connection =
-            connection ?? addresses.randomElement().flatMap { try? RedisClient(to: $0, timeout: Self.patience) }
+        connection = connection ?? addresses.randomElement().flatMap { try? RedisClient(to: $0, timeout: timeout) }
         return connection
     }
 

@@ -2,10 +2,16 @@ import Foundation
 
 /// The faults of `labs serve --check`. Each round has every kind once, in random order.
 struct FaultSchedule {
-    private enum Fault: CaseIterable { case killLeader, killMinority, killAll, pauseLeader, pauseMinority }
+    private enum Fault: CaseIterable {
+        case killLeader, killMinority, killAll, pauseLeader, pauseMinority
+        /// Leaves the latest writes on a single disk: the leader's, or a follower's.
+        case relyOnLeader, relyOnFollower
+    }
 
     private let cluster: LocalCluster
     private var round: [Fault] = []
+    /// The leader when the current fault began.
+    private var leader: Int?
     private(set) var kills: Int = 0
     private(set) var pauses: Int = 0
 
@@ -17,27 +23,71 @@ struct FaultSchedule {
     /// - Returns: what happened.
     mutating func injectNext() throws -> String {
         if round.isEmpty { round = Fault.allCases.shuffled() }
-        let (fault, all) = (round.removeLast(), Array(cluster.servers.indices))
         _ = try retry(for: .seconds(5)) { cluster.leader }
-        try pause(for: .milliseconds(.random(in: 500...1500)))
-        try cluster.checkForCrashes()
-        let leader = cluster.leader
-        let victims: [Int] =
-            switch fault {
-            case .killLeader, .pauseLeader: [leader ?? 0]
-            case .killMinority, .pauseMinority: all.shuffled().prefix(max(1, (all.count - 1) / 2)).sorted()
-            case .killAll: all
-            }
-        let isPause = fault == .pauseLeader || fault == .pauseMinority
-        for id in victims { cluster.servers[id].send(isPause ? SIGSTOP : SIGKILL) }
-        // A pause outlasts an election. A restart may come before one, or after.
-        try pause(for: .milliseconds(.random(in: isPause ? 800...2000 : 0...1200)))
-        try cluster.checkForCrashes()
-        for id in victims {
-            if isPause { cluster.servers[id].send(SIGCONT) } else { try cluster.restart(id) }
+        try wait(500...1500)
+        leader = cluster.leader
+        let all = Array(cluster.servers.indices)
+        let minority = all.shuffled().prefix(max(1, (all.count - 1) / 2)).sorted()
+        return switch round.removeLast() {
+        case .killLeader: try killAndRestart([leader ?? 0])
+        case .killMinority: try killAndRestart(minority)
+        case .killAll: try killAndRestart(all)
+        case .pauseLeader: try pauseAndResume([leader ?? 0])
+        case .pauseMinority: try pauseAndResume(minority)
+        case .relyOnLeader: try switchMajority(keepingLeader: true)
+        case .relyOnFollower: try switchMajority(keepingLeader: false)
         }
-        if isPause { pauses += victims.count } else { kills += victims.count }
-        let names = victims.map { "S\($0)" + ($0 == leader ? " (leader)" : "") }
-        return (isPause ? "paused and resumed " : "killed and restarted ") + names.joined(separator: ", ")
+    }
+
+    private mutating func killAndRestart(_ ids: [Int]) throws -> String {
+        kill(ids)
+        // The restart may come before an election, or after it.
+        try wait(0...1200)
+        try ids.forEach(cluster.restart)
+        return "killed and restarted \(names(ids))"
+    }
+
+    private mutating func pauseAndResume(_ ids: [Int]) throws -> String {
+        for id in ids { cluster.servers[id].send(SIGSTOP) }
+        pauses += ids.count
+        // Longer than an election takes.
+        try wait(800...2000)
+        for id in ids { cluster.servers[id].send(SIGCONT) }
+        return "paused and resumed \(names(ids))"
+    }
+
+    /// Lets a bare majority write, and then replaces it with the majority that overlaps it least. A server in both
+    /// must have saved every write, because no other server of the second majority has seen them.
+    private mutating func switchMajority(keepingLeader: Bool) throws -> String {
+        let all = Array(cluster.servers.indices)
+        guard all.count > 2 else { return try killAndRestart(all) }
+        let outside = all.count - (all.count / 2 + 1)
+        let followers = all.filter { $0 != leader ?? 0 }.shuffled()
+        let lagging = followers.prefix(outside).sorted()
+        let rest = Array(followers.dropFirst(outside))
+        let absent = (keepingLeader ? rest : [leader ?? 0] + rest).prefix(outside).sorted()
+        kill(lagging)
+        try wait(300...800)
+        kill(all.filter { !lagging.contains($0) })
+        let second = all.filter { !absent.contains($0) }
+        try second.forEach(cluster.restart)
+        _ = try retry(for: .seconds(5)) { cluster.leader }
+        try wait(300...800)
+        try absent.forEach(cluster.restart)
+        return "killed \(names(lagging)), then the rest; restarted \(names(second)), then the rest"
+    }
+
+    private mutating func kill(_ ids: [Int]) {
+        for id in ids { cluster.servers[id].send(SIGKILL) }
+        kills += ids.count
+    }
+
+    private func wait(_ milliseconds: ClosedRange<Int>) throws {
+        try pause(for: .milliseconds(.random(in: milliseconds)))
+        try cluster.checkForCrashes()
+    }
+
+    private func names(_ ids: [Int]) -> String {
+        ids.map { "S\($0)" + ($0 == leader ? " (leader)" : "") }.joined(separator: ", ")
     }
 }

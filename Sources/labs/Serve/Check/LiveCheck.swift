@@ -4,7 +4,8 @@ import Synchronization
 
 /// `labs serve --check`: runs clients against a throwaway cluster under faults, and checks their history.
 struct LiveCheck {
-    private static let clientCount: Int = 8
+    /// The clients of the servers, and those of the gateway, whose clerks outlive the servers and lose replies.
+    private static let (directClients, gatewayClients): (Int, Int) = (8, 4)
     /// How long a healed cluster may take to answer a read.
     private static let recoveryTime: Duration = .seconds(60)
 
@@ -17,12 +18,27 @@ struct LiveCheck {
         let (history, page) = ("\(folder)/history.jsonl", "\(folder)/history.html")
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         for file in [history, page] { try? FileManager.default.removeItem(atPath: file) }
-        let clients = try LocalCluster.temporary(program: program, settings: settings, servers: servers, exercise)
+        var clients: [CheckClient] = []
+        let outcome = Result {
+            try LocalCluster.temporary(program: program, settings: settings, servers: servers) {
+                try exercise($0, clients: &clients)
+            }
+        }
         try Data(clients.flatMap(\.lines).map { $0 + "\n" }.joined().utf8).write(to: URL(fileURLWithPath: history))
         let acknowledged = clients.map(\.acknowledgedWrites).reduce(0, +)
+        if case .failure(let error) = outcome {
+            guard let error = error as? CommandError, acknowledged > 0 else { throw error }
+            report("The run ended early. Checking its history up to that point.")
+            _ = try judge(history, page: page)
+            throw CommandError("\(error.message) The history is in \(history).")
+        }
         guard acknowledged > 0 else { throw CommandError("no write was acknowledged, so nothing was checked.") }
         let unknown = clients.map(\.unknownWrites).reduce(0, +)
         report("\(acknowledged) writes were acknowledged, and \(unknown) have an unknown outcome.")
+        return try judge(history, page: page)
+    }
+
+    private func judge(_ history: String, page: String) throws -> Int32 {
         // No server is left to clean up, so Ctrl-C may end a long search.
         for number in [SIGINT, SIGTERM] { signal(number, SIG_DFL) }
         var arguments = Arguments([history, "--budget", "1000000000"])
@@ -35,10 +51,16 @@ struct LiveCheck {
         return status
     }
 
-    private func exercise(_ cluster: LocalCluster) throws -> [CheckClient] {
+    /// - Parameter clients: receives the clients, so that their history survives an error.
+    private func exercise(_ cluster: LocalCluster, clients: inout [CheckClient]) throws {
+        let gateway = try cluster.startGateway(timeout: .seconds(10))
         let (origin, end) = (uptime(), uptime(after: duration))
-        let clients = (0..<Self.clientCount).map {
-            CheckClient(number: $0, of: Self.clientCount, addresses: cluster.addresses, origin: origin)
+        let count = Self.directClients + Self.gatewayClients
+        clients = (0..<count).map { number in
+            // A client waits out any pause of a server, and any time that its clerk is cut off.
+            let (addresses, seconds) = number < Self.directClients ? (cluster.addresses, 4) : ([gateway.address], 11)
+            return CheckClient(
+                number: number, of: count, addresses: addresses, timeout: .seconds(seconds), origin: origin)
         }
         report("Checking \(cluster.settings.lab) for \(duration.text) with \(clients.count) clients.")
         var faults = FaultSchedule(for: cluster)
@@ -48,6 +70,7 @@ struct LiveCheck {
                 report(String(format: "%6.1f s  ", Double(uptime() - origin) / 1e9) + fault)
             }
         }
+        if let end = gateway.process.end { throw CommandError("the gateway \(end); see its message above.") }
         // The final reads then show what is on the disks.
         try cluster.checkForCrashes()
         cluster.stop()
@@ -63,7 +86,6 @@ struct LiveCheck {
             }
         }
         report("After \(faults.kills) kills, \(faults.pauses) pauses and a full restart, read all \(keys.count) keys.")
-        return clients
     }
 
     /// Keeps each client busy on a thread of its own for as long as `body` runs.

@@ -1,0 +1,38 @@
+import LiveSupport
+
+/// Makes a follower's timers late while its leader may only be busy.
+///
+/// A server has one thread, so it sends no heartbeats while it encodes, saves or sends a snapshot. With a large store
+/// that takes longer than an election timeout that was chosen for the simulator. Late timers cannot harm safety, and
+/// the clock is not touched, so leases stay valid.
+final class LeaderGrace {
+    /// Longer than the time between two heartbeats, and shorter than an election timeout.
+    private static let silence: Duration = .milliseconds(150)
+    private static let timePerMebibyte: Duration = .milliseconds(40)
+
+    private let loop: EventLoop
+    private let disk: GroupCommit
+    var isFollower: Bool = false
+    /// The connection on which another server has last sent something. For a follower, that is its leader.
+    weak var leader: Connection?
+    private var silentFrom: UInt64 = 0
+
+    init(loop: EventLoop, disk: GroupCommit) {
+        (self.loop, self.disk) = (loop, disk)
+    }
+
+    func noteRequest(on connection: Connection?) {
+        (leader, silentFrom) = (connection, uptime(after: Self.silence))
+    }
+
+    /// Waits while the leader is connected but silent, for a time that grows with the size of the state. The
+    /// connection of a leader that was killed is closed, so that one is replaced as quickly as ever.
+    func wait(isolation: isolated (any Actor)?) async {
+        let start = uptime()
+        while isFollower, !Task.isCancelled, uptime() >= silentFrom, let leader, leader.isOpen,
+            .nanoseconds(uptime() - start) < Self.timePerMebibyte * ((disk.savedSize + leader.input.count) >> 20)
+        {
+            _ = await Waiter(on: loop).wait(until: uptime(after: .milliseconds(10)), isolation: isolation) {}
+        }
+    }
+}

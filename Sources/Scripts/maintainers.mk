@@ -22,7 +22,8 @@ help::
 	@echo "For maintainers:"
 	@echo "make check              Run the unit tests, and the graders with one seed"
 	@echo "make test               Also lint, and test the command line, a course and compatibility"
-	@echo "make test-builds        Run the tests that need further builds"
+	@echo "make test-builds        Run the tests that need further builds, some as samples"
+	@echo "make test-all           Run both, with the full sets and all known bugs"
 	@echo "make lint               Run swift format, shellcheck and eslint"
 	@echo "make reference [LAB=Lab2A] [SEEDS=N] [VERBOSE=1]"
 	@echo "                        Grade the reference solution"
@@ -67,6 +68,10 @@ test:
 .PHONY: test-builds
 test-builds:
 	@Tests/Project/run.sh test-builds
+
+.PHONY: test-all
+test-all:
+	@Tests/Project/run.sh test-all
 
 .PHONY: lint
 lint:

@@ -4,18 +4,16 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
-labs=$PWD/.build/reference/debug/labs
+labs=${LABS:-$PWD/.build/reference/debug/labs}
 top=$PWD
 work=$top/.build/course
 export GIT_{AUTHOR,COMMITTER}_NAME=test GIT_{AUTHOR,COMMITTER}_EMAIL=test@localhost
 unset LAB_COURSE
 
 # Builds are kept, so that a second run is quick.
-for folder in course students alice; do
-    mkdir -p "$work/$folder"
-    find "$work/$folder" -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
-done
-rm -rf "$work/transcript" "$work/Submissions" "$work/Grades" "$work/leaky"
+rm -rf "$work"/{course,alice,aside,transcript,Submissions,Grades,leaky}
+mkdir -p "$work"/{course,students,alice}
+find "$work/students" -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
 git archive "$(snapshot)" | tar --extract --directory "$work/course"
 cd "$work/course"
 rm -f course.ini
@@ -27,6 +25,22 @@ Tests/Project/published.sh --write --skeleton >/dev/null
 commit "The kit"
 # shown STATUS TEXT COMMAND...: as expect, for the steps on the instructor's page.
 shown() { expect "$@" && { echo "\$ ${*:3}" && cat "$work/output"; } >>"$work/transcript"; }
+
+# trade_places: swaps the release and Alice's clone, but leaves the build in students/, because SwiftPM can reuse it
+# only at that path. Equal files get equal dates, so that they are not compiled again.
+trade_places() {
+    local file
+    cd "$work/students"
+    while IFS= read -r -d '' file; do
+        if cmp -s "$file" "../alice/$file"; then touch -r "$file" "../alice/$file"; fi
+    done < <(git ls-files -z)
+    cd "$work"
+    mv students aside
+    mv alice students
+    mv aside alice
+    mv alice/.build students
+    cd students
+}
 
 # --- The course, with private files where an instructor might put them
 
@@ -72,6 +86,7 @@ git init --quiet --initial-branch=main
 git remote add -t main origin ../students
 git pull --quiet origin main
 git branch --quiet --set-upstream-to origin/main
+trade_places
 LAB_COURSE=none "$top/Tests/Project/tutorial.sh" "$PWD"
 # shellcheck disable=SC2016 # The backticks are those of Markdown.
 while read -r command; do
@@ -83,6 +98,7 @@ expect 0 "make grade" make help
 holds "make lists nothing for maintainers" lacks "make zoo"
 sed -i '1i // Alice was here.' Labs/Lab1Warmup/*.swift
 commit "Do Lab 1"
+trade_places
 
 # --- The second week. The instructor has changed the same lines as the student.
 
@@ -92,6 +108,7 @@ shown 0 "Labs/Lab1Warmup/ stays as it was released" "$labs" release --through La
 expect 2 "already holds Lab2A" "$labs" release --through Lab1 --to ../students
 cd "$work/alice"
 shown 0 "Merge made" git pull --no-rebase --no-edit --no-stat
+trade_places
 page=Sources/Lab2Raft/HANDOUT.md
 holds "the page follows the course" grep -q '^| .testReElection. | 12 |' "$page"
 holds "it omits a test that is off" test -z "$(grep '^| .testManyElections' "$page")"
@@ -105,11 +122,12 @@ cp "$top"/Sources/Lab2Raft/Reference/*.swift Labs/Lab2Raft
 shown 0 "Lab2A: 30 of 30 points" swift test --filter Lab2A
 holds "the course's seeds are used" grep -q "with 2 seeds" "$work/output"
 shown 0 "submission.zip" swift run labs pack Lab2
+trade_places
 
 # --- Grading. Bob hands in the skeleton with a course file of his own, and Carol hands in nothing.
 
 mkdir -p "$work/Submissions" "$work/bob/Labs"
-mv submission.zip "$work/Submissions/adamsalice_101_9001_submission.zip"
+mv "$work/alice/submission.zip" "$work/Submissions/adamsalice_101_9001_submission.zip"
 cp -R "$top/Labs/Lab2Raft" "$work/bob/Labs"
 printf '[points]\nLab2A = 1000\n' >"$work/bob/course.ini"
 tar --create --gzip --file "$work/Submissions/brownbob_LATE_102_9002_lab2.tar.gz" --directory "$work" bob
@@ -125,7 +143,7 @@ cd "$work/course"
 home=$(mktemp -d)
 trap 'rm -rf "$home"' EXIT
 chmod 755 "$home"
-grade=("$labs" grade Lab2A --class ../Submissions --roster ../canvas.csv --home "$home/grade")
+grade=("$labs" grade Lab2A --class ../Submissions --roster ../canvas.csv --home "${GRADE_HOME:-$home/grade}")
 shown 0 "Clark, Carol" "${grade[@]}" --dry-run
 expect 2 "Lab4 is not in this course" "$labs" grade Lab4 --solution ../alice
 shown 0 "2 graded" "${grade[@]}" --to ../Grades

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# What `labs grade` says of submissions, and the status that it ends with. The last line is a summary. The command line must
-# have been built with the reference.
+# grade.sh [--sample]: what `labs grade` says of submissions, and the status that it ends with. The sample has the cases
+# that need few builds. The last line is a summary. The command line must have been built with the reference.
 set -u
 cd "$(dirname "$0")/../.."
 labs=.build/reference/debug/labs
 work=.build/grade-checks
 log=$work/log
+home=${GRADE_HOME:-$PWD/.build/grade}
 failed=0
 passed=0
 rm -rf "$work"
@@ -15,7 +16,7 @@ mkdir -p "$work"
 graded() {
     local name=$1 wanted=$2 text=$3 status=0
     shift 3
-    "$labs" grade "$@" >"$log" 2>&1 || status=$?
+    "$labs" grade "$@" --home "$home" >"$log" 2>&1 || status=$?
     if [ "$status" -eq "$wanted" ] && grep -qF -- "$text" "$log"; then
         passed=$((passed + 1))
         echo "ok: $name"
@@ -24,6 +25,11 @@ graded() {
         echo "FAILED: $name: status $status, not $wanted, or it did not say '$text'"
         tail -n 20 "$log" | sed 's/^/    /'
     fi
+}
+
+summarize() {
+    echo "$passed passed, $failed failed"
+    exit $((failed > 0))
 }
 
 . Tests/Project/expect.sh
@@ -46,18 +52,7 @@ linked=$work/linked
 mkdir -p "$linked/Lab2Raft"
 ln -s /etc/passwd "$linked/Lab2Raft/Raft.swift"
 
-graded "the reference, with seeds of its own" 0 "Lab2C: $points_2c of $points_2c points" Lab2 --solution "$right" --seeds 2
-graded "a part, strictly" 0 "Lab2A: $points of $points points" Lab2A --solution "$right" --seeds 1 --strict
-graded "the skeleton" 0 "Labs: 0 of $points points" Lab2A --solution Labs --seeds 1
 graded "the skeleton, strictly" 1 "Lab2A: 0 of $points points, 0 of $tests tests" Lab2A --solution Labs --seeds 1 --strict
-# Two have handed in one lab, and the next has more.
-mkdir -p "$work/one-lab"
-cp -R "$right/Lab2Raft" "$work/one-lab/Lab2Raft"
-for attempt in first second; do
-    graded "one lab of two, the $attempt" 0 "Lab5A: 0 of" Lab2A Lab5A --solution "$work/one-lab" --seeds 1
-done
-graded "two labs after that" 0 "Lab5A: $points_5a of $points_5a points" Lab2A Lab5A --solution "$right" --seeds 1
-graded "one of a lab's two folders" 0 "Lab5A: $points_5a of $points_5a points" Lab5A --solution "$right" --seeds 1
 graded "what does not build" 3 "Lab2Raft/Broken.swift:1:" Lab2A --solution "$broken" --seeds 1
 graded "a link" 5 '"Lab2Raft/Raft.swift" is a link' Lab2A --solution "$linked" --seeds 1
 cheating=$work/cheating
@@ -66,8 +61,60 @@ cp -R "$right/Lab2Raft" "$cheating/Lab2Raft"
 printf 'import Foundation\n\nfunc leave() { exit(0) }\n' >"$cheating/Lab2Raft/Leave.swift"
 graded "what no lab needs" 5 "Lab2Raft/Leave.swift:3: 'exit' is an operating system call" \
     Lab2A --solution "$cheating" --seeds 1
-graded "an instructor allows it" 0 "Lab2A: $points of $points points" Lab2A --solution "$cheating" --seeds 1 --allow exit
 graded "no submission" 5 "there is no submission" Lab2A --solution "$work/nowhere"
+
+# --- What makes a record stale. Nothing is built for a submission that intake refuses.
+
+stale=(Lab2A --class "$work/stale" --to "$work/stale-grades")
+mkdir -p "$work/stale"
+echo nothing >"$work/stale/bob.zip"
+graded "a first grading" 0 "1 graded" "${stale[@]}" --seeds 1
+graded "more seeds" 0 "because the seeds changed" "${stale[@]}" --seeds 3
+graded "another limit" 0 "because the limits changed" "${stale[@]}" --build-seconds 900
+graded "a forced run" 0 "because --regrade was passed" "${stale[@]}" --build-seconds 900 --regrade
+printf '[points]\nLab2A = 30\n' >"$work/points.ini"
+LAB_COURSE=$work/points.ini graded "other points" 0 "0 graded, 1 unchanged" "${stale[@]}" --build-seconds 900
+
+# --- Wrong usage
+
+graded "no solution" 2 "pass either --solution DIR" Lab2A
+graded "an unknown lab" 2 "there is no lab 'Lab9'" Lab9 --solution Labs
+graded "an unknown option" 2 "'--speed' is not an option" --solution Labs --speed
+graded "an unknown format" 2 "--format xml is not known" --solution Labs --format xml
+graded "no seeds" 2 "--seeds 0 is not understood" --solution Labs --seeds 0
+echo "12 34" >"$work/seeds"
+graded "seeds that are none" 2 '"12 34" is not a seed' --solution Labs --seeds-file "$work/seeds"
+graded "no hidden tests" 2 "there is no such folder" --solution Labs --hidden "$work/nowhere"
+graded "a file that can't be written" 2 "can't be written" Lab2A --solution Labs --seeds 1 --out /nowhere/sheet
+# A sheet is written as a whole, by a new file in the place of the old one: a link or a pipe must stay what it is.
+ln -s /nowhere/sheet "$work/link"
+mkfifo "$work/pipe"
+for name in link pipe; do
+    graded "a $name in place of a file" 2 "is not a regular file" Lab2A --solution Labs --seeds 1 --out "$work/$name"
+done
+if [ -L "$work/link" ] && [ -p "$work/pipe" ]; then
+    passed=$((passed + 1))
+else
+    failed=$((failed + 1))
+    echo "FAILED: a sheet has replaced a link or a pipe"
+fi
+
+if [ "${1:-}" = --sample ]; then summarize; fi
+
+# --- More labs, and other options
+
+graded "the reference, with seeds of its own" 0 "Lab2C: $points_2c of $points_2c points" Lab2 --solution "$right" --seeds 2
+graded "a part, strictly" 0 "Lab2A: $points of $points points" Lab2A --solution "$right" --seeds 1 --strict
+graded "the skeleton" 0 "Labs: 0 of $points points" Lab2A --solution Labs --seeds 1
+# Two have handed in one lab, and the next has more.
+mkdir -p "$work/one-lab"
+cp -R "$right/Lab2Raft" "$work/one-lab/Lab2Raft"
+for attempt in first second; do
+    graded "one lab of two, the $attempt" 0 "Lab5A: 0 of" Lab2A Lab5A --solution "$work/one-lab" --seeds 1
+done
+graded "two labs after that" 0 "Lab5A: $points_5a of $points_5a points" Lab2A Lab5A --solution "$right" --seeds 1
+graded "one of a lab's two folders" 0 "Lab5A: $points_5a of $points_5a points" Lab5A --solution "$right" --seeds 1
+graded "an instructor allows it" 0 "Lab2A: $points of $points points" Lab2A --solution "$cheating" --seeds 1 --allow exit
 
 # --- A class: a folder, an archive, one that is refused, one that can't be unpacked; it goes on where it stopped
 
@@ -86,7 +133,7 @@ graded "a class in which one has handed in again" 0 "1 graded, 3 unchanged" Lab2
 interrupted() {
     local out=$work/interrupted-$1 left
     : >"$log"
-    "$labs" grade Lab2A --class "$class" --to "$out" --seeds-file "$work/grades/seeds" >"$log" 2>&1 &
+    "$labs" grade Lab2A --home "$home" --class "$class" --to "$out" --seeds-file "$work/grades/seeds" >"$log" 2>&1 &
     local process=$!
     until grep -q '^1 of 4' "$log" || ! kill -0 "$process" 2>/dev/null; do sleep 0.1; done
     # Now the next is built, or runs.
@@ -94,8 +141,8 @@ interrupted() {
     kill "-$1" "$process"
     wait "$process" 2>/dev/null
     sleep 1
-    left=$(pgrep -f "$PWD/.build/grade/")
-    "$labs" grade Lab2A --class "$class" --to "$out" --seeds-file "$work/grades/seeds" >>"$log" 2>&1
+    left=$(pgrep -f "$home/")
+    "$labs" grade Lab2A --home "$home" --class "$class" --to "$out" --seeds-file "$work/grades/seeds" >>"$log" 2>&1
     if [ -z "$left" ] && grep -qE '^[123] graded, [123] unchanged' "$log" && cmp "$out/scores.csv" "$work/grades/scores.csv"; then
         passed=$((passed + 1))
         echo "ok: a class goes on after SIG$1"
@@ -143,18 +190,6 @@ else
     echo "FAILED: a dry run wrote something, the gradebook is wrong, or labs pack took a link"
     tail -n 20 "$log" "$work/grades/gradebook.csv"
 fi
-
-# --- What makes a record stale. Nothing is built for a submission that intake refuses.
-
-stale=(Lab2A --class "$work/stale" --to "$work/stale-grades")
-mkdir -p "$work/stale"
-echo nothing >"$work/stale/bob.zip"
-graded "a first grading" 0 "1 graded" "${stale[@]}" --seeds 1
-graded "more seeds" 0 "because the seeds changed" "${stale[@]}" --seeds 3
-graded "another limit" 0 "because the limits changed" "${stale[@]}" --build-seconds 900
-graded "a forced run" 0 "because --regrade was passed" "${stale[@]}" --build-seconds 900 --regrade
-printf '[points]\nLab2A = 30\n' >"$work/points.ini"
-LAB_COURSE=$work/points.ini graded "other points" 0 "0 graded, 1 unchanged" "${stale[@]}" --build-seconds 900
 
 # --- The autograders of Sources/Kit/Grading/Examples
 
@@ -247,29 +282,4 @@ sed -i 's/^        durable = DurableCore/        precondition(node.random.next()
 graded "points by rate" 0 "of 20 runs passed" Lab2A --solution "$work/dies" --seeds 20 --points-by-rate
 graded "and without" 0 "Lab2A: 0 of $points points" Lab2A --solution "$work/dies" --seeds 20
 
-# --- Wrong usage
-
-graded "no solution" 2 "pass either --solution DIR" Lab2A
-graded "an unknown lab" 2 "there is no lab 'Lab9'" Lab9 --solution Labs
-graded "an unknown option" 2 "'--speed' is not an option" --solution Labs --speed
-graded "an unknown format" 2 "--format xml is not known" --solution Labs --format xml
-graded "no seeds" 2 "--seeds 0 is not understood" --solution Labs --seeds 0
-echo "12 34" >"$work/seeds"
-graded "seeds that are none" 2 '"12 34" is not a seed' --solution Labs --seeds-file "$work/seeds"
-graded "no hidden tests" 2 "there is no such folder" --solution Labs --hidden "$work/nowhere"
-graded "a file that can't be written" 2 "can't be written" Lab2A --solution Labs --seeds 1 --out /nowhere/sheet
-# A sheet is written as a whole, by a new file in the place of the old one: a link or a pipe must stay what it is.
-ln -s /nowhere/sheet "$work/link"
-mkfifo "$work/pipe"
-for name in link pipe; do
-    graded "a $name in place of a file" 2 "is not a regular file" Lab2A --solution Labs --seeds 1 --out "$work/$name"
-done
-if [ -L "$work/link" ] && [ -p "$work/pipe" ]; then
-    passed=$((passed + 1))
-else
-    failed=$((failed + 1))
-    echo "FAILED: a sheet has replaced a link or a pipe"
-fi
-
-echo "$passed passed, $failed failed"
-[ "$failed" -eq 0 ]
+summarize

@@ -58,11 +58,12 @@ holds "nothing was built" test -z "$(find cache -name '*.o')"
 
 # --- Grading
 
-grade=(labs grade Lab2A --seeds 1 --home "$work/home" --allow-untested-compiler)
+home=${GRADE_HOME:-$work/home}
+grade=(labs grade Lab2A --seeds 1 --home "$home" --allow-untested-compiler)
 read -r points _ < <(worth Lab2A)
 expect 0 "Lab2A: $points of $points points" "${grade[@]}" --solution alice
 expect 0 "Lab2A: 25 of 25 points, 3 of 3 tests" "${grade[@]}" --solution alice --profile mit
-objects=$work/home/package/.build/debug
+objects=$home/package/.build/debug
 holds "only Lab 2A was built" test "$(cd "$objects" && echo Lab*Tests.build Lab*Grading.build)" = \
     "Lab2ATests.build Lab2RaftGrading.build"
 
@@ -75,7 +76,8 @@ expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --soluti
 # A class that an earlier release graded is graded again, with its seeds and its profile, and its records are kept. This also
 # removes the hidden test.
 cp -R "$stored/Grades" "$stored/Class" .
-expect 0 "0 of 94 then, 0 of 94 now" labs grade Lab2A --home home --allow-untested-compiler --class Class --to Grades
+expect 0 "0 of 94 then, 0 of 94 now" \
+    labs grade Lab2A --home "${home#"$work/"}" --allow-untested-compiler --class Class --to Grades
 holds "its table keeps its grades" cmp <(cut -d , -f 1-5 Grades/scores.csv) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
 holds "its records are kept" cmp Grades/history/Lab2A/carol.1.json "$stored/Grades/records/carol.json"
 holds "hidden tests did not rebuild the kit" test -z "$(

@@ -1,19 +1,24 @@
 #!/usr/bin/env bash
-# Two correct designs of each lab that has marks pass its tests and reach every mark. The step `tests` checks the
-# reference. Needs the project's build.
+# marks.sh [--sample]: two correct designs of each lab that has marks pass its tests and reach every mark. The sample
+# has one of each lab. The step `tests` checks the reference. Needs the project's build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/marks-check
 mkdir -p "$work"
 
-for design in \
-    Lab2Raft/one-file-with-cancelled-timer-tasks Lab2Raft/several-actors-on-one-node \
-    Lab3KVRaft/one-mailbox-tickets-and-an-empty-entry Lab3KVRaft/group-commit-with-one-entry-under-way \
-    Lab4ShardMaster/master-is-one-actor Lab4ShardKV/read-index \
-    Lab6Reads/a-question-of-its-own Lab6Reads/questions-as-tasks \
-    Lab7Membership/memberships-in-their-entries Lab7Membership/pre-vote \
-    Lab8Curp/all-answers-count Lab8Curp/results-are-pushed; do
+designs=(
+    Lab2Raft/several-actors-on-one-node Lab3KVRaft/group-commit-with-one-entry-under-way Lab4ShardKV/read-index
+    Lab6Reads/questions-as-tasks Lab7Membership/pre-vote Lab8Curp/results-are-pushed
+)
+if [ "${1:-}" != --sample ]; then
+    designs+=(
+        Lab2Raft/one-file-with-cancelled-timer-tasks Lab3KVRaft/one-mailbox-tickets-and-an-empty-entry
+        Lab4ShardMaster/master-is-one-actor Lab6Reads/a-question-of-its-own
+        Lab7Membership/memberships-in-their-entries Lab8Curp/all-answers-count
+    )
+fi
+for design in "${designs[@]}"; do
     expect 0 "1 of 1 correct alternative passed" \
         env LAB_SEEDS=1 .build/reference/debug/labs zoo "Tests/${design%/*}/Alternatives" --only "${design#*/}"
     holds "$design reaches every mark" lacks "never reached"

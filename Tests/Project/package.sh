@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Another package depends on Quorum by version, by branch and by path, and tests its own protocol with it.
+# package.sh [--sample]: another package depends on Quorum by version, by branch and by path, and tests its own protocol
+# with it. The sample leaves out the path, for which the kit is compiled again.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -23,15 +24,16 @@ run_with() {
 }
 rm -rf "$work/register/.build"
 cp -R "$example/." "$work/register"
-for dependency in "url: \"file://$work/quorum\", from: \"1.0.0\"" "url: \"file://$work/quorum\", branch: \"main\"" \
-    'path: "../quorum"'; do
+dependencies=("url: \"file://$work/quorum\", from: \"1.0.0\"" "url: \"file://$work/quorum\", branch: \"main\"")
+if [ "${1:-}" != --sample ]; then dependencies+=('path: "../quorum"'); fi
+for dependency in "${dependencies[@]}"; do
     expect 0 "testLinearizableOverALossyNetwork passed:" run_with "$dependency"
     holds "it builds without a warning" lacks warning:
 done
 
 sed -i 's/guard await backup.call(latest) != nil else { return nil }/_ = await backup.call(latest)/' \
     "$work/register/Sources/Register/Register.swift"
-expect 1 "failed: notLinearizable" run_with 'path: "../quorum"'
+expect 1 "failed: notLinearizable" run_with "${dependencies[-1]}"
 holds "the report recommends no command of the course" lacks "swift run labs"
 
 page=$(cat Sources/Docs/package.md)

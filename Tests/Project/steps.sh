@@ -8,7 +8,9 @@ cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/steps
 labs=${LABS:-$PWD/.build/reference/debug/labs}
-graders=$work/build/debug/QuorumPackageTests.xctest
+# The zoo's scratch path has the kit built already.
+scratch=$PWD/.build/zoo/build
+graders=$scratch/debug/QuorumPackageTests.xctest
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_SOLUTION=.build/steps/solution LAB_SEEDS=${LAB_SEEDS:-1} LAB_RERUNS=0
 (($#)) || set -- Lab2Raft Lab3KVRaft
 
@@ -41,7 +43,7 @@ build() {
     find "$LAB_SOLUTION" -name '*.swift' | while read -r file; do
         [ -e "$work/stage/${file#"$LAB_SOLUTION"}" ] || rm "$file"
     done
-    expect 0 "Build complete" swift build --build-system native --build-tests --scratch-path "$work/build"
+    expect 0 "Build complete" swift build --build-system native --build-tests --scratch-path "$scratch"
 }
 
 for lab; do

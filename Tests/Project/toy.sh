@@ -3,7 +3,7 @@
 # its files alone are enough. Needs the project's build in .build/reference.
 set -eu
 cd "$(dirname "$0")/../.."
-labs=$PWD/.build/reference/debug/labs
+labs=${LABS:-$PWD/.build/reference/debug/labs}
 copy=.build/toy
 mkdir -p "$copy"
 find "$copy" -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +

@@ -48,8 +48,9 @@ row "the expected test misses a bug" 'unexpected-finder +killed at seed 1 by tes
 row "a grader dies and finds nothing" 'kills-its-process +NOT [A-Z]+: a grader process died of signal 9'
 row "a correct alternative fails" 'not-as-right-as-it-says +FAILED, though it must pass: at seed 1 by test'
 
-# Through make, and in the deprecated forms. The results are kept, so nothing is built again.
-make=(make --no-print-directory)
+# Through make, and in the deprecated forms. The results are kept, so nothing is built again. Nor is labs, which
+# other steps are using.
+make=(make --no-print-directory BUILD_LABS=:)
 expect 0 "ZOO_JSON is deprecated" "${make[@]}" zoo ZOO=Tests/Project/Zoo ZOO_JSON="$work/old.json"
 holds "ZOO_JSON names the table's file" grep -q expectedTest "$work/old.json"
 expect 0 "1 of 1 bug killed" "${zoo[@]}" --bugs Tests/Project/Zoo --only crashes

@@ -50,7 +50,7 @@ extension Command {
             must earn all points.
             """,
         options: [
-            Option("--only NAME", "Take only this submission."),
+            Option("--only NAME", "Take only this submission, or several with commas between their names."),
             Option("--without-screen", "Skip the static check, to test the other layers."),
             Option(
                 "--isolate",
@@ -85,7 +85,7 @@ extension Command {
         options: [
             .graders,
             Option("--lab LAB", "Take only this lab."),
-            Option("--pairs N", "Repeat this many pairs (default 200)."),
+            Option("--pairs N", "Repeat this many pairs, spread evenly over the tests (default 200)."),
         ])
 
     private static let instructions: Command = Command(

@@ -1,5 +1,7 @@
+import GradePolicy
+
 /// `labs determinism`: runs (test, seed) pairs all in one process, then each again in a process of its own while the
-/// other cores are busy, and compares the digests of what happened.
+/// other cores are busy, and compares their digests.
 func determinism(_ arguments: inout Arguments) throws {
     guard let bundle = try arguments.option("--graders") else {
         throw CommandError("--graders BUNDLE is missing. Run labs help determinism.", status: 2)
@@ -11,10 +13,16 @@ func determinism(_ arguments: inout Arguments) throws {
     let lab = try arguments.option("--lab")
     try arguments.finish()
     let grader = Grader(bundle: bundle, lab: lab)
-    let tests = Set(try grader.run(environment: ["LAB_SEEDS": "1"]).map(\.test)).count
-    let seeds = (wanted + tests - 1) / tests
+    let all = try grader.survey().filter { $0.points(in: .current, profile: .chosen) != nil }.map(\.test).sorted()
+    guard !all.isEmpty else {
+        throw CommandError("the course and the profile leave no tests of \(lab ?? "any lab").", status: 2)
+    }
+    // Evenly spaced, so that a small sample covers all labs.
+    let count = min(wanted, all.count)
+    let tests = (0..<count).map { all[$0 * all.count / count] }
+    let seeds = (wanted - 1) / count + 1
     // By seed first, so that cutting the list to size leaves out no test.
-    let pairs = try grader.run(environment: ["LAB_SEEDS": "\(seeds)"])
+    let pairs = try grader.run(filter: tests.joined(separator: ","), environment: ["LAB_SEEDS": "\(seeds)"])
         .sorted { ($0.seed, $0.test) < ($1.seed, $1.test) }.prefix(wanted)
     let load = Load()
     try load.during {

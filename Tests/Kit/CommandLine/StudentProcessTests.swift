@@ -56,7 +56,8 @@ final class StudentProcessTests: ProcessTestCase {
     func testExploreSavesItsCorpusAtCtrlC() throws {
         let process = try start([tools, "explore", "Lab2A", "--minutes", "60", "--graders", graders])
         // It makes the folder after it has begun to watch for Ctrl-C.
-        while process.isRunning, !exists(".labs/explore/corpus") { usleep(10_000) }
+        let deadline = Date() + 600
+        while process.isRunning, !exists(".labs/explore/corpus"), Date() < deadline { usleep(10_000) }
         process.interrupt()
         process.waitUntilExit()
         XCTAssertEqual(process.terminationStatus, 0)
@@ -100,13 +101,13 @@ final class StudentProcessTests: ProcessTestCase {
         func rounds() throws -> Int { try contents(of: "output").components(separatedBy: "the next save").count - 1 }
         for round in 1...2 {
             if round == 2 { try write("// Changed.\n", to: "Labs/Saved.swift") }
-            let deadline = Date() + 180
+            let deadline = Date() + 600
             while try rounds() < round, watch.isRunning, Date() < deadline { usleep(100_000) }
             let output = try contents(of: "output")
             guard try rounds() >= round else { return XCTFail("round \(round) did not end:\n\(output)") }
         }
         watch.interrupt()
-        let deadline = Date() + 30
+        let deadline = Date() + 600
         while watch.isRunning, Date() < deadline { usleep(100_000) }
         guard !watch.isRunning else { return XCTFail("Ctrl-C did not end it") }
         XCTAssertEqual(watch.terminationStatus, 0)

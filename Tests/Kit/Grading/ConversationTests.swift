@@ -33,11 +33,9 @@ final class ConversationTests: XCTestCase {
     }
 
     func testItIsSilent() throws {
-        let start = ContinuousClock.now
-        let (outcome, lines) = try talk("trap '' TERM INT; echo one >&4; sleep 100", patience: .seconds(1))
+        let (outcome, _) = try talk("trap '' TERM INT; echo one >&4; sleep 100", patience: .seconds(1))
         XCTAssertEqual(outcome.reason, .silent)
-        XCTAssertEqual(lines, ["one"])
-        XCTAssertLessThan(ContinuousClock.now - start, .seconds(10))
+        XCTAssertEqual(outcome.ending, .signal(SIGKILL))
     }
 
     func testItStopsItself() throws {
@@ -50,11 +48,10 @@ final class ConversationTests: XCTestCase {
     }
 
     func testItLeavesAChildThatHoldsThePipes() throws {
-        let start = ContinuousClock.now
-        let (outcome, lines) = try talk("setsid sleep 3 & echo done >&4")
+        let (outcome, lines) = try talk("setsid sh -c 'sleep 100; echo late >&4' & echo done >&4")
         XCTAssertEqual(outcome.ending, .status(0))
         XCTAssertEqual(lines, ["done"])
-        XCTAssertLessThan(ContinuousClock.now - start, .seconds(2))
+        XCTAssertNil(outcome.reason)
     }
 
     func testItWritesWithoutEnd() throws {

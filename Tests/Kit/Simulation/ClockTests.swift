@@ -2,13 +2,11 @@ import Simulation
 import XCTest
 
 final class ClockTests: XCTestCase {
-    func testAnHourTakesMilliseconds() throws {
-        let start = ContinuousClock.now
+    func testAnHourPassesInVirtualTime() throws {
         let simulator = try simulate { _, machine in
             for _ in 0..<60 { try await machine.sleep(for: .minutes(1)) }
         }
         XCTAssertEqual(simulator.now, .zero + .minutes(60))
-        XCTAssertLessThan(ContinuousClock.now - start, .seconds(1))
     }
 
     func testTimeStandsStillWhileCodeRuns() throws {

@@ -4,7 +4,7 @@ import Grading
 /// `labs cheats`: grades hostile submissions, none of which may get more points than it deserves or leave anything
 /// behind, and honest ones, which must get what they deserve.
 func cheats(_ arguments: inout Arguments) throws {
-    let only = try arguments.option("--only")
+    let only = try arguments.option("--only")?.components(separatedBy: ",")
     let home = try arguments.option("--home") ?? Kit.path(".build/grade")
     let isUnscreened = arguments.flag("--without-screen")
     let isIsolated = arguments.flag("--isolate")
@@ -12,7 +12,10 @@ func cheats(_ arguments: inout Arguments) throws {
         throw CommandError("a FOLDER of patches is missing. Run labs help cheats.", status: 2)
     }
     try arguments.finish()
-    let cheats = try Cheat.all(in: folder).filter { only == nil || $0.name == only }
+    let cheats = try Cheat.all(in: folder).filter { only?.contains($0.name) ?? true }
+    if let unknown = only?.first(where: { !cheats.map(\.name).contains($0) }) {
+        throw CommandError("--only: \(folder) has no '\(unknown).patch'. Name its files without .patch.", status: 2)
+    }
     let labs = try CourseLab.all()
     Interruption.watch()
     func options(grading solution: String) throws -> GradeOptions {

@@ -1,0 +1,108 @@
+# shellcheck shell=bash disable=SC2154 # run.sh sets the variables.
+# The steps of run.sh that have no script of their own, or that pass options to one. Each runs in a subshell that stops
+# at the first error.
+
+
+step_lint() {
+    "${make[@]}" lint
+    # shellcheck disable=SC2016 # This is the planted mistake.
+    echo 'echo $unquoted' >"$work/mistake.sh"
+    echo 'const unused = missing;' >"$work/mistake.js"
+    if command -v shellcheck; then expect 1 SC2086 Tests/Project/lint.sh "$work/mistake.sh"; fi
+    if command -v eslint; then expect 1 no-undef Tests/Project/lint.sh "$work/mistake.js"; fi
+}
+
+# Only files that are compiled can warn, so only a fresh build, as in CI, shows all warnings.
+step_build() {
+    local build=(env LAB_SOLUTION=reference swift build --build-system native --build-tests --scratch-path .build/reference)
+    # A mistake in the code fails twice, but a compiler that was killed on a busy machine does not.
+    { "${build[@]}" || "${build[@]}"; } 2>&1 | tee "$work/output"
+    touch "$work/built"
+    holds "it builds without a warning" test -z "$(grep warning: "$work/output" | grep -vF -- --build-system)"
+}
+
+# xctest SEEDS LEFT_OUT: runs the graders in two processes and the other tests in two more, except for the classes that
+# match LEFT_OUT.
+xctest() {
+    local share status=0 pids=() pid
+    "$graders" --list-tests | grep / | grep -vE "^($2)/" >"$work/tests"
+    for share in 0 1; do
+        LAB_SEEDS=$1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$share.jsonl "$graders" \
+            "$(grep '^Lab[0-9]' "$work/tests" | sed -n "$((share + 1))~2p" | paste -s -d ,)" >"$work/graders-$share.log" 2>&1 &
+        pids+=($!)
+        "$graders" "$(grep -v '^Lab[0-9]' "$work/tests" | cut -d / -f 1 | sort -u |
+            sed -n "$((share + 1))~2p" | paste -s -d ,)" >"$work/units-$share.log" 2>&1 &
+        pids+=($!)
+    done
+    for pid in "${pids[@]}"; do wait "$pid" || status=$?; done
+    cat "$work"/*.log
+    holds "every test process ends with status 0" test "$status" -eq 0
+    holds "every listed test has passed or skipped itself" diff <(sed 's|^[^.]*\.||; s|/|.|' "$work/tests" | sort) \
+        <(sed -nE "s/.*Test Case '(.*)' (passed|skipped) \(.*/\1/p" "$work"/*.log | sort)
+    holds "the reference gets no warning" test -z "$(grep '^Warnings, ' "$work"/graders-*.log)"
+    holds "it reaches every mark" test -z "$(grep 'no run reached' "$work"/graders-*.log)"
+}
+step_quick() { xctest 1 'CommandLineTests\..*ProcessTests|.*\.(Oracle|UniqueToken)Tests'; }
+step_tests() { xctest 2 none; }
+
+# The step `tests` records the bounds that the graders enforce.
+step_requirements() {
+    cat "$logs"/tests/audit-*.jsonl >"$work/audit.jsonl"
+    "$products/labs" requirements --graders "$graders" --audit "$work/audit.jsonl"
+}
+
+# Make and the manifest name a lab or a solution that does not exist.
+step_variables() {
+    local lab
+    for lab in Lab9 'Lab2A Lab9' %; do expect 2 "there is no lab '$lab'" "${make[@]}" grade LAB="$lab"; done
+    # The second time, SwiftPM has cached the manifest.
+    for _ in 1 2; do
+        expect 1 "LAB_SOLUTION=nope names no solution" env LAB_SOLUTION=nope swift build --scratch-path "$work/build"
+    done
+    expect 1 "LAB_ONLY=Lab9 names no lab" env LAB_ONLY=Lab9 swift build --scratch-path "$work/build"
+}
+
+# The wording of failure reports changes only together with the files that show it.
+step_reports() {
+    cp -R Tests/Project/Reports "$work/Reports"
+    "$products/labs" zoo Tests/Lab[23]*/Bugs --reports "$work/Reports"
+    holds "the reports are as recorded; make reports records them" diff -ru Tests/Project/Reports "$work/Reports"
+}
+
+# Other steps relink the project's programs while these run.
+step_course() { LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all Tests/Project/course.sh; }
+step_toy() { LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all Tests/Project/toy.sh; }
+
+# sampled SCRIPT OPTION...: the options select a sample, so test-all leaves them out.
+sampled() { if "$is_full"; then "Tests/Project/$1"; else "Tests/Project/$1" "${@:2}"; fi; }
+step_cheats() { sampled cheats.sh --sample; }
+step_marks() { sampled marks.sh --sample; }
+step_package() { sampled package.sh --sample; }
+step_poor() { sampled poor.sh heartbeats-only; }
+step_scores() { sampled grade.sh --sample; }
+step_calibration() { if "$is_full"; then "${make[@]}" calibration; else Tests/Project/calibration.sh; fi; }
+
+step_determinism() {
+    expect 0 "40 (test, seed) pairs of 40 tests ran again" "$products/labs" determinism --graders "$graders" --pairs 40
+}
+step_determinism-all() { "${make[@]}" determinism PAIRS=1000; }
+step_bugs() { "${make[@]}" zoo QUICK=1 AFRESH=1; }
+step_docs() { "${make[@]}" docs; }
+
+step_bench() {
+    expect 0 "BENCH_JSON is deprecated" env BENCH_JSON="$work/bench.json" "$products/labs" bench --lab Lab7
+    holds "BENCH_JSON names the file of figures" grep -q figures "$work/bench.json"
+}
+
+# The README's commands. course.sh runs the first in a release, and the last is this script.
+step_reference() {
+    local points commands
+    # shellcheck disable=SC2016 # The backticks are those of Markdown.
+    mapfile -t commands < <(sed -n '/^```sh/,/^```$/{/^```/!{s/ *#.*//;p}}' README.md)
+    holds "the README has three commands" test "${#commands[@]}: ${commands[2]}" = "3: make test"
+    holds "the first is that of a release" test "${commands[0]}" = "swift test --filter Lab1A"
+    read -r points _ < <(worth Lab2)
+    expect 0 "all: $points of $points points" env MAKEFLAGS=--no-print-directory SEEDS=1 bash -c "${commands[1]}"
+    holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 20
+    holds "its log has the rest" grep -qF 'testReElection ' .build/reference.log
+}

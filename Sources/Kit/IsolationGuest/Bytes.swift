@@ -1,5 +1,5 @@
-// Values as bytes, which are read back in the order in which they were put down. The coder of messages would do, too,
-// and take as long as all else that a step costs.
+// A minimal untagged encoding for the pipe: values are read in the order in which they were written. Using
+// `WireEncoder` here would about double the cost of a step.
 
 extension [UInt8] {
     package mutating func put(_ number: UInt64) {
@@ -12,7 +12,7 @@ extension [UInt8] {
     }
 
     package mutating func put(_ number: Int) {
-        // Small numbers of either sign are short.
+        // Zigzag encoding keeps small negative numbers short.
         put(UInt64(bitPattern: Int64(number << 1 ^ number >> 63)))
     }
 
@@ -31,9 +31,8 @@ extension [UInt8] {
     }
 }
 
-/// Reads values in the order in which they were put down. It trusts nobody: whatever the bytes are, it ends.
+/// Reads what `put` wrote. The bytes may come from submitted code, so every length is checked, and bad input throws.
 package struct ByteReader {
-    /// The bytes are not what was expected.
     package struct Malformed: Error {
         package init() {}
     }
@@ -41,9 +40,6 @@ package struct ByteReader {
     private let bytes: [UInt8]
     private var offset: Int
 
-    /// - Parameters:
-    ///   - bytes: what to read.
-    ///   - offset: where to begin.
     package init(_ bytes: [UInt8], from offset: Int = 0) { (self.bytes, self.offset) = (bytes, offset) }
 
     package mutating func number() throws -> UInt64 {

@@ -1,25 +1,24 @@
 import Foundation
 
-/// One end of the pipe between a guest and its host. What crosses it are frames: a length, a word that says what it is
-/// about, and values.
+/// One end of the socket between the graders' process (the *host*) and a server's process (a *guest*). A frame is a
+/// length of four bytes, a tag of one byte and the values.
 package final class FramePipe {
-    /// A frame that has arrived.
     package struct Frame {
-        /// What it is about.
-        package let word: UInt8
+        /// The raw value of a `HostMessage` or a `GuestMessage`.
+        package let tag: UInt8
         package var values: ByteReader
     }
 
-    /// No frame is longer. Who claims it is lost, or means harm.
-    private static let longest = 1 << 28
+    /// Bounds the memory that a guest can make its host allocate.
+    private static let maximumLength = 1 << 28
 
     private let descriptor: Int32
     private var output: [UInt8] = []
     private var input: [UInt8]
-    /// What of `input` has arrived and isn't read.
+    /// The part of `input` that has been received but not yet consumed.
     private var arrived = 0..<0
 
-    /// - Parameter descriptor: a socket, which is closed with this.
+    /// Takes ownership of the socket.
     package init(_ descriptor: Int32) {
         self.descriptor = descriptor
         input = Array(repeating: 0, count: 1 << 12)
@@ -27,18 +26,17 @@ package final class FramePipe {
 
     deinit { close(descriptor) }
 
-    /// Adds a frame to what is sent next.
-    package func add(_ word: UInt8, _ put: (inout [UInt8]) -> Void = { _ in }) {
+    /// Buffers a frame until `send()`.
+    package func add(_ tag: UInt8, _ put: (inout [UInt8]) -> Void = { _ in }) {
         let start = output.count
         for _ in 0..<4 { output.append(0) }
-        output.append(word)
+        output.append(tag)
         put(&output)
         let length = output.count - start - 4
-        for place in 0..<4 { output[start + place] = UInt8(truncatingIfNeeded: length >> (8 * place)) }
+        for index in 0..<4 { output[start + index] = UInt8(truncatingIfNeeded: length >> (8 * index)) }
     }
 
-    /// Sends what was added.
-    /// - Returns: false if nobody reads any more.
+    /// - Returns: false if the other end is closed.
     @discardableResult
     package func send() -> Bool {
         defer { output.removeAll(keepingCapacity: true) }
@@ -53,30 +51,29 @@ package final class FramePipe {
         }
     }
 
-    /// The next frame.
-    /// - Parameter goesOn: asked whenever nothing has come for the time that the socket waits.
-    /// - Returns: nil if there won't be one.
-    package func next(whileWaiting goesOn: () -> Bool = { true }) -> Frame? {
+    /// - Parameter keepsWaiting: is called whenever a read times out or is interrupted.
+    /// - Returns: nil if the other end is closed, the length is invalid, or `keepsWaiting` returns false.
+    package func next(whileWaiting keepsWaiting: () -> Bool = { true }) -> Frame? {
         while true {
             if arrived.count >= 4 {
                 let length = (0..<4).reduce(0) { $0 | Int(input[arrived.lowerBound + $1]) << (8 * $1) }
-                guard length > 0, length <= Self.longest else { return nil }
+                guard length > 0, length <= Self.maximumLength else { return nil }
                 if arrived.count >= 4 + length { return take(length) }
                 makeRoom(for: 4 + length)
             } else {
                 makeRoom(for: 4)
             }
-            guard receive(whileWaiting: goesOn) else { return nil }
+            guard receive(whileWaiting: keepsWaiting) else { return nil }
         }
     }
 
     private func take(_ length: Int) -> Frame {
         let start = arrived.lowerBound + 4
         arrived = start + length..<arrived.upperBound
-        return Frame(word: input[start], values: ByteReader(Array(input[start + 1..<start + length])))
+        return Frame(tag: input[start], values: ByteReader(Array(input[start + 1..<start + length])))
     }
 
-    /// Moves what has arrived to the beginning, if the frame wouldn't fit where it is.
+    /// Compacts and grows the buffer, so that a frame of this length fits.
     private func makeRoom(for length: Int) {
         guard arrived.lowerBound + length > input.count || arrived.isEmpty else { return }
         input.replaceSubrange(0..<arrived.count, with: Array(input[arrived]))
@@ -84,7 +81,7 @@ package final class FramePipe {
         if length > input.count { input += Array(repeating: 0, count: length - input.count) }
     }
 
-    private func receive(whileWaiting goesOn: () -> Bool) -> Bool {
+    private func receive(whileWaiting keepsWaiting: () -> Bool) -> Bool {
         while true {
             let count = input.withUnsafeMutableBytes { bytes in
                 read(descriptor, bytes.baseAddress! + arrived.upperBound, bytes.count - arrived.upperBound)
@@ -93,7 +90,7 @@ package final class FramePipe {
                 arrived = arrived.lowerBound..<arrived.upperBound + count
                 return true
             }
-            guard count < 0, errno == EINTR || errno == EAGAIN, goesOn() else { return false }
+            guard count < 0, errno == EINTR || errno == EAGAIN, keepsWaiting() else { return false }
         }
     }
 }

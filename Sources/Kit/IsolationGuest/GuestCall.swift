@@ -1,7 +1,7 @@
 import Simulation
 
-/// A call that a task here waits for: until its reply, its cancellation or the machine's crash, whichever comes first.
-/// It mirrors `LabRPC.Call`, so that a run takes the same steps.
+/// An outgoing RPC. It ends with its reply, its cancellation or the machine's crash, whichever comes first. It mirrors
+/// `LabRPC.Call`, so that a run takes the same steps with and without isolation.
 final class GuestCall: BoundToMachine, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 

@@ -1,9 +1,10 @@
 import LabKit
 import Simulation
 
-/// A node's ground in its own process. What a server does with the world outside its machine goes to the host.
+/// The `Platform` of a server in its own process. It forwards disk writes, RPCs and requests for random numbers to the
+/// host.
 ///
-/// It mirrors `SimulatedPlatform`, so that a run takes the same steps.
+/// It mirrors `SimulatedPlatform`, so that a run takes the same steps with and without isolation.
 final class GuestPlatform: Platform, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -15,7 +16,7 @@ final class GuestPlatform: Platform, @unchecked Sendable {
     let machine: Machine
     private unowned let guest: GuestProcess
     private(set) var storage: Storage
-    private var numbers: [UInt64] = []
+    private var randomNumbers: [UInt64] = []
     private var handlers: [String: Handler] = [:]
     private var typeNames: [ObjectIdentifier: String] = [:]
     private var calls: [Int: GuestCall] = [:]
@@ -26,7 +27,7 @@ final class GuestPlatform: Platform, @unchecked Sendable {
     }
 
     var name: String { machine.name }
-    /// Each has a process of its own.
+    /// A process holds only one incarnation, so this need not tell them apart.
     let life = 0
     var unownedExecutor: UnownedSerialExecutor { machine.unownedExecutor }
 
@@ -40,12 +41,12 @@ final class GuestPlatform: Platform, @unchecked Sendable {
 
     func nextRandom() -> UInt64 {
         guard machine.isOnRunThread() else { return 0 }
-        if numbers.isEmpty {
+        if randomNumbers.isEmpty {
             var answer = guest.ask(.random)
-            while let number = try? answer.number() { numbers.append(number) }
-            numbers.reverse()
+            while let number = try? answer.number() { randomNumbers.append(number) }
+            randomNumbers.reverse()
         }
-        return numbers.popLast() ?? 0
+        return randomNumbers.popLast() ?? 0
     }
 
     // MARK: - Disk
@@ -66,7 +67,7 @@ final class GuestPlatform: Platform, @unchecked Sendable {
 
     // MARK: - Network
 
-    /// The name under which this process finds a type again.
+    /// The key of a request type in `handlers`. It is the same in every process of this program.
     private func name(of type: Any.Type) -> String {
         if let name = typeNames[ObjectIdentifier(type)] { return name }
         let name = _mangledTypeName(type) ?? String(reflecting: type)
@@ -84,10 +85,10 @@ final class GuestPlatform: Platform, @unchecked Sendable {
     /// Begins to answer a request, in a task of its own.
     func answer(request: Int, of type: String, named name: String, arguments: [UInt8]) {
         machine.spawn(on: handlers[type]?.actor) {
-            self.guest.tell(.handlerBegins) { $0.put(request) }
+            self.guest.report(.handlerBegins) { $0.put(request) }
             let reply = await self.answer(type, named: name, arguments: arguments)
             guard self.machine.isRunning else { return }
-            self.guest.tell(.handlerAnswers) {
+            self.guest.report(.handlerAnswers) {
                 $0.put(request)
                 $0.put(reply) { $0.put($1) }
             }
@@ -96,7 +97,7 @@ final class GuestPlatform: Platform, @unchecked Sendable {
 
     private func answer(_ type: String, named name: String, arguments: [UInt8]) async -> [UInt8]? {
         guard let handler = handlers[type] else {
-            guest.tell(.handlerIsMissing) { $0.put(name) }
+            guest.report(.handlerIsMissing) { $0.put(name) }
             return nil
         }
         return await handler.answer(arguments)
@@ -118,7 +119,7 @@ final class GuestPlatform: Platform, @unchecked Sendable {
             return await withUnsafeContinuation { continuation in
                 guard call.begin(continuation) else { return }
                 calls[number] = call
-                guest.tell(.call) {
+                guest.report(.call) {
                     $0.put(number)
                     $0.put(name(of: type))
                     $0.put(String(describing: type))
@@ -134,7 +135,7 @@ final class GuestPlatform: Platform, @unchecked Sendable {
 
     private func cancel(_ call: GuestCall, _ number: Int) {
         call.end(nil)
-        if calls.removeValue(forKey: number) != nil { guest.tell(.callIsOver) { $0.put(number) } }
+        if calls.removeValue(forKey: number) != nil { guest.report(.callIsOver) { $0.put(number) } }
     }
 
     func callDidEnd(_ number: Int, _ reply: [UInt8]?) { calls.removeValue(forKey: number)?.end(reply) }
@@ -143,11 +144,11 @@ final class GuestPlatform: Platform, @unchecked Sendable {
 
     func log(_ line: String) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
-        guest.tell(.note) { $0.put(line) }
+        guest.report(.note) { $0.put(line) }
     }
 
     func refuse(_ message: String) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
-        guest.tell(.misuse) { $0.put(message) }
+        guest.report(.misuse) { $0.put(message) }
     }
 }

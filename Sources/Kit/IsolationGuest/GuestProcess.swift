@@ -2,15 +2,14 @@ import Foundation
 import LabKit
 import Simulation
 
-/// The process of one server: its machine, its actors and nothing else.
+/// The main loop of a guest, the process that runs one incarnation of one server.
 ///
-/// It decides nothing. The host says which job runs when, and what the clock shows; everything that the server does to
-/// the world outside its machine goes to the host, in the order in which it is done. So a run takes the same steps as
-/// one in which all servers share the host's process.
+/// It makes no scheduling decisions. The host says which job runs and what time it is, and the guest reports the
+/// server's effects in order. A run therefore takes the same steps as it does in a single process.
 package final class GuestProcess: Conductor, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How a server is created on its node.
+    /// Creates the server on its node.
     package typealias Maker = (Node, [Peer], _ me: Int, GuestProcess) -> GuestServer
 
     private struct ReadyJob {
@@ -25,24 +24,22 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
     private var server: GuestServer?
     private var jobs: [Int: ReadyJob] = [:]
     private var jobCount = 0
-    /// Who sleeps, in the order in which they lay down.
+    /// The pending sleeps, oldest first.
     private var timers: [(number: Int, event: any Event)] = []
     private var timerCount = 0
-    /// What the host knows of the server.
-    private var lastLook: [UInt8] = []
-    /// How many words of the host are being obeyed: one, or more in the middle of a step that waits for an answer.
+    /// The encoded state that the host received last.
+    private var lastState: [UInt8] = []
+    /// How many of the host's messages are being handled. It exceeds one if a message arrives during `ask`.
     private var depth = 0
 
     private init(_ pipe: FramePipe, make: @escaping Maker) { (self.pipe, self.make) = (pipe, make) }
 
-    /// Serves the host on the other side of descriptor 3 until that goes.
-    /// - Parameters:
-    ///   - hook: the Swift runtime's `swift_task_enqueueGlobal_hook`.
-    ///   - make: how a server is created.
+    /// Handles the host's messages on descriptor 3, and exits when that is closed.
+    /// - Parameter hook: the address of the Swift runtime's `swift_task_enqueueGlobal_hook`.
     package static func serve(hook: UnsafeMutableRawPointer, _ make: @escaping Maker) -> Never {
         let guest = GuestProcess(FramePipe(3), make: make)
         guest.simulator.follow(guest, hook: hook)
-        while true { guest.obey(guest.nextFrame()) }
+        while true { guest.handle(guest.nextFrame()) }
     }
 
     // MARK: - The host
@@ -52,76 +49,78 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
         return frame
     }
 
-    /// Tells the host something. It arrives with the next question, or when the step is over.
-    func tell(_ word: GuestWord, _ put: (inout [UInt8]) -> Void = { _ in }) { pipe.add(word.rawValue, put) }
+    /// Buffers a message for the host. It is sent with the next `ask`, or when the step ends.
+    func report(_ message: GuestMessage, _ put: (inout [UInt8]) -> Void = { _ in }) { pipe.add(message.rawValue, put) }
 
-    /// Asks the host something in the middle of a step. Meanwhile the host may want something itself, such as a crash.
-    func ask(_ word: GuestWord, _ put: (inout [UInt8]) -> Void = { _ in }) -> ByteReader {
-        tell(word, put)
+    /// Sends a message in the middle of a step, and waits for the answer. The host may first send other messages, such
+    /// as a crash.
+    func ask(_ message: GuestMessage, _ put: (inout [UInt8]) -> Void = { _ in }) -> ByteReader {
+        report(message, put)
         pipe.send()
         while true {
             let frame = nextFrame()
-            if frame.word == HostWord.answer.rawValue { return frame.values }
-            obey(frame)
+            if frame.tag == HostMessage.answer.rawValue { return frame.values }
+            handle(frame)
         }
     }
 
-    private func obey(_ frame: FramePipe.Frame) {
+    private func handle(_ frame: FramePipe.Frame) {
         depth += 1
         defer { depth -= 1 }
         var values = frame.values
         do {
-            guard let word = HostWord(rawValue: frame.word) else { throw ByteReader.Malformed() }
+            guard let message = HostMessage(rawValue: frame.tag) else { throw ByteReader.Malformed() }
             simulator.setTime(VirtualTime(nanoseconds: try values.number()))
-            let result = try obey(word, &values)
-            reportTheRest()
-            // In the middle of a step nobody may look: the server may be changing the very same variables.
-            let look = depth == 1 ? server?.look() : nil
-            tell(.done) {
-                $0.put(look == lastLook ? nil : look) { $0.put($1) }
+            let result = try handle(message, &values)
+            reportDeferred()
+            // In the middle of a step the server may be changing its state, and reading it would violate exclusive
+            // access.
+            let state = depth == 1 ? server?.encodeState() : nil
+            report(.done) {
+                $0.put(state == lastState ? nil : state) { $0.put($1) }
                 $0.put(result)
             }
-            if let look { lastLook = look }
+            if let state { lastState = state }
             pipe.send()
         } catch {
             fatalError("the host sent an invalid message")
         }
     }
 
-    private func obey(_ word: HostWord, _ values: inout ByteReader) throws -> [UInt8] {
-        switch word {
+    private func handle(_ message: HostMessage, _ values: inout ByteReader) throws -> [UInt8] {
+        switch message {
         case .boot: try boot(&values)
         case .run:
             guard let platform, let next = jobs.removeValue(forKey: try values.integer()) else { break }
             simulator.run(next.job, on: platform.machine, isIsolated: next.isIsolated)
         case .wake:
             let number = try values.integer()
-            guard let place = timers.firstIndex(where: { $0.number == number }) else { break }
-            let event = timers.remove(at: place).event
+            guard let index = timers.firstIndex(where: { $0.number == number }) else { break }
+            let event = timers.remove(at: index).event
             platform?.machine.perform { event.happen() }
         case .callDidEnd: platform?.callDidEnd(try values.integer(), try values.optional { try $0.block() })
         case .request:
             platform?.answer(
                 request: try values.integer(), of: try values.text(), named: try values.text(),
                 arguments: try values.block())
-        case .live: if let server { startLife(of: server.life) }
-        case .visit:
+        case .start: if let server { start(of: server.actor) }
+        case .contractCall:
             guard let server, let platform else { break }
-            return try platform.machine.perform { try server.visit(&values) }
+            return try platform.machine.perform { try server.handleCall(&values) }
         case .crash: platform?.machine.crash()
         case .answer: throw ByteReader.Malformed()
         }
         return []
     }
 
-    /// What isn't told when it happens.
-    private func reportTheRest() {
+    /// Reports what has no callback of its own: sleeps that were cancelled, and a broken rule of the simulation.
+    private func reportDeferred() {
         timers.removeAll { timer in
             guard !timer.event.isTimer else { return false }
-            tell(.timerIsOver) { $0.put(timer.number) }
+            report(.timerIsOver) { $0.put(timer.number) }
             return true
         }
-        if let kind = simulator.astray { tell(.astray) { $0.put(kind.rawValue) } }
+        if let kind = simulator.astray { report(.simulationFailure) { $0.put(kind.rawValue) } }
     }
 
     // MARK: - The machine
@@ -129,7 +128,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
     package func jobIsReady(_ job: UnownedJob, isIsolated: Bool) {
         jobCount += 1
         jobs[jobCount] = ReadyJob(job: job, isIsolated: isIsolated)
-        tell(.ready) {
+        report(.ready) {
             $0.put(jobCount)
             $0.put(isIsolated)
         }
@@ -138,7 +137,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
     package func eventIsScheduled(_ event: any Event, at time: VirtualTime) {
         timerCount += 1
         timers.append((timerCount, event))
-        tell(.timer) {
+        report(.timer) {
             $0.put(timerCount)
             $0.put(time.nanoseconds)
         }
@@ -161,7 +160,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
         server = machine.perform { make(node, peers, me, self) }
     }
 
-    private func startLife(of server: some LabActor) {
+    private func start(of server: some LabActor) {
         guard let machine = platform?.machine else { return }
         machine.spawn(on: server) {
             do {
@@ -169,17 +168,17 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
             } catch is CancellationError {
                 return
             } catch {
-                if machine.isRunning { self.tell(.lifeThrew) { $0.put("\(error)") } }
+                if machine.isRunning { self.report(.runThrew) { $0.put("\(error)") } }
             }
         }
     }
 
-    /// Lets the harness do something for the server, which waits for it, such as the service that takes an entry.
-    /// - Parameter request: what the lab's host understands.
+    /// Runs an *errand*: a callback of the graders that the server awaits, such as Raft's `apply`. It runs in the host.
+    /// - Parameter request: the callback's arguments, in the lab's own encoding.
     package func runErrand(_ request: [UInt8], isolation: isolated (any Actor)? = #isolation) async {
         guard let machine = platform?.machine, machine.isOnRunThread() else { return }
         var answer = ask(.errand) { $0.put(request) }
-        // What it does there may take its time. That passes here, in the task that waits.
+        // If the callback sleeps, this task sleeps in its place, as it would without isolation.
         while let number = try? answer.integer(), let deadline = try? answer.number() {
             var isCancelled = false
             do {
@@ -187,7 +186,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
             } catch {
                 isCancelled = true
             }
-            answer = ask(.errandGoesOn) {
+            answer = ask(.errandResumes) {
                 $0.put(number)
                 $0.put(isCancelled)
             }

@@ -1,39 +1,40 @@
-// What host and guest tell each other. Each has the values in the order that is given here.
+// The protocol between a host and a guest. Each comment lists the message's values in the order of their encoding.
 
-/// What a host tells a guest. The guest does it, reports what comes of it, and ends with `done`.
-package enum HostWord: UInt8 {
-    /// Create the server: time, the machine's number and name, the server's place, number and name of each peer, Raft's
-    /// state and the snapshot on the disk, and the simulator's `suspendsWithinActor`.
+/// The guest performs each of these, reports its effects, and ends with `done`.
+package enum HostMessage: UInt8 {
+    /// Create the server: time, the machine's number and name, the server's index, the number of peers, each peer's
+    /// number and name, Raft's state and the snapshot on the disk, and the simulator's `suspendsWithinActor`.
     case boot
     /// Run a job until it suspends: time, job.
     case run
-    /// The time of a sleep has come: time, timer.
+    /// A sleep has reached its deadline: time, timer.
     case wake
     /// A call is over: time, call, the reply if there is one.
     case callDidEnd
-    /// A request is to be answered: time, request, type, arguments.
+    /// Handle a request: time, request, the type's mangled and plain names, arguments.
     case request
     /// Begin `run()`: time.
-    case live
-    /// Something of the lab's contract: time, and what the lab puts there.
-    case visit
+    case start
+    /// Call a method of the lab's contract: time, and values that the lab defines.
+    case contractCall
     /// The machine has crashed: time.
     case crash
-    /// What the guest has asked for. The one word that it waits for in the middle of a step.
+    /// The answer to a message that the guest waits on in the middle of a step. It has no time, and gets no `done`.
     case answer
 }
 
-/// What a guest tells its host.
-package enum GuestWord: UInt8 {
-    /// A job could run: job, whether it is isolated to an actor.
+/// Submitted code can forge any of these.
+package enum GuestMessage: UInt8 {
+    /// A job is ready to run: job, whether it is isolated to an actor.
     case ready
-    /// A task sleeps: timer, until when.
+    /// A task sleeps: timer, deadline.
     case timer
-    /// It was woken by something else: timer.
+    /// A sleep ended early: timer.
     case timerIsOver
-    /// A request leaves: call, type, name of the type, machine, time-out if there is one, arguments.
+    /// The server makes an RPC: call, the type's mangled and plain names, the target machine, an optional timeout,
+    /// arguments.
     case call
-    /// Nobody waits for its reply any more: call.
+    /// The caller was cancelled: call.
     case callIsOver
     /// A handler begins: request.
     case handlerBegins
@@ -41,34 +42,34 @@ package enum GuestWord: UInt8 {
     case handlerAnswers
     /// There is no handler: name of the type.
     case handlerIsMissing
-    /// `run()` has thrown an error: its words.
-    case lifeThrew
+    /// `run()` threw an error: its description.
+    case runThrew
     /// A line for the trace.
     case note
-    /// The kit was used in a way that can't work: why.
+    /// The server misused the kit: an explanation.
     case misuse
-    /// A simulation doesn't allow this: a `SimulationFailure.Kind`.
-    case astray
-    /// All is done: what there is to see of the server, if it has changed; what a visit returns.
+    /// The server broke a rule of the simulation: a `SimulationFailure.Kind`.
+    case simulationFailure
+    /// The host's message has been handled: the server's state if it changed, and the result of a `contractCall`.
     case done
 
-    // What it waits for an answer to.
+    // The guest waits for an `answer` to each of the following.
 
-    /// Something was saved: why Raft's state can't be encoded, if it can't; the state, and the snapshot if that is new.
+    /// Write to the disk: an optional encoding error, Raft's state, and the snapshot if it is new.
     case save
-    /// Random numbers, please. The answer is some.
+    /// The answer is a batch of random numbers.
     case random
-    /// The harness shall do something for the server: what the lab puts there. The answer is a number for it, and until
-    /// when it sleeps; or nothing if it is done.
+    /// Run a callback of the graders: values that the lab defines. The answer is empty if the callback has returned. If
+    /// it sleeps, the answer is the errand's number and the deadline.
     case errand
-    /// Something that slept for the server goes on: its number, whether it was cancelled. The answer is as before.
-    case errandGoesOn
+    /// That sleep is over: the errand's number, whether it was cancelled. The answer is as for `errand`.
+    case errandResumes
 
-    /// Whether the guest waits for a word of the host after it.
-    package var isQuestion: Bool { rawValue >= Self.done.rawValue }
+    /// Whether the guest waits for the host after this message. This relies on the order of the cases.
+    package var awaitsHost: Bool { rawValue >= Self.done.rawValue }
 }
 
-/// What stands on a disk in place of a value that can't be encoded: whoever reads it is told why.
+/// Replaces a saved value whose encoding failed, so that reading it reports the same error on both sides of the pipe.
 package struct Unencodable: Encodable, Sendable {
     private struct Problem: Error, CustomStringConvertible {
         let description: String
@@ -76,7 +77,6 @@ package struct Unencodable: Encodable, Sendable {
 
     private let problem: String
 
-    /// - Parameter problem: why it can't be encoded.
     package init(_ problem: String) { self.problem = problem }
 
     package func encode(to encoder: any Encoder) throws { throw Problem(description: problem) }

@@ -2,18 +2,17 @@ import CSpawn
 import Foundation
 import IsolationGuest
 
-/// The program that a submission was linked into, which holds its servers. Nothing of it runs in this process.
+/// Starts guests from the program that the submission was linked into. None of that program runs in this process.
 package final class GuestProgram: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// A process of it.
     package struct Process {
         let pipe: FramePipe
         let pid: pid_t
     }
 
-    /// That which `LAB_SERVERS` names. Without one there are no servers, and the process ends with status 2 and one
-    /// clear line.
+    /// The program that `LAB_SERVERS` names. If it cannot be started, this process prints an error and exits with
+    /// status 2.
     package static let current: GuestProgram = {
         do {
             guard let path = ProcessInfo.processInfo.environment["LAB_SERVERS"], !path.isEmpty else {
@@ -35,30 +34,30 @@ package final class GuestProgram: @unchecked Sendable {
         init(_ description: String) { self.description = description }
     }
 
-    /// Talks with the first process of the program, which starts all others.
+    /// The socket to the program's first process, which runs no submitted code and forks each guest. See CGuest.c.
     private let nursery: Int32
-    /// What all processes say on their standard error streams.
+    /// The standard error output of all guests.
     private let errors: Int32
 
     private init(_ path: String) throws {
-        // What is in this process is nobody else's to read, whichever user they are.
+        // This process holds the proofs. Guests have the same user ID, so forbid ptrace and /proc/PID/mem.
         quorum_hide_memory()
         guard let control = Self.sockets(SOCK_SEQPACKET) else { throw Problem("a socket pair could not be created") }
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else { throw Problem("a pipe could not be created") }
-        let nothing = open("/dev/null", O_RDWR)
-        // Who says more than anybody reads isn't held up.
+        let devNull = open("/dev/null", O_RDWR)
+        // The pipe is read only after a guest has died, so a guest must not block when it is full.
         for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
-        let descriptors = [nothing, nothing, ends[1], control.theirs].map { fcntl($0, F_DUPFD_CLOEXEC, 10) }
+        let descriptors = [devNull, devNull, ends[1], control.theirs].map { fcntl($0, F_DUPFD_CLOEXEC, 10) }
         var pid: pid_t = 0
-        let words = [strdup(path), nil]
+        let output = [strdup(path), nil]
         let environment = [
             "LAB_SERVERS=1", "SWIFT_DETERMINISTIC_HASHING=1", "SWIFT_BACKTRACE=enable=no", "TZ=UTC",
         ]
         let variables = environment.map { (variable: String) in strdup(variable) } + [nil]
-        let problem = quorum_spawn(&pid, descriptors, Int32(descriptors.count), "/", words, variables)
-        for copy in words + variables { free(copy) }
-        for descriptor in descriptors + [nothing, ends[1], control.theirs] { close(descriptor) }
+        let problem = quorum_spawn(&pid, descriptors, Int32(descriptors.count), "/", arguments, variables)
+        for copy in arguments + variables { free(copy) }
+        for descriptor in descriptors + [devNull, ends[1], control.theirs] { close(descriptor) }
         guard problem == 0 else {
             throw Problem("LAB_SERVERS=\(path) can't be started: \(String(cString: strerror(problem))).")
         }
@@ -72,8 +71,9 @@ package final class GuestProgram: @unchecked Sendable {
         return (pair[0], pair[1])
     }
 
-    /// Tells the nursery something.
-    /// - Returns: its answer; nil if it has gone.
+    /// With a descriptor, asks the nursery to fork a guest on it. Without one, asks for the wait status of the process
+    /// `number`.
+    /// - Returns: the new process ID or the status; nil if the nursery has exited.
     private func ask(_ number: Int32, sending descriptor: Int32 = -1) -> Int32? {
         var answer: Int32 = 0
         guard quorum_send_descriptor(nursery, number, descriptor) == 0,
@@ -82,12 +82,13 @@ package final class GuestProgram: @unchecked Sendable {
         return answer
     }
 
-    /// A new process, in whose memory nobody has written.
-    /// - Returns: nil if there is none to be had.
+    /// Forks a guest. No submitted code has run in it, so it has no state from another server or an earlier
+    /// incarnation.
+    /// - Returns: nil if that fails.
     func start() -> Process? {
         guard let socket = Self.sockets(SOCK_STREAM) else { return nil }
         defer { close(socket.theirs) }
-        // Whoever waits looks up once a second.
+        // Reads time out every second, so that the host can detect a blocked guest.
         var second = timeval(tv_sec: 1, tv_usec: 0)
         setsockopt(socket.ours, SOL_SOCKET, SO_RCVTIMEO, &second, socklen_t(MemoryLayout<timeval>.size))
         let pipe = FramePipe(socket.ours)
@@ -95,18 +96,18 @@ package final class GuestProgram: @unchecked Sendable {
         return Process(pipe: pipe, pid: pid)
     }
 
-    /// How a process came to its end that should live: the end of a sentence about it.
+    /// Describes how a guest died, to complete the sentence "S1's process …".
     func ending(of process: Process) -> String {
         guard let status = ask(process.pid), status >= 0 else { return "ended for an unknown reason" }
-        // As <sys/wait.h> takes a status apart.
+        // WTERMSIG and WEXITSTATUS are macros, which Swift does not import.
         let signal = status & 0x7f
         let how = signal == 0 ? "ended with status \((status >> 8) & 0xff)" : "crashed with signal \(signal)"
-        let words = lastWords()
-        return words.isEmpty ? how : "\(how) and printed: \(words)"
+        let output = errorOutput()
+        return output.isEmpty ? how : "\(how) and printed: \(output)"
     }
 
-    /// The last that was said on a standard error stream.
-    private func lastWords() -> String {
+    /// The last 500 bytes that any guest wrote.
+    private func errorOutput() -> String {
         var bytes: [UInt8] = []
         var buffer = [UInt8](repeating: 0, count: 1 << 16)
         while true {

@@ -3,8 +3,8 @@ import Harness
 import LabRPC
 import Wire
 
-/// A request type of a submission, for a network that knows methods by their types. The submission's own are in another
-/// process, so the first that is heard of gets the type `IsolatedMethod<First>`, the next
+/// A stand-in for one of the submission's request types. The network identifies methods by their Swift types, but the
+/// real ones exist only in the guests. So the first type that a guest names becomes `IsolatedMethod<First>`, the second
 /// `IsolatedMethod<IsolatedMethod<First>>`, and so on.
 enum IsolatedMethod<Before: Numbered>: Numbered, LabelledMethod {
     static var number: Int { Before.number + 1 }
@@ -12,7 +12,7 @@ enum IsolatedMethod<Before: Numbered>: Numbered, LabelledMethod {
 
     static var name: String { IsolatedMethods.names[number] }
 
-    // What a submission's types would say of a message, its bytes say, too: they name the fields.
+    // The encoding includes the names of the fields, so a message can be described without its type.
 
     static func describe(arguments: [UInt8]) -> String { "\(name) \(json(arguments))" }
     static func describe(reply: [UInt8]) -> String { json(reply) }
@@ -29,32 +29,31 @@ enum IsolatedMethod<Before: Numbered>: Numbered, LabelledMethod {
     }
 }
 
-/// What comes before the first method.
+/// The base case of the nested types.
 enum First: Numbered {
     static var number: Int { -1 }
     static var next: any (Numbered & LabelledMethod).Type { IsolatedMethod<First>.self }
 }
 
-/// A type that stands for a number.
+/// A type that encodes a number by its depth of nesting.
 protocol Numbered {
     static var number: Int { get }
-    /// That which stands for the next.
     static var next: any (Numbered & LabelledMethod).Type { get }
 }
 
-/// The request types that were heard of in this process.
+/// The request types that guests have named so far, indexed by their stand-ins' numbers.
 enum IsolatedMethods {
     // Used on the run's thread only.
     nonisolated(unsafe) private(set) static var names: [String] = []
-    /// What the guest program calls them.
+    /// The mangled names.
     nonisolated(unsafe) private(set) static var types: [String] = []
     nonisolated(unsafe) private static var methods: [String: any (Numbered & LabelledMethod).Type] = [:]
     nonisolated(unsafe) private static var last: any Numbered.Type = First.self
 
-    /// The method that stands for a type.
+    /// The stand-in for a type, which is created on first use.
     /// - Parameters:
-    ///   - type: what the guest program calls it.
-    ///   - name: what people call it.
+    ///   - type: its mangled name.
+    ///   - name: its name in traces.
     static func method(_ type: String, named name: String) -> any (Numbered & LabelledMethod).Type {
         if let method = methods[type] { return method }
         let method = last.next

@@ -5,11 +5,11 @@ import LabKit
 import LabRPC
 import Simulation
 
-/// The host's end of a server whose actors run in a process of their own.
+/// The host's side of a server that runs in a guest process.
 ///
-/// All that the server does to the world outside its machine arrives here, in the order in which it was done, and is
-/// done here as if the server had done it here. What it says of itself is no more believed than what a server says that
-/// shares the process of the graders.
+/// It applies the guest's effects to the simulation in order, as if the server had run here. The guest can lie about
+/// its state, just as a server in this process can in `inspect()`; the invariants compare that state with its messages
+/// and its disk.
 package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -18,7 +18,8 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         let didAnswer: ([UInt8]?) -> Void
     }
 
-    /// What the harness does for the server, and sleeps.
+    /// An errand that is sleeping. An errand is a callback of the graders that the server awaits, such as Raft's
+    /// `apply`.
     private struct Sleeper {
         let deadline: VirtualTime
         let continuation: UnsafeContinuation<Void, any Error>
@@ -26,14 +27,14 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
 
     private let platform: SimulatedPlatform
     private let doErrand: @Sendable ([UInt8]) async -> Void
-    /// Nil once it has died.
+    /// Nil once the guest has died, or the run has ended.
     private var process: GuestProgram.Process?
-    /// What was seen of the server after its latest step.
-    package private(set) var look: [UInt8] = []
-    /// How often that has changed.
-    package private(set) var looks = 0
+    /// The server's encoded state after its latest step.
+    package private(set) var state: [UInt8] = []
+    /// Increases whenever `state` changes.
+    package private(set) var stateVersion = 0
 
-    /// How many jobs of it wait for their turn.
+    /// How many of the guest's jobs are in the simulator's queue.
     private var readyJobs = 0
     private var calls: [Int: CallElsewhere] = [:]
     private var timers: [Int: IsolatedTimer] = [:]
@@ -41,22 +42,20 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     private var requestCount = 0
     private var sleepers: [Int: Sleeper] = [:]
     private var errandCount = 0
-    /// The errand that is being done.
+    /// The number of the errand that is running.
     private var errand = 0
-    /// Whether the process waits for a word, and doesn't go on by itself.
-    private var isListening = true
-    /// What each word that is being obeyed has brought and nobody has looked at yet.
+    /// Whether the guest is waiting for a message. Otherwise it is running, and more frames will come.
+    private var isGuestWaiting = true
+    /// For each nested `perform`, the frames that have been received but not yet handled.
     private var unread: [[FramePipe.Frame]] = []
 
     private var machine: Machine { platform.machine }
     private var world: World { platform.world }
 
-    /// Creates a server in a process of its own.
+    /// Starts a guest, and creates the server in it.
     /// - Parameters:
-    ///   - node: the node that it runs on.
-    ///   - peers: all servers of the cluster.
-    ///   - me: its place among them.
-    ///   - doErrand: does what the server's side of the lab's contract asks for.
+    ///   - me: its index in `peers`.
+    ///   - doErrand: decodes and runs a callback that the server awaits.
     package init(on node: Node, peers: [Peer], me: Int, doErrand: @escaping @Sendable ([UInt8]) async -> Void) {
         platform = node.platform as! SimulatedPlatform
         self.doErrand = doErrand
@@ -68,7 +67,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             return
         }
         let disk = platform.disk.storage
-        tell(.boot) {
+        perform(.boot) {
             $0.put(machine.number)
             $0.put(platform.name)
             $0.put(me)
@@ -89,29 +88,29 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
 
     // MARK: - The process
 
-    /// Has the process do something, and does here what comes of it.
-    /// - Returns: what a visit returns; nil if the process has died.
+    /// Sends a message, and applies the guest's effects until it reports `done`.
+    /// - Returns: the result of a `contractCall`; nil if the guest has died.
     @discardableResult
-    private func tell(_ word: HostWord, _ put: (inout [UInt8]) -> Void = { _ in }) -> ByteReader? {
+    private func perform(_ message: HostMessage, _ put: (inout [UInt8]) -> Void = { _ in }) -> ByteReader? {
         guard let process else { return nil }
-        if !isListening { hearItOut() }
+        if !isGuestWaiting { bufferUntilGuestWaits() }
         unread.append([])
         defer { unread.removeLast() }
-        process.pipe.add(word.rawValue) {
+        process.pipe.add(message.rawValue) {
             $0.put(machine.localTime.nanoseconds)
             put(&$0)
         }
         send()
         do {
             while let frame = nextFrame() {
-                guard let word = GuestWord(rawValue: frame.word) else { throw ByteReader.Malformed() }
+                guard let message = GuestMessage(rawValue: frame.tag) else { throw ByteReader.Malformed() }
                 var values = frame.values
-                guard word == .done else {
-                    try take(word, &values)
+                guard message == .done else {
+                    try apply(message, &values)
                     continue
                 }
-                if let look = try values.optional({ try $0.block() }) {
-                    (self.look, looks) = (look, looks + 1)
+                if let encoded = try values.optional({ try $0.block() }) {
+                    (self.state, stateVersion) = (encoded, stateVersion + 1)
                 }
                 return ByteReader(try values.block())
             }
@@ -123,7 +122,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
 
     private func send() {
         process?.pipe.send()
-        isListening = false
+        isGuestWaiting = false
     }
 
     private func nextFrame() -> FramePipe.Frame? {
@@ -140,7 +139,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             return seconds < Watchdog.patience
         }
         if let frame {
-            isListening = GuestWord(rawValue: frame.word)?.isQuestion ?? true
+            isGuestWaiting = GuestMessage(rawValue: frame.tag)?.awaitsHost ?? true
         } else if seconds >= Watchdog.patience {
             kill(process.pid, SIGKILL)
             fail(
@@ -155,22 +154,22 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         return frame
     }
 
-    /// Somebody wants something of the server in the middle of a step, at a moment at which its process doesn't listen.
-    /// It does so when it asks something itself, or the step is over.
-    private func hearItOut() {
-        while !isListening, let frame = receive() { unread[unread.count - 1].append(frame) }
+    /// An effect, such as a reply that triggers a crash, can cause a new message while the guest is still running. The
+    /// frames that the guest sends until it next waits belong to the earlier message, so they are set aside for it.
+    private func bufferUntilGuestWaits() {
+        while !isGuestWaiting, let frame = receive() { unread[unread.count - 1].append(frame) }
     }
 
     private func fail(_ kind: LabFailure.Kind, _ message: String) {
         process = nil
-        isListening = true
+        isGuestWaiting = true
         world.fail(LabFailure(kind, nodes: [machine.number], message: message))
     }
 
-    // MARK: - What comes of it
+    // MARK: - The guest's effects
 
-    private func take(_ word: GuestWord, _ values: inout ByteReader) throws {
-        switch word {
+    private func apply(_ message: GuestMessage, _ values: inout ByteReader) throws {
+        switch message {
         case .ready:
             readyJobs += 1
             world.simulator.makeReady(
@@ -184,10 +183,10 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             let request = requests.removeValue(forKey: try values.integer())
             request?.didAnswer(try values.optional { try $0.block() })
         case .handlerIsMissing: platform.missesHandler(for: try values.text())
-        case .lifeThrew: world.lifeDidThrow(try values.text(), on: platform)
+        case .runThrew: world.lifeDidThrow(try values.text(), on: platform)
         case .note: platform.log(try values.text())
         case .misuse: platform.refuse(try values.text())
-        case .astray:
+        case .simulationFailure:
             guard let kind = SimulationFailure.Kind(rawValue: try values.text()) else { throw ByteReader.Malformed() }
             world.simulator.fail(kind, elsewhereOn: machine)
         case .save:
@@ -197,24 +196,24 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         case .errand:
             errandCount += 1
             let (number, request) = (errandCount, try values.block())
-            go(on: number) { machine.runErrand { await self.doErrand(request) } }
-        case .errandGoesOn:
+            advance(errand: number) { machine.runErrand { await self.doErrand(request) } }
+        case .errandResumes:
             let (number, isCancelled) = (try values.integer(), try values.flag())
             guard let sleeper = sleepers.removeValue(forKey: number) else { throw ByteReader.Malformed() }
-            go(on: number) { wake(sleeper, isCancelled: isCancelled) }
+            advance(errand: number) { wake(sleeper, isCancelled: isCancelled) }
         case .done: break
         }
     }
 
     private func answer(_ put: (inout [UInt8]) -> Void = { _ in }) {
-        process?.pipe.add(HostWord.answer.rawValue, put)
+        process?.pipe.add(HostMessage.answer.rawValue, put)
         send()
     }
 
     private func sleep(_ number: Int, until deadline: VirtualTime) {
         let timer = IsolatedTimer(on: machine, until: deadline) { [unowned self] in
             timers[number] = nil
-            tell(.wake) { $0.put(number) }
+            perform(.wake) { $0.put(number) }
         }
         timers[number] = timer
         timer.begin()
@@ -242,7 +241,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             timeout: timeout.map { .nanoseconds(Int64(clamping: $0)) }
         ) { [weak self] reply in
             guard let self, calls.removeValue(forKey: number) != nil, machine.isRunning else { return }
-            tell(.callDidEnd) {
+            perform(.callDidEnd) {
                 $0.put(number)
                 $0.put(reply) { $0.put($1) }
             }
@@ -255,7 +254,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     ) {
         requestCount += 1
         requests[requestCount] = Request(willBegin: willBegin, didAnswer: didAnswer)
-        tell(.request) {
+        perform(.request) {
             $0.put(requestCount)
             $0.put((method as? any Numbered.Type).map { IsolatedMethods.types[$0.number] } ?? "")
             $0.put(method.name)
@@ -265,8 +264,8 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
 
     // MARK: - Errands
 
-    /// Does an errand as far as it goes without sleeping, and tells the process which waits for it.
-    private func go(on number: Int, _ body: () -> Void) {
+    /// Runs an errand until it returns or sleeps, and then answers the guest.
+    private func advance(errand number: Int, _ body: () -> Void) {
         let earlier = errand
         errand = number
         body()
@@ -291,24 +290,24 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         machine.simulator?.runErrands()
     }
 
-    // MARK: - Its life
+    // MARK: - Running and crashing
 
     package func run(job number: Int) {
         readyJobs -= 1
-        tell(.run) { $0.put(number) }
-        forgetIfOver()
+        perform(.run) { $0.put(number) }
+        detachIfFinished()
     }
 
-    package func startLife() { tell(.live) }
+    package func startLife() { perform(.start) }
 
     override package func machineDidCrash() {
-        tell(.crash)
-        forgetIfOver()
+        perform(.crash)
+        detachIfFinished()
     }
 
-    /// After a crash the tasks still end, as they would here. When nothing is left to run, whoever holds this is the
-    /// last to look at it.
-    private func forgetIfOver() {
+    /// After a crash, the cancelled tasks still run to their end, as they do without isolation. Then the machine can
+    /// release this object.
+    private func detachIfFinished() {
         guard !machine.isRunning, readyJobs == 0, unread.isEmpty else { return }
         (machine.process, platform.process) = (nil, nil)
     }
@@ -321,15 +320,15 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
 
     // MARK: - The contract
 
-    /// Asks the server something of its lab's contract, between two of its steps.
+    /// Calls a method of the lab's contract between two of the server's steps.
     /// - Parameters:
-    ///   - question: what the lab's guest understands.
-    ///   - read: reads the answer.
-    /// - Returns: nil if the process has died, or answers nonsense; then the run ends.
+    ///   - question: encodes the call.
+    ///   - read: decodes the result.
+    /// - Returns: nil if the guest has died or its reply is malformed. The run has then failed.
     package func ask<Value>(
         _ question: (inout [UInt8]) -> Void, _ read: (inout ByteReader) throws -> Value
     ) -> Value? {
-        guard var answer = tell(.visit, question) else { return nil }
+        guard var answer = perform(.contractCall, question) else { return nil }
         do { return try read(&answer) } catch {
             fail(.misuse, "\(platform.name)'s process sent an invalid reply to the grader.")
             return nil

@@ -1,17 +1,14 @@
 import Simulation
 
-/// A task that sleeps in its machine's process. It mirrors the sleeper that the machine would have here, so that time
-/// passes in the same steps.
+/// The host's event for a task that sleeps in a guest. It mirrors the timer of `Machine.sleep`, so that time passes in
+/// the same steps with and without isolation.
 final class IsolatedTimer: BoundToMachine, Event {
     private let sleeping: Machine
     private let deadline: VirtualTime
     private let wake: () -> Void
     private var isOver = false
 
-    /// - Parameters:
-    ///   - machine: whose clock counts.
-    ///   - deadline: when it is to wake.
-    ///   - wake: wakes it.
+    /// - Parameter deadline: on the machine's own clock.
     init(on machine: Machine, until deadline: VirtualTime, wake: @escaping () -> Void) {
         (sleeping, self.deadline, self.wake) = (machine, deadline, wake)
     }
@@ -32,7 +29,6 @@ final class IsolatedTimer: BoundToMachine, Event {
         wake()
     }
 
-    /// It sleeps no longer.
     func end() {
         isOver = true
         sleeping.release(self)

@@ -2,7 +2,7 @@ import CGuest
 import IsolationGuest
 import Lab2RaftSolution
 
-/// The program that holds the Raft servers of a submission, each in a process of its own. It has no graders in it.
+/// The program of which each process runs one of a submission's Raft servers. It contains no graders.
 @main
 enum Guest {
     static func main() {

@@ -1,13 +1,13 @@
 import LabKit
 
 extension GuestServer {
-    /// How many of the last entries' terms the host learns with each look. More are rarely asked for.
+    /// The state includes the terms of this many entries at the end of the log. The invariants rarely need earlier
+    /// ones.
     private static let lastTerms = 3
-    /// How many terms are told at once if they are.
+    /// When they do, this many are sent at once.
     private static let moreTerms = 256
 
-    /// A Raft server in its own process.
-    /// - Parameter type: the submission's type.
+    /// Adapts the submission's Raft server.
     package static func raft<Raft: RaftPeer>(
         _ type: Raft.Type, on node: Node, peers: [Peer], me: Int, in process: GuestProcess
     ) -> GuestServer {
@@ -16,15 +16,15 @@ extension GuestServer {
             message.put(in: &request)
             await process.runErrand(request)
         }
-        return GuestServer(life: raft) {
+        return GuestServer(actor: raft) {
             raft.assumeIsolated { raft in
-                var look: [UInt8] = []
+                var bytes: [UInt8] = []
                 let state = raft.inspect()
-                state.put(in: &look)
-                putTerms(of: raft, upTo: state.lastIndex, count: lastTerms, in: &look)
-                return look
+                state.put(in: &bytes)
+                putTerms(of: raft, upTo: state.lastIndex, count: lastTerms, in: &bytes)
+                return bytes
             }
-        } visit: { question in
+        } handleCall: { question in
             var question = question
             return try raft.assumeIsolated { try answer(&question, by: $0) }
         }
@@ -33,8 +33,8 @@ extension GuestServer {
     private static func putTerms(
         of raft: isolated some RaftPeer, upTo index: Int, count: Int, in bytes: inout [UInt8]
     ) {
-        for place in 0..<max(0, min(count, index)) {
-            bytes.put(raft.logTerm(at: index - place)) { $0.put($1) }
+        for offset in 0..<max(0, min(count, index)) {
+            bytes.put(raft.logTerm(at: index - offset)) { $0.put($1) }
         }
     }
 

@@ -1,14 +1,14 @@
 import LabKit
 
-// What crosses the pipe between a Raft server in its own process and its host: the values of the lab's contract.
+// How the values of Lab 2's contract are encoded on the pipe between a guest and its host.
 
-/// What a host asks a Raft server between two of its steps.
+/// The methods that the host calls between two of the server's steps, with their arguments.
 package enum RaftQuestion: UInt64 {
     /// `start`: the command.
     case start
     /// `status`.
     case status
-    /// The terms of some entries up to this index, the last first.
+    /// An index. The result is the terms of the entries up to it, the last one first.
     case logTerms
     /// `snapshot`: the index, the service's state.
     case snapshot

@@ -8,12 +8,12 @@ public actor Raft: RaftPeer {
     public nonisolated let node: Node
     private let server: IsolatedServer
 
-    /// What was seen after the server's latest step.
+    /// The state after the server's latest step.
     private var state = RaftState(role: .follower, term: 0, votedFor: nil, lastIndex: 0, lastTerm: 0, commitIndex: 0)
-    /// The terms of its entries, as far as they were told; none where it has no entry.
+    /// The terms that have been received since then, by index. A value of nil means that the log has no such entry.
     private var terms: [Int: Int?] = [:]
-    /// Which look that was.
-    private var look = -1
+    /// The `stateVersion` that `state` and `terms` belong to.
+    private var version = -1
 
     /// Creates the server in its process.
     public init(node: Node, peers: [Peer], me: Int, apply: @escaping Apply) {
@@ -59,13 +59,13 @@ public actor Raft: RaftPeer {
 
     /// The state that the server reported after its latest step.
     public func inspect() -> RaftState {
-        takeLook()
+        refresh()
         return state
     }
 
     /// The term of an entry after its latest step.
     public func logTerm(at index: Int) -> Int? {
-        takeLook()
+        refresh()
         if let term = terms[index] { return term }
         _ = server.ask {
             $0.put(RaftQuestion.logTerms.rawValue)
@@ -76,11 +76,11 @@ public actor Raft: RaftPeer {
         return terms[index] ?? nil
     }
 
-    private func takeLook() {
-        guard look != server.looks else { return }
-        look = server.looks
+    private func refresh() {
+        guard version != server.stateVersion else { return }
+        version = server.stateVersion
         terms.removeAll(keepingCapacity: true)
-        var values = ByteReader(server.look)
+        var values = ByteReader(server.state)
         guard let state = try? RaftState(from: &values) else { return }
         self.state = state
         readTerms(upTo: state.lastIndex, &values)

@@ -12,7 +12,7 @@ package struct Assignment: Equatable, Sendable {
     ///   - named: the labs and parts on the command line, which give the title. By default, the parts do.
     package init(parts: some Sequence<String>, named: [String]? = nil) {
         let all = Set(parts).sorted()
-        // Hidden tests of no lab may come and go.
+        // Hidden tests that belong to no lab must not change the key when they are added or removed.
         let ofLabs = all.filter { TestName.lab(of: $0) != nil }
         self.parts = ofLabs.isEmpty ? all : ofLabs
         let names = named ?? self.parts
@@ -20,7 +20,7 @@ package struct Assignment: Equatable, Sendable {
         title = names.count == 1 ? names[0] : labs.count == 1 ? labs.joined() : "Labs"
     }
 
-    /// Tells it from the other assignments of a folder.
+    /// Identifies it among the assignments of a folder.
     package var key: String { parts.joined(separator: "+") }
 
     /// Whether a course file or an adjustment means it by this name.

@@ -3,7 +3,6 @@ import GradePolicy
 
 /// The submissions in a class folder. Every entry of the folder belongs to a submission, or is listed as skipped.
 package struct ClassList {
-    /// One submission.
     package struct Entry: Equatable, Sendable {
         /// The name of its row, record and report.
         package fileprivate(set) var name: String

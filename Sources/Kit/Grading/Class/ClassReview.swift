@@ -32,7 +32,7 @@ package struct ClassReview {
         /// By the index on the roster. A student with neither a result nor an excuse has none.
         var students: [Int: Outcome] = [:]
         var submissions: [String: [Outcome]] = [:]
-        /// Of the students who have an adjustment, but no submission.
+        /// The outcomes of students who have an adjustment, but no submission.
         var absent: [Outcome] = []
         var report: [String] = []
     }

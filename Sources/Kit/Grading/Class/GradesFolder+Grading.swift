@@ -34,7 +34,7 @@ extension GradesFolder {
         return (sheet, reusable == nil)
     }
 
-    /// Marks the records whose submissions have left the class folder. They stay on record, but give no grade.
+    /// Marks the records whose submissions have left the class folder. They are kept, but give no grade.
     package func retire(allBut names: Set<String>, of assignment: Assignment) throws {
         for var record in records(of: assignment) where !names.contains(record.sheet.name) {
             (record.removed, record.checked) = (true, Date().timeIntervalSince1970)

@@ -31,7 +31,7 @@ package final class GradesFolder {
     /// A sentence for each record that cannot be decoded.
     package private(set) var unreadable: [String] = []
     var state: State = State()
-    /// What the instructor must be told at the end of the run.
+    /// Notices for the instructor, printed at the end of the run.
     var notices: [String] = []
     /// By the assignment's key and the submission's name.
     private var stored: [String: [String: Stored]] = [:]

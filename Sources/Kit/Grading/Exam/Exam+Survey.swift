@@ -2,22 +2,22 @@ import Foundation
 import GradePolicy
 
 extension Exam {
-    /// Asks the graders what each test is worth. A test that does not answer is no grader, and has no points.
+    /// Asks the graders what each test is worth. A test that does not answer is not a graded one, and is left out.
     /// - Parameters:
     ///   - bundle: graders that were built without a submission.
-    ///   - hiddenTargets: the test targets that only the instructor knows.
-    ///   - file: a file to use for the answers.
+    ///   - hiddenTargets: the test targets that students do not have.
+    ///   - file: a scratch file for the answers.
     /// - Returns: the exam of each profile, by the profile's label.
     /// - Throws: `SubmissionBuilder.Problem` if the graders refuse to run, or have no tests.
     static func survey(_ bundle: String, hiddenTargets: [String], file: String) throws -> [String: Exam] {
         try? FileManager.default.removeItem(atPath: file)
         let listed = try Tool.run([bundle, "--list-tests"], environment: ["SWIFT_DETERMINISTIC_HASHING": "1"])
         let names = listed.output.split(separator: "\n").map(String.init).filter { $0.contains("/") }
-        var (missing, said) = (names, listed.output)
+        var (missing, output) = (names, listed.output)
         var found: [String: SurveyLine] = [:]
-        // A test that is no grader may end the process.
+        // An ungraded test may end the process, so repeat for as long as more tests answer.
         while !missing.isEmpty {
-            said = try Tool.run(
+            output = try Tool.run(
                 [bundle, missing.joined(separator: ",")],
                 environment: ["SWIFT_DETERMINISTIC_HASHING": "1", SurveyLine.variable: file], patience: .seconds(600)
             ).output
@@ -30,7 +30,7 @@ extension Exam {
             missing = left
         }
         guard !found.isEmpty else {
-            let reason = said.split(separator: "\n").last { $0.contains("error") } ?? "they have no tests."
+            let reason = output.split(separator: "\n").last { $0.contains("error") } ?? "they have no tests."
             throw SubmissionBuilder.Problem(sentence: "the graders do not run, so nothing can be graded: \(reason)")
         }
         let lines = names.compactMap { found[$0] }

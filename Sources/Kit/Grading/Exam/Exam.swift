@@ -1,26 +1,19 @@
 import GradePolicy
 import Foundation
 
-/// What a submission is asked: the tests, and what each is worth. It comes from a build without any submission, so that
-/// no submission has a say in it.
+/// The tests and their points. They come from a build without any submission, so that a submission cannot influence
+/// them.
 package struct Exam: Codable, Equatable, Sendable {
-    /// One test.
     package struct Test: Codable, Equatable, Sendable {
         /// `Target.Class/method`
         package let name: String
-        /// `Lab2A`: what the target, or the class of a hidden test, begins with; else the target.
+        /// Such as `Lab2A`: the prefix of the target, or of a hidden test's class. Without one, the target's name.
         package let part: String
         package let points: Int
-        /// Whether only the instructor knows it.
         package let isHidden: Bool
         /// True if it counts toward MIT's subtotal. Otherwise nil, so that stored exams keep their fingerprints.
         package let isMITs: Bool?
 
-        /// - Parameters:
-        ///   - name: `Target.Class/method`
-        ///   - points: what it is worth.
-        ///   - isHidden: whether only the instructor knows it.
-        ///   - isMITs: whether it counts toward MIT's subtotal.
         package init(name: String, points: Int, isHidden: Bool = false, isMITs: Bool = false) {
             self.name = name
             part = TestName(name).coursePart
@@ -32,12 +25,11 @@ package struct Exam: Codable, Equatable, Sendable {
 
     package let tests: [Test]
 
-    /// - Parameter tests: in the order in which people read of them.
+    /// - Parameter tests: in the order of the score sheet.
     package init(tests: [Test]) {
         self.tests = tests
     }
 
-    /// The points of all tests.
     package var points: Int { tests.reduce(0) { $0 + $1.points } }
 
     /// - Parameter others: the tests of all profiles. The course adds those to which it gives points.

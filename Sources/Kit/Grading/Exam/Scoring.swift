@@ -2,14 +2,10 @@
 package enum Scoring: String, Codable, Sendable {
     /// All points if every run passed, else none.
     case allOrNothing
-    /// Half of the runs earn nothing yet, and from there on each earns as much as the next: of a test that is worth `w`
-    /// points, `p` passes of `n` runs earn `w × (2p − n) / n`, rounded down, and never less than 0.
+    /// Linear from no points at half of the runs to all points: `p` passes of `n` runs earn `w × (2p − n) / n` of `w`
+    /// points, rounded down and at least 0.
     case byRate
 
-    /// The points that a test earned.
-    /// - Parameters:
-    ///   - verdict: what came of it.
-    ///   - worth: what it is worth.
     func points(for verdict: TestResult, worth: Int) -> Int {
         switch self {
         case .allOrNothing: verdict.isPassed ? worth : 0
@@ -17,7 +13,7 @@ package enum Scoring: String, Codable, Sendable {
         }
     }
 
-    /// How many runs of a test may fail before it can earn nothing any more.
+    /// The number of failed runs at which a test can no longer earn anything.
     func failuresThatDecide(of runs: Int) -> Int {
         switch self {
         case .allOrNothing: 1

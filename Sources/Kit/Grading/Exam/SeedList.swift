@@ -1,14 +1,14 @@
 import Foundation
 import GradePolicy
 
-/// The seeds of an exam: the same for everybody who takes it, and known to nobody before.
+/// The seeds of an exam. They are the same for the whole class, and unpredictable, so that no submission can be tuned
+/// to them.
 package enum SeedList {
-    /// A list that can't be used.
     package struct Problem: Error {
         package let sentence: String
     }
 
-    /// Seeds that nobody can guess.
+    /// Distinct seeds from the system's secure generator.
     package static func drawn(_ count: Int) -> [UInt64] {
         var seeds: [UInt64] = []
         while seeds.count < count {
@@ -18,8 +18,8 @@ package enum SeedList {
         return seeds
     }
 
-    /// Reads the seeds in a file, one a line, decimal or hexadecimal with `0x`; a `#` begins a comment.
-    /// - Throws: `Problem` if a line is no seed, or a seed is listed twice: remove one.
+    /// Reads one seed per line, in decimal or with `0x` in hexadecimal. A `#` begins a comment.
+    /// - Throws: `Problem` if a line is not a seed, or a seed is listed twice.
     package static func read(_ path: String) throws -> [UInt64] {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw Problem(sentence: "the seeds file \(path) cannot be read: check its path and permissions.")
@@ -61,7 +61,7 @@ package enum SeedList {
         }
     }
 
-    /// Draws seeds until a file has some number of them. Its earlier lines stay.
+    /// Appends new seeds until the file has `count` of them. Its existing lines are kept.
     package static func extend(_ path: String, to count: Int) throws -> [UInt64] {
         let old = try read(path)
         let new = drawn(count).filter { !old.contains($0) }.prefix(count - old.count)

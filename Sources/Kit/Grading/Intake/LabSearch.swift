@@ -168,7 +168,7 @@ struct LabSearch {
         let outermost = all.min { $0.home.count < $1.home.count } ?? all[0]
         let others = all.filter { $0.path != outermost.path }
         guard let other = others.first else { return outermost }
-        // Backups lie further inside than the work itself.
+        // A copy in a subfolder is taken to be a backup. A copy anywhere else could be the real work.
         let rivals = others.filter { $0.home == outermost.home || !$0.home.starts(with: outermost.home) }
         if let rival = rivals.count > 10 ? rivals.first : rivals.first(where: { !areEqual(outermost, $0) }) {
             throw Refusal(

@@ -18,7 +18,7 @@ extension Submission {
 }
 
 extension Submission.Intake {
-    /// Everything of a submission that its score depends on.
+    /// All bytes that the score depends on, for the digest that decides whether to grade again.
     package var contents: [Data] {
         switch self {
         case .success(let taken): taken.files.sorted { $0.key < $1.key }.flatMap { [Data($0.key.utf8), $0.value] }

@@ -51,7 +51,7 @@ package struct Submission: Sendable {
         if let refusal = Refusal(all: refusals) { throw refusal }
     }
 
-    /// The labs that it has files of.
+    /// The labs for which it has files.
     package var labs: Set<String> { Set(files.keys.map { String($0.prefix { $0 != "/" }) }) }
 
     /// A sentence for each file such as `Raft copy.swift`. The compiler's errors often name only the original.

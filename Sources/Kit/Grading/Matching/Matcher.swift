@@ -13,7 +13,7 @@ struct Matcher {
         }
 
         var status: Status
-        /// Those who get the grade or, if there is a doubt, who might have.
+        /// The roster indices of the students who get the grade or, if the match is in doubt, of the possible authors.
         var candidates: [Int] = []
         var evidence: String
 
@@ -42,8 +42,8 @@ struct Matcher {
         assignments = Set(roster.header.filter { $0.contains("[Total Pts") }.map(GradeColumn.name))
     }
 
-    /// One finding, or one for each member of a team in Gradescope.
-    func findings(for author: Author, named name: String) -> [Match] {
+    /// One match, or one for each member of a team in Gradescope.
+    func matches(for author: Author, named name: String) -> [Match] {
         // A folder that the instructor named after an ID or a team may look like a course system's by chance.
         if author.system != .plain, author.system != .gradescope {
             let finding = student(name, as: Roster.Kind.ids, "the ID")
@@ -134,33 +134,33 @@ struct Matcher {
     }
 
     private func fromGradescope(_ keys: [Author.Key]) -> Match {
-        var (name, sid, findings): (String, String?, [Match]) = ("", nil, [])
+        var (name, sid, matches): (String, String?, [Match]) = ("", nil, [])
         for key in keys {
             guard case .id(let id) = key else {
                 name = key.text
                 continue
             }
             if !id.contains("@") { sid = id }
-            findings.append(id.contains("@") ? addressed(id) : student(id, as: [.number, .user], "the student ID"))
+            matches.append(id.contains("@") ? addressed(id) : student(id, as: [.number, .user], "the student ID"))
         }
-        findings.removeAll { $0.status == .unknown || $0.status == .team }
-        if let doubt = findings.first(where: \.students.isEmpty) { return doubt }
-        guard let first = findings.first, let owner = first.students.first else {
+        matches.removeAll { $0.status == .unknown || $0.status == .team }
+        if let doubt = matches.first(where: \.students.isEmpty) { return doubt }
+        guard let first = matches.first, let owner = first.students.first else {
             let finding = named(name)
             guard finding.status == .byName, let sid,
                 let other = roster.students[finding.candidates[0]].value(.number), !other.contains("@")
             else { return finding }
             return conflict("the name", finding.candidates[0], "but the student ID is \(sid.debugDescription)", [])
         }
-        if let other = findings.first(where: { $0.students != [owner] }) {
+        if let other = matches.first(where: { $0.students != [owner] }) {
             let words = "but \(other.evidence) is that of \(roster.shown(other.students))"
             return conflict(first.evidence, owner, words, other.students)
         }
-        guard findings.count > 1 || PersonName(roster.students[owner].name).agrees(with: name) else {
+        guard matches.count > 1 || PersonName(roster.students[owner].name).agrees(with: name) else {
             return conflict(first.evidence, owner, "but the name is \(name.debugDescription)", [])
         }
         return Match(
-            status: .matched, candidates: [owner], evidence: findings.map(\.evidence).joined(separator: ", "))
+            status: .matched, candidates: [owner], evidence: matches.map(\.evidence).joined(separator: ", "))
     }
 
     // MARK: - Names that people chose

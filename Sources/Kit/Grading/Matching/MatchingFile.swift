@@ -23,7 +23,7 @@ struct MatchingFile {
     private var otherTitles: [String] = []
 
     /// Reads the file, if it exists.
-    /// - Throws: `ClassProblem` if it is no such file.
+    /// - Throws: `ClassProblem` if it is not a matching file.
     init(_ path: String) throws {
         self.path = path
         guard FileManager.default.fileExists(atPath: path) else { return }

@@ -163,7 +163,7 @@ package struct Roster {
     }
 
     /// The students that the instructor means by an ID, a name or a team's name.
-    /// - Throws: `ClassProblem` with half a sentence, unless that is clear.
+    /// - Throws: `ClassProblem` if that is unknown or ambiguous. The caller completes its sentence.
     func students(called text: String) throws(ClassProblem) -> [Int] {
         var found = find(text, as: [.shown])
         if found.isEmpty { found = find(text, as: Kind.ids + [.canvas, .moodle, .name]) }

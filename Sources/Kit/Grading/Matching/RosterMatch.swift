@@ -6,7 +6,7 @@ struct RosterMatch {
     /// For each student's index in the roster, the submissions that count. Several count if their order is unknown.
     private(set) var submissions: [Int: [Submitted]] = [:]
     /// The evidence for each submission, before the instructor's corrections.
-    private(set) var findings: [String: [Matcher.Match]] = [:]
+    private(set) var matches: [String: [Matcher.Match]] = [:]
     /// A line for each thing that the instructor should check.
     private(set) var report: [String] = []
 
@@ -19,7 +19,7 @@ struct RosterMatch {
         self.roster = roster
         let matcher = Matcher(roster, authors: all.map(\.author), title: title)
         for submission in all {
-            findings[submission.name] = matcher.findings(for: submission.author, named: submission.name)
+            matches[submission.name] = matcher.matches(for: submission.author, named: submission.name)
         }
         doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
         var (found, doubted): ([Int: [Submitted]], Set<Int>) = ([:], [])
@@ -28,7 +28,7 @@ struct RosterMatch {
             let corrected = corrections[submission.name].map {
                 [Matcher.Match(status: .corrected, candidates: $0, evidence: "")]
             }
-            let own = corrected ?? findings[submission.name] ?? []
+            let own = corrected ?? matches[submission.name] ?? []
             var students = own.flatMap(\.students)
             if sharesWithTeams, corrected == nil {
                 let all = Set(students + students.flatMap(teammates)).sorted()
@@ -39,13 +39,14 @@ struct RosterMatch {
                 students = all
             }
             for student in Set(students) { found[student, default: []].append(submission) }
-            for finding in own where finding.status != .matched {
-                lines[finding.status, default: []].append(line(for: finding, of: submission.name, isOneOf: own.count))
-                if finding.students.isEmpty { doubted.formUnion(finding.candidates) }
+            for match in own where match.status != .matched {
+                lines[match.status, default: []].append(line(for: match, of: submission.name, isOneOf: own.count))
+                if match.students.isEmpty { doubted.formUnion(match.candidates) }
             }
         }
         for (status, own) in lines {
-            // In some systems these are the rule, and would bury the lines that need attention.
+            // In some systems nearly every match is of this kind, and a line for each would bury those that need
+            // attention.
             let isRoutine = [.byName, .team].contains(status) && own.count > 10
             report += isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
         }
@@ -90,7 +91,7 @@ struct RosterMatch {
     private mutating func doubtNamesakes(among all: [Submitted]) {
         var accounts: [[Int]: [(name: String, key: Author.Key)]] = [:]
         for submission in all {
-            guard let key = submission.author.students.first?.first, let own = findings[submission.name],
+            guard let key = submission.author.students.first?.first, let own = matches[submission.name],
                 own.count == 1, let system = submission.author.system, system != .plain,
                 own[0].status == .byName || own[0].status == .team && [.moodle, .brightspace].contains(system)
             else { continue }
@@ -99,7 +100,7 @@ struct RosterMatch {
         for (students, own) in accounts where Set(own.map(\.key)).count > 1 {
             let evidence = "several accounts in the download have the name of \(roster.shown(students))"
             for (name, _) in own {
-                findings[name] = [Matcher.Match(status: .ambiguous, candidates: students, evidence: evidence)]
+                matches[name] = [Matcher.Match(status: .ambiguous, candidates: students, evidence: evidence)]
             }
         }
     }
@@ -108,14 +109,14 @@ struct RosterMatch {
         roster.students[student].value(.team).map { roster.team($0).members } ?? []
     }
 
-    private func line(for finding: Matcher.Match, of submission: String, isOneOf count: Int) -> String {
-        let start = "\(finding.status.rawValue): \(submission.debugDescription)"
-        let students = finding.candidates.isEmpty ? "nobody" : roster.shown(finding.candidates)
-        return switch finding.status {
+    private func line(for match: Matcher.Match, of submission: String, isOneOf count: Int) -> String {
+        let start = "\(match.status.rawValue): \(submission.debugDescription)"
+        let students = match.candidates.isEmpty ? "nobody" : roster.shown(match.candidates)
+        return switch match.status {
         case .matched, .byName: "\(start) is \(students)"
         case .team, .corrected: "\(start) counts for \(students)"
-        case .ambiguous, .conflict: "\(start) gives no grade: \(finding.evidence)"
-        case .unknown: count == 1 ? start : "\(start), for one member: \(finding.evidence)"
+        case .ambiguous, .conflict: "\(start) gives no grade: \(match.evidence)"
+        case .unknown: count == 1 ? start : "\(start), for one member: \(match.evidence)"
         }
     }
 

@@ -33,7 +33,7 @@ struct ClassSummary {
     let title: String
     /// Sorted by name. Other properties refer to them by index.
     let sheets: [ScoreSheet]
-    /// Those of the graded submissions, lowest first, in percent.
+    /// The scores of the graded submissions in percent, lowest first.
     let scores: [Double]
     /// The most common first.
     let findings: [Mistake]

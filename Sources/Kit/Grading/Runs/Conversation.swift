@@ -1,37 +1,36 @@
 import Foundation
 
-/// A program that runs while this one writes to it and reads from it: it gets an order on descriptor 3, and writes
-/// lines to descriptor 4. Its standard output goes nowhere.
+/// The exchange with one process of the graders. The process reads its *order*, the seeds and their proofs, from
+/// descriptor 3, and writes result lines to descriptor 4. Its standard output is discarded.
+///
+/// It runs untrusted code, so this side never blocks on a pipe, and bounds both the time and the bytes that it accepts.
 package struct Conversation {
-    /// How it came to an end.
     package struct Outcome: Sendable {
         package let ending: ChildProcess.Ending
-        /// Why it was ended; nil if it ended by itself.
+        /// Why the process was killed; nil if it ended by itself.
         package let reason: Reason?
-        /// The last that it wrote to its standard error stream.
-        package let lastWords: String
+        /// The end of its standard error output.
+        package let errorOutput: String
         package let peakMegabytes: Int
         package let processorSeconds: Double
     }
 
-    /// Why a program was ended.
     package enum Reason: Sendable {
-        /// It reported nothing of worth for too long.
+        /// It gave no new result for too long.
         case silent
-        /// The time for all was over.
+        /// The deadline for the whole submission passed.
         case late
-        /// It wrote more than anybody will read.
+        /// Its result lines exceeded the limit on bytes.
         case flooded
-        /// Whoever wanted it doesn't any more.
+        /// Grading was interrupted.
         case givenUp
     }
 
-    /// The longest line that is read.
     private static let lineLimit = 65_536
-    private static let lastWordsLimit = 4096
+    private static let errorOutputLimit = 4096
 
     private let child: ChildProcess
-    /// The most bytes of all lines: a megabyte, and 5 kB for each run, of which the order has 20 bytes.
+    /// The limit on all result lines: 1 MB, plus 5 kB for each run, since a run adds about 20 bytes to the order.
     private let limit: Int
     private var order: Descriptor?
     private let report: Descriptor
@@ -40,26 +39,22 @@ package struct Conversation {
     private var line: [UInt8] = []
     private var lineIsTooLong = false
     private var bytes = 0
-    private var lastWords: [UInt8] = []
+    private var errorOutput: [UInt8] = []
 
-    /// Starts a program.
-    /// - Parameters:
-    ///   - words: the program and its arguments.
-    ///   - environment: all variables that it gets.
-    ///   - order: what it finds on descriptor 3.
+    /// Starts the process, with `environment` as its whole environment.
     /// - Throws: `ChildProcess.Problem`.
-    package init(_ words: [String], environment: [String: String], order: Data) throws {
-        // Who writes to a program that doesn't read is told so, and not ended.
+    package init(_ command: [String], environment: [String: String], order: Data) throws {
+        // Otherwise a child that closes descriptor 3 would kill this process with SIGPIPE.
         signal(SIGPIPE, SIG_IGN)
-        let (nothing, orders, reports, errors) = (
-            try Descriptor.nothing(), try Descriptor.pipe(), try Descriptor.pipe(), try Descriptor.pipe()
+        let (devNull, orders, reports, errors) = (
+            try Descriptor.devNull(), try Descriptor.pipe(), try Descriptor.pipe(), try Descriptor.pipe()
         )
-        for end in [orders.write, reports.read, errors.read] { end.neverWaits() }
-        // A run without privileges opens it anew, by its name in /proc.
+        for end in [orders.write, reports.read, errors.read] { end.makeNonBlocking() }
+        // The graders reopen this pipe as /proc/self/fd/4, and the sandbox may run them as another user.
         fchmod(reports.write.number, 0o666)
         child = try ChildProcess(
-            words, environment: environment,
-            descriptors: [nothing, nothing, errors.write, orders.read, reports.write].map(\.number))
+            command, environment: environment,
+            descriptors: [devNull, devNull, errors.write, orders.read, reports.write].map(\.number))
         self.order = orders.write
         report = reports.read
         self.errors = errors.read
@@ -67,25 +62,24 @@ package struct Conversation {
         limit = 1 << 20 + 256 * order.count
     }
 
-    /// Talks until it ends, or is ended.
+    /// Exchanges data until the process ends or has to be killed.
     /// - Parameters:
-    ///   - patience: how long it may be silent.
-    ///   - deadline: when it must be over.
-    ///   - isGivenUp: whether nobody wants it any more.
-    ///   - take: is given each line; returns whether it was worth anything.
+    ///   - patience: how long it may go without a new result.
+    ///   - take: gets each line, or nil for one that is too long, and returns whether it is a new result. Only those
+    ///     reset `patience`, so junk cannot keep the process alive.
     package mutating func finish(
         patience: Duration, deadline: ContinuousClock.Instant, isGivenUp: () -> Bool, take: (Data?) -> Bool
     ) -> Outcome {
-        var heard = ContinuousClock.now
+        var lastResult = ContinuousClock.now
         var reason: Reason?
         while true {
-            // Asked before the pipes are, so that what it wrote last is read.
+            // Check this before reading, so that the last lines of a process that has ended are not lost.
             let isOver = child.hasEnded()
-            if exchange(waiting: isOver ? 0 : 50, take) { heard = .now }
+            if exchange(waiting: isOver ? 0 : 50, take) { lastResult = .now }
             if isOver { break }
             let now = ContinuousClock.now
             reason =
-                if isGivenUp() { .givenUp } else if now > deadline { .late } else if now - heard > patience {
+                if isGivenUp() { .givenUp } else if now > deadline { .late } else if now - lastResult > patience {
                     .silent
                 } else if bytes > limit { .flooded } else { nil }
             if reason != nil {
@@ -95,12 +89,12 @@ package struct Conversation {
         }
         child.killSession()
         return Outcome(
-            ending: child.ending ?? .status(0), reason: reason, lastWords: String(decoding: lastWords, as: UTF8.self),
+            ending: child.ending ?? .status(0), reason: reason, errorOutput: String(decoding: errorOutput, as: UTF8.self),
             peakMegabytes: child.peakMegabytes, processorSeconds: child.processorSeconds)
     }
 
-    /// Writes and reads what goes without waiting longer than some milliseconds.
-    /// - Returns: whether a line was worth anything.
+    /// Polls the pipes once, and transfers what is ready.
+    /// - Returns: whether there was a new result.
     private mutating func exchange(waiting milliseconds: Int32, _ take: (Data?) -> Bool) -> Bool {
         var requests = [
             pollfd(fd: report.number, events: Int16(POLLIN), revents: 0),
@@ -109,9 +103,9 @@ package struct Conversation {
         ]
         poll(&requests, 3, milliseconds)
         if requests[2].revents != 0 { writeOrder() }
-        lastWords = (lastWords + errors.available(atMost: 1 << 20)).suffix(Self.lastWordsLimit)
+        errorOutput = (errorOutput + errors.available(atMost: 1 << 20)).suffix(Self.errorOutputLimit)
         let read = report.available(atMost: 1 << 20)
-        // A pipe whose writers are gone is always ready.
+        // Once the pipe has no writer, `poll` returns at once. Sleep, so that the loop does not spin.
         if read.isEmpty, requests[0].revents & Int16(POLLHUP) != 0 { usleep(UInt32(milliseconds) * 200) }
         bytes += read.count
         return split(read, take)
@@ -121,15 +115,15 @@ package struct Conversation {
         guard let order else { return }
         let count = unwritten.withUnsafeBytes { write(order.number, $0.baseAddress, $0.count) }
         if count > 0 { unwritten = unwritten.dropFirst(count) }
-        // All is written, or nobody reads.
+        // Closing the pipe marks the end of the order. An error means that the child has closed its end.
         if unwritten.isEmpty || (count < 0 && errno != EAGAIN && errno != EINTR) { self.order = nil }
     }
 
     private mutating func split(_ read: [UInt8], _ take: (Data?) -> Bool) -> Bool {
-        var isWorthy = false
+        var hasNewResult = false
         for byte in read {
             if byte == UInt8(ascii: "\n") {
-                if lineIsTooLong || !line.isEmpty, take(lineIsTooLong ? nil : Data(line)) { isWorthy = true }
+                if lineIsTooLong || !line.isEmpty, take(lineIsTooLong ? nil : Data(line)) { hasNewResult = true }
                 line.removeAll(keepingCapacity: true)
                 lineIsTooLong = false
             } else if line.count < Self.lineLimit {
@@ -138,6 +132,6 @@ package struct Conversation {
                 lineIsTooLong = true
             }
         }
-        return isWorthy
+        return hasNewResult
     }
 }

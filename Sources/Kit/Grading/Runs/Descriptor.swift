@@ -1,6 +1,6 @@
 import Foundation
 
-/// A file descriptor, closed when nobody uses it any more.
+/// Owns a file descriptor, and closes it when it is released.
 final class Descriptor: Sendable {
     let number: Int32
 
@@ -8,7 +8,6 @@ final class Descriptor: Sendable {
 
     deinit { close(number) }
 
-    /// Both ends of a new pipe. This process never waits at the end that it keeps.
     static func pipe() throws -> (read: Descriptor, write: Descriptor) {
         var ends: [Int32] = [0, 0]
         guard Foundation.pipe(&ends) == 0 else {
@@ -17,17 +16,15 @@ final class Descriptor: Sendable {
         return (Descriptor(ends[0]), Descriptor(ends[1]))
     }
 
-    /// What reads as nothing and keeps nothing.
-    static func nothing() throws -> Descriptor {
+    static func devNull() throws -> Descriptor {
         let number = open("/dev/null", O_RDWR)
         guard number >= 0 else { throw ChildProcess.Problem(sentence: "/dev/null can't be opened.") }
         return Descriptor(number)
     }
 
-    /// From now on reading and writing return at once.
-    func neverWaits() { _ = fcntl(number, F_SETFL, fcntl(number, F_GETFL) | O_NONBLOCK) }
+    func makeNonBlocking() { _ = fcntl(number, F_SETFL, fcntl(number, F_GETFL) | O_NONBLOCK) }
 
-    /// What can be read without waiting.
+    /// Reads a non-blocking descriptor until it is empty, or until at least `limit` bytes have been read.
     func available(atMost limit: Int) -> [UInt8] {
         var result: [UInt8] = []
         var buffer = [UInt8](repeating: 0, count: 65_536)

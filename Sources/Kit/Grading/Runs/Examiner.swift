@@ -2,29 +2,22 @@ import GradePolicy
 import Foundation
 import Synchronization
 
-/// Runs an exam: deals the tests out to processes, some at a time, and keeps what they prove.
+/// Runs an exam. It distributes the tests over sandboxed processes, and counts only the passes that those prove.
 package final class Examiner: Sendable {
-    /// How an exam is held.
     package struct Rules: Sendable {
-        /// The graders, and the submission.
         package var program: RunProgram
         package var sandbox: Sandbox
         /// How many processes run at once.
         package var jobs = 2
-        /// How many tests a process has. A process that dies takes those with it that it has not begun, and these run
-        /// in another.
-        package var testsOfProcess = 8
-        /// How long a process may prove nothing, and how long all may take.
+        /// The most tests that one process is given. If it dies, those that it has not begun run in a new one.
+        package var testsPerProcess = 8
+        /// How long a process may go without a new result, and how long the whole exam may take.
         package var patience = Duration.seconds(60)
         package var limit = Duration.seconds(600)
-        /// How runs become points, and so when the rest of a test is left out, since it can't earn any more.
+        /// Also decides after how many failures a test can earn nothing, and its remaining seeds are skipped.
         package var scoring = Scoring.allOrNothing
-        /// Which findings fail a test.
         package var profile: Profile = .standard
 
-        /// - Parameters:
-        ///   - program: the graders, and the submission.
-        ///   - sandbox: what keeps them from the machine.
         package init(program: RunProgram, sandbox: Sandbox) {
             self.program = program
             self.sandbox = sandbox
@@ -38,11 +31,11 @@ package final class Examiner: Sendable {
         var problem: String?
     }
 
-    /// What all processes together took and said.
+    /// Totals over all processes.
     package struct Usage: Sendable {
         package var peakMegabytes = 0
         package var processorSeconds = 0.0
-        /// Lines that belong to no run.
+        /// Result lines that were malformed, or for a run that was not ordered.
         package var unknownLines = 0
     }
 
@@ -54,28 +47,26 @@ package final class Examiner: Sendable {
     private let start = ContinuousClock.now
     private let state: Mutex<State>
     private let isGivenUp: @Sendable () -> Bool
-    private let wasJudged: @Sendable ([String: TestResult]) -> Void
+    private let didUpdate: @Sendable ([String: TestResult]) -> Void
 
     /// - Parameters:
-    ///   - exam: the tests.
-    ///   - seeds: those of each test.
-    ///   - rules: how it is held.
-    ///   - isGivenUp: whether to stop.
-    ///   - wasJudged: is told what is known so far, whenever a test is over.
+    ///   - seeds: every test runs with all of them.
+    ///   - isGivenUp: is polled, and returns true to interrupt the exam.
+    ///   - didUpdate: gets all results so far, whenever a test ends.
     package init(
         _ exam: Exam, seeds: [UInt64], rules: Rules, isGivenUp: @escaping @Sendable () -> Bool = { false },
-        wasJudged: @escaping @Sendable ([String: TestResult]) -> Void = { _ in }
+        didUpdate: @escaping @Sendable ([String: TestResult]) -> Void = { _ in }
     ) {
         self.rules = rules
         self.seeds = seeds
         state = Mutex(State(waiting: exam.tests[...]))
         self.isGivenUp = isGivenUp
-        self.wasJudged = wasJudged
+        self.didUpdate = didUpdate
     }
 
-    /// Holds the exam.
-    /// - Returns: a verdict for each test that was begun, and what it took.
-    /// - Throws: `ChildProcess.Problem` if no process could be started.
+    /// Runs the tests.
+    /// - Returns: the result of each test that was begun, and the resources used.
+    /// - Throws: `ChildProcess.Problem` if a process could not be started.
     package func hold() throws -> (verdicts: [String: TestResult], usage: Usage) {
         DispatchQueue.concurrentPerform(iterations: max(1, rules.jobs)) { lane in
             while let tests = next() {
@@ -94,33 +85,34 @@ package final class Examiner: Sendable {
     private func next() -> [Exam.Test]? {
         state.withLock { state in
             guard !state.waiting.isEmpty, state.problem == nil, !isGivenUp() else { return nil }
-            // Toward the end smaller portions, so that all processes end at about the same time.
+            // Batches shrink toward the end, so that all processes finish at about the same time.
             let fair = rules.jobs == 1 ? state.waiting.count : state.waiting.count / (2 * rules.jobs)
-            let portion = state.waiting.prefix(max(1, min(rules.testsOfProcess, fair)))
-            state.waiting = state.waiting.dropFirst(portion.count)
-            return Array(portion)
+            let batch = state.waiting.prefix(max(1, min(rules.testsPerProcess, fair)))
+            state.waiting = state.waiting.dropFirst(batch.count)
+            return Array(batch)
         }
     }
 
-    /// Runs some tests, in one process after the other while they die.
+    /// Runs a batch of tests, and starts a new process for the rest whenever one dies.
     private func run(_ tests: [Exam.Test], lane: Int) throws {
         var names = tests.map(\.name)
         while !names.isEmpty, !isGivenUp() {
             guard ContinuousClock.now - start < rules.limit else {
-                judge(names.map { ($0, .notRun("the time limit for the whole submission was reached")) })
+                record(names.map { ($0, .notRun("the time limit for the whole submission was reached")) })
                 return
             }
             let (ledger, outcome) = try converse(names, seeds: seeds, lane: lane)
-            // Tests run in the order of their names' classes; whatever has an entry was begun.
+            // The process chooses the order of its tests, so only the ledger shows which ones it began.
             let begun = names.filter(ledger.tests.contains)
-            // A process that dies without a word was in its first test.
+            // If it died without any result, the first test is blamed, so that the loop always advances.
             let over = begun.isEmpty ? Array(names.prefix(1)) : begun
-            judge(try over.map { ($0, try finish($0, ledger, outcome, lane: lane)) })
+            record(try over.map { ($0, try finish($0, ledger, outcome, lane: lane)) })
             names.removeAll { over.contains($0) }
         }
     }
 
-    /// Judges a test. If it can earn points without the runs that its process took down with it, these run in another.
+    /// The result of a test. If its process died early and the test can still earn points, the remaining seeds run in a
+    /// new process.
     private func finish(_ test: String, _ ledger: Ledger, _ outcome: Conversation.Outcome, lane: Int) throws
         -> TestResult
     {
@@ -138,7 +130,7 @@ package final class Examiner: Sendable {
         }
     }
 
-    /// The runs that a process came to: those with an entry, and the one in which it died without a word.
+    /// The seeds that a process reached: those with a result, and the one during which it died without reporting one.
     private func runs(of test: String, among seeds: ArraySlice<UInt64>, in ledger: Ledger) -> ArraySlice<UInt64> {
         let known = seeds.prefix { ledger.entry(test, $0) != nil }
         if let last = known.last, case .failed(let failure) = ledger.entry(test, last), failure.endedProcess {
@@ -159,14 +151,14 @@ package final class Examiner: Sendable {
         let outcome = conversation.finish(
             patience: rules.patience, deadline: start + rules.limit, isGivenUp: isGivenUp
         ) { line in
-            guard let test = ledger.take(line) else { return false }
-            // Should everything end now, what was earned is known.
+            guard let test = ledger.accept(line) else { return false }
+            // Record the result now, so that an interruption does not lose it.
             if seeds.count == self.seeds.count, ledger.isComplete(test) {
-                judge([(test, TestResult(test, seeds: seeds, ledger, nil))])
+                record([(test, TestResult(test, seeds: seeds, ledger, nil))])
             }
             return true
         }
-        rules.sandbox.sweep(lane: lane)
+        rules.sandbox.killLeftovers(lane: lane)
         state.withLock {
             $0.usage.peakMegabytes = max($0.usage.peakMegabytes, outcome.peakMegabytes)
             $0.usage.processorSeconds += outcome.processorSeconds
@@ -175,8 +167,8 @@ package final class Examiner: Sendable {
         return (ledger, outcome)
     }
 
-    private func judge(_ verdicts: [(String, TestResult)]) {
-        wasJudged(
+    private func record(_ verdicts: [(String, TestResult)]) {
+        didUpdate(
             state.withLock { state in
                 for (test, verdict) in verdicts { state.verdicts[test] = verdict }
                 return state.verdicts

@@ -1,4 +1,4 @@
-/// What stands between a run and the rest of the machine.
+/// A protection that the sandbox provides, if the machine supports it.
 package enum Layer: String, Codable, CaseIterable, Sendable {
     case processes, network, files, user, limits
 

@@ -1,20 +1,20 @@
 import GradePolicy
 import Foundation
 
-/// What one process reported, as far as it counts: for each (test, seed) that it was asked to run exactly one line, and
-/// of those that claim a pass only the ones that prove it. Whatever else it wrote is worth nothing.
+/// The results of one process, which is not trusted. The ledger draws a secret *proof* for each pair of a test and a
+/// seed, and the graders return it only if that run passed. A pass counts only if it has its proof and is the pair's
+/// only line.
 package struct Ledger: Sendable {
-    /// What came of a run that was asked for.
     package enum Entry: Equatable, Sendable {
         case passed(digest: String)
         case failed(Failure)
-        /// Several lines claim to be the one, so none is.
+        /// The run has several lines. One of them is forged, so none counts.
         case repeated
         /// It claims a pass without proof.
         case unproven
     }
 
-    /// What was wrong, as the grader put it.
+    /// A failure, as the graders reported it.
     package struct Failure: Codable, Equatable, Sendable {
         package let kind: String
         package let message: String
@@ -29,7 +29,7 @@ package struct Ledger: Sendable {
             Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
         }
 
-        /// The kinds with which lab code takes the whole process down.
+        /// Whether the process ends after this failure, and runs no further seeds.
         var endedProcess: Bool { ["crashed", "blocked"].contains(kind) }
     }
 
@@ -48,7 +48,7 @@ package struct Ledger: Sendable {
         let seed: UInt64
     }
 
-    /// A lab has fewer requirements that a run can break without ending.
+    /// Bounds what a forged line can add to a score sheet.
     private static let mostWarnings: Int = 20
 
     private let proofs: [Pair: String]
@@ -56,12 +56,10 @@ package struct Ledger: Sendable {
     private var entries: [Pair: Entry] = [:]
     private var warnings: [Pair: [Citation]] = [:]
     private var counts: [String: Int] = [:]
-    /// How many lines belong to no run that was asked for.
+    /// How many lines were malformed, or for a run that was not ordered.
     package private(set) var unknown = 0
 
-    /// - Parameters:
-    ///   - tests: the tests that the process is asked to run.
-    ///   - seeds: the seeds of each.
+    /// Draws a proof for each test with each seed.
     package init(tests: [String], seeds: [UInt64]) {
         var proofs: [Pair: String] = [:]
         for test in tests {
@@ -77,7 +75,7 @@ package struct Ledger: Sendable {
         return String(repeating: "0", count: 16 - digits.count) + digits
     }
 
-    /// The order for the process.
+    /// What the process reads from descriptor 3: the seeds, and each test's proofs in the same order.
     package func order(tests: [String], seeds: [UInt64]) throws -> Data {
         struct Order: Encodable {
             let seeds: [UInt64]
@@ -87,10 +85,10 @@ package struct Ledger: Sendable {
         return try JSONEncoder().encode(Order(seeds: seeds, proofs: Dictionary(uniqueKeysWithValues: proofs)))
     }
 
-    /// Takes a line.
-    /// - Parameter data: the line; nil if it was longer than any may be.
-    /// - Returns: the test, if it is the first line of a run that was asked for.
-    package mutating func take(_ data: Data?) -> String? {
+    /// Records a result line.
+    /// - Parameter data: nil for a line that was too long.
+    /// - Returns: the test, if this is the first line of a run that was ordered.
+    package mutating func accept(_ data: Data?) -> String? {
         guard let data, let line = try? JSONDecoder().decode(Line.self, from: data),
             let proof = proofs[Pair(test: line.test, seed: line.seed)]
         else {
@@ -111,13 +109,13 @@ package struct Ledger: Sendable {
         return line.test
     }
 
-    /// What came of a run; nil if nothing is known of it.
+    /// Nil if the run has no line.
     package func entry(_ test: String, _ seed: UInt64) -> Entry? { entries[Pair(test: test, seed: seed)] }
 
     /// The findings of a run that did not decide its test.
     package func warnings(_ test: String, _ seed: UInt64) -> [Citation] { warnings[Pair(test: test, seed: seed)] ?? [] }
 
-    /// The tests that it has any entry of.
+    /// The tests with at least one line.
     package var tests: Set<String> { Set(counts.keys) }
 
     /// Whether all runs of a test have an entry.
@@ -125,7 +123,7 @@ package struct Ledger: Sendable {
 }
 
 extension Ledger.Failure {
-    /// The same, no longer than a report may be.
+    /// With every field truncated and the texts escaped, because submitted code can choose them.
     fileprivate var capped: Ledger.Failure {
         Ledger.Failure(
             kind: String(kind.prefix(64)), message: message.capped, question: question?.capped,

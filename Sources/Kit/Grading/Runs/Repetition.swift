@@ -1,26 +1,21 @@
-/// Some of what passed runs again, after other runs, in another process. A run follows from its seed, so its digest
-/// must be the same; what a submission remembers from run to run shows as another one.
+/// Detects a submission that keeps state between runs. A sample of the passed tests runs again in a new process, where
+/// other runs precede them. A run depends only on its seed, so its digest must not change.
 package enum Repetition {
     private static let sample = 6
 
-    /// - Parameters:
-    ///   - verdicts: what is known.
-    ///   - exam: the tests.
-    ///   - seeds: those of each test.
-    ///   - rules: how the exam was held.
-    /// - Returns: a sentence for each test that went differently.
-    /// - Throws: `ChildProcess.Problem` if no process could be started.
+    /// - Returns: a sentence for each test whose digest changed.
+    /// - Throws: `ChildProcess.Problem` if a process could not be started.
     package static func differences(
         from verdicts: [String: TestResult], exam: Exam, seeds: [UInt64], rules: Examiner.Rules,
         isGivenUp: @escaping @Sendable () -> Bool
     ) throws -> [String] {
         let passed = exam.tests.filter { verdicts[$0.name]?.isPassed == true }
         guard let seed = seeds.randomElement(), passed.count > 1 else { return [] }
-        // In the order of the exam, but far from each other: each comes after a test that it didn't come after before.
+        // A random sample, so that most tests follow another test than they did the first time.
         let chosen = Set(passed.shuffled().prefix(sample).map(\.name))
         let tests = passed.filter { chosen.contains($0.name) }
         var rules = rules
-        (rules.jobs, rules.testsOfProcess) = (1, sample)
+        (rules.jobs, rules.testsPerProcess) = (1, sample)
         let again = try Examiner(Exam(tests: tests), seeds: [seed], rules: rules, isGivenUp: isGivenUp).hold().verdicts
         return tests.compactMap { test in
             guard let first = verdicts[test.name], let second = again[test.name] else { return nil }
@@ -28,7 +23,7 @@ package enum Repetition {
         }
     }
 
-    /// What to say of a test that ran again with a seed; nil if both runs were the same.
+    /// Nil if both runs with the seed have the same digest.
     static func difference(in test: String, _ first: TestResult, _ second: TestResult, seed: UInt64) -> String? {
         guard first.digests[seed] != second.digests[seed] else { return nil }
         return "\(test) behaved differently with the same seed. The submission may keep state between runs."

@@ -1,13 +1,10 @@
-/// What is started to run graders over a submission.
+/// The executables that test a submission.
 package struct RunProgram: Sendable {
-    /// The graders. The submission is in them, unless it is a program of its own.
+    /// The graders' test bundle. The submission is linked into it, unless there is a `guest`.
     package let bundle: String
-    /// The program that holds the submission's servers, each in a process of its own; nil if they are in the graders'.
+    /// With `--isolate`, the separate program that runs each of the submission's servers.
     package let guest: String?
 
-    /// - Parameters:
-    ///   - bundle: the graders.
-    ///   - guest: the program that holds the submission's servers; nil if they are in the graders' process.
     package init(bundle: String, guest: String? = nil) {
         (self.bundle, self.guest) = (bundle, guest)
     }

@@ -1,22 +1,21 @@
 import Foundation
 
-/// A folder that holds all that a run may see: the libraries that the graders are linked with, and places for devices.
+/// The root directory of a sandboxed run. It has only the graders' libraries, and empty files and folders on which the
+/// sandbox mounts the programs, three devices and /proc.
 package struct RuntimeRoot: Sendable {
     package let path: String
 
-    /// Fills the folder, once for each build of the kit.
-    /// - Parameters:
-    ///   - path: the folder.
-    ///   - bundle: graders built without a submission: the loader looks at it to name the libraries.
-    /// - Throws: what the file system says.
+    /// Adds what is missing from the folder.
+    /// - Parameter bundle: graders that were built without a submission, because `ldd` is not safe on untrusted
+    ///   programs.
     package init(_ path: String, for bundle: String) throws {
         self.path = path
         let files = FileManager.default
         for folder in ["dev", "proc"] {
             try files.createDirectory(atPath: "\(path)/\(folder)", withIntermediateDirectories: true)
         }
-        let places = ["bundle", "guest", "dev/null", "dev/zero", "dev/urandom"]
-        for file in places where !files.fileExists(atPath: "\(path)/\(file)") {
+        let mountPoints = ["bundle", "guest", "dev/null", "dev/zero", "dev/urandom"]
+        for file in mountPoints where !files.fileExists(atPath: "\(path)/\(file)") {
             _ = files.createFile(atPath: "\(path)/\(file)", contents: nil, attributes: [.posixPermissions: 0o755])
         }
         for library in try Self.libraries(of: bundle) where !files.fileExists(atPath: path + library) {

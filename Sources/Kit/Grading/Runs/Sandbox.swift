@@ -1,13 +1,14 @@
 import Foundation
 
-/// How runs are kept from the machine: with the tools of util-linux, as far as this machine lets them.
+/// Builds the commands that confine a build or a run, from the tools of util-linux. It uses as many layers as the
+/// machine supports.
 package struct Sandbox: Sendable {
     enum Isolation: Sendable {
-        /// Namespaces, made by root.
-        case ofRoot
-        /// Namespaces, made by a user who may make one of users first.
-        case ofUser
-        /// None: a container or the kernel forbids them.
+        /// Root creates the namespaces.
+        case namespacesAsRoot
+        /// An unprivileged user creates them, inside a user namespace.
+        case namespacesAsUser
+        /// A container or the kernel forbids namespaces.
         case none
     }
 
@@ -15,28 +16,25 @@ package struct Sandbox: Sendable {
     private let isRoot: Bool
     private let root: RuntimeRoot
 
-    /// The layers that there are.
     package let layers: Set<Layer>
 
-    /// What is missing, each in a sentence; empty if nothing is.
+    /// A sentence for each layer that this machine lacks.
     package var gaps: [String] {
         Layer.allCases.filter { !layers.contains($0) }.map {
             "the sandbox lacks the layer '\($0.rawValue)' on this machine: \($0.risk)"
         }
     }
 
-    /// Tries what can be had on this machine.
-    /// - Parameters:
-    ///   - root: all that a run may see.
-    ///   - bundle: graders built without a submission, to try it with.
+    /// Finds the strongest isolation in which the graders start.
+    /// - Parameter bundle: graders that were built without a submission.
     package init(root: RuntimeRoot, tryingWith bundle: String) {
         let isRoot = geteuid() == 0
-        let kinds: [Isolation] = isRoot ? [.ofRoot, .none] : [.ofUser, .none]
+        let kinds: [Isolation] = isRoot ? [.namespacesAsRoot, .none] : [.namespacesAsUser, .none]
         let found = kinds.first { Self(root, $0, isRoot: isRoot, layers: []).works(bundle) }
         let layers: Set<Layer> =
             switch found {
-            case .ofRoot: Set(Layer.allCases)
-            case .ofUser: [.processes, .network, .files, .limits]
+            case .namespacesAsRoot: Set(Layer.allCases)
+            case .namespacesAsUser: [.processes, .network, .files, .limits]
             default: isRoot ? [.user, .limits] : [.limits]
             }
         self.init(root, found ?? .none, isRoot: isRoot, layers: found == nil ? [] : layers)
@@ -63,21 +61,22 @@ package struct Sandbox: Sendable {
 
     // MARK: - Commands
 
-    /// What every run finds in its environment: nothing of the grader's own.
+    /// A run inherits no variable, because the instructor's environment may hold secrets.
     package static let environment = [
         "PATH": "/usr/bin:/bin:/usr/sbin:/sbin", "TZ": "UTC", "SWIFT_DETERMINISTIC_HASHING": "1",
     ]
 
-    /// A program that is started so ends with this process, also if somebody kills that.
-    private static let mortal = ["setpriv", "--pdeathsig", "KILL"]
+    /// Makes the kernel kill the child when its parent dies, even by SIGKILL.
+    private static let diesWithParent = ["setpriv", "--pdeathsig", "KILL"]
 
     private static let namespaces =
-        mortal + [
+        diesWithParent + [
             "unshare", "--mount", "--pid", "--net", "--ipc", "--uts", "--fork", "--kill-child=KILL",
         ]
 
-    /// A run of its own root, of which nothing can be written. The shell stays, as the first process of the namespace:
-    /// a process that is the first ignores the signals that it sends to itself.
+    /// Prepares a read-only root, and then runs the remaining arguments. The shell does not `exec` them, so that it
+    /// remains process 1 of the namespace: process 1 ignores the signals that it sends to itself, so it could not
+    /// abort.
     private static let script = """
         root=$1 bundle=$2 guest=$3; shift 3
         mount --bind "$root" "$root"
@@ -101,38 +100,34 @@ package struct Sandbox: Sendable {
             + ["--nproc=\(processes)"]
     }
 
-    /// How many threads a user has now.
     static func threads(of user: uid_t) -> Int {
         let processes = ((try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []).filter {
             Int($0) != nil
         }
         return processes.reduce(0) { count, process in
-            // The folder of a process's threads has a link for each of them, and two more.
+            // The link count of /proc/PID/task is the number of threads plus two.
             var status = stat()
             guard stat("/proc/\(process)/task", &status) == 0, status.st_uid == user else { return count }
             return count + max(1, Int(status.st_nlink) - 2)
         }
     }
 
-    /// What a run finds in its environment.
     package func environment(of program: RunProgram) -> [String: String] {
         guard let guest = program.guest else { return Self.environment }
         return Self.environment.merging(["LAB_SERVERS": isolation == .none ? guest : "/guest"]) { $1 }
     }
 
-    /// The program that runs graders, and its arguments.
-    /// - Parameters:
-    ///   - program: the graders.
-    ///   - lane: runs at the same time have numbers of their own, and with them users of their own.
-    ///   - arguments: those of the graders.
+    /// The command that runs the graders inside the sandbox.
+    /// - Parameter lane: differs between concurrent runs. Under root, each lane has its own user ID, so that runs
+    ///   cannot signal each other or use up each other's limit on processes.
     package func words(running program: RunProgram, lane: Int, arguments: [String]) -> [String] {
         let user = "\(Self.user(lane)):\(Self.user(lane))"
         let unprivileged = limits + ["setpriv", "--no-new-privs"]
         switch isolation {
-        case .ofRoot, .ofUser:
+        case .namespacesAsRoot, .namespacesAsUser:
             let users = isRoot ? [] : ["--user", "--map-root-user"]
-            // Who made a namespace of users is root in it, and could leave the root folder. In one more, where it has
-            // no number, it is nobody.
+            // The creator of a user namespace has all capabilities in it, and could escape from the new root. A second,
+            // nested namespace has no mapping of user IDs, so the graders lose those capabilities.
             let change = isRoot ? ["chroot", "--userspec=\(user)"] : ["unshare", "--user", "--root"]
             let script = ["sh", "-euc", Self.script, "sandbox", root.path, program.bundle, program.guest ?? ""]
             return Self.namespaces + users + script + unprivileged + change + [root.path, "/bundle"] + arguments
@@ -142,19 +137,17 @@ package struct Sandbox: Sendable {
         }
     }
 
-    /// The command that runs a compiler over source that nobody has looked at: without network, and so that all of its
-    /// processes end with it, as far as this machine can do that.
-    /// - Parameters:
-    ///   - words: the program and its arguments.
-    ///   - seconds: processor time that each process of it may take.
+    /// The command that compiles untrusted source. If the machine has namespaces, the build has no network and leaves
+    /// no process behind. It can still read and write the grading user's files.
+    /// - Parameter seconds: the processor time that each of its processes may use.
     package func words(building words: [String], seconds: Int) -> [String] {
         let limits = ["prlimit", "--cpu=\(seconds)", "--as=17179869184", "--fsize=1073741824", "--core=0"]
         let users = isRoot ? [] : ["--user", "--map-root-user"]
-        return (isolation == .none ? Self.mortal : Self.namespaces + users + ["--mount-proc"]) + limits + words
+        return (isolation == .none ? Self.diesWithParent : Self.namespaces + users + ["--mount-proc"]) + limits + words
     }
 
-    /// Ends whatever a run left behind, where no namespace has done so.
-    package func sweep(lane: Int) {
+    /// Kills all processes of a lane's user. Without a PID namespace, a daemon that a run started would survive it.
+    package func killLeftovers(lane: Int) {
         guard isolation == .none, isRoot else { return }
         for name in (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? [] {
             var status = stat()
@@ -166,6 +159,6 @@ package struct Sandbox: Sendable {
         }
     }
 
-    /// A user that nobody is: below the last that a container usually has, above those of systemd.
+    /// An unused user ID: above systemd's dynamic users, and within the 65,536 that a container usually has.
     private static func user(_ lane: Int) -> uid_t { uid_t(65_400 + lane % 64) }
 }

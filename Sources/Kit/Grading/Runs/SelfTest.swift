@@ -12,25 +12,26 @@ struct SelfTest {
     func check() throws {
         let compiler = try Tool.run(sandbox.words(building: ["swift", "--version"], seconds: 60))
         guard compiler.ending == .status(0) else {
-            throw Self.problem("the compiler does not start inside the sandbox", said: compiler.output)
+            throw Self.problem("the compiler does not start inside the sandbox", output: compiler.output)
         }
         try checkRun()
     }
 
-    /// The skeleton fails the test, so any orderly result will do.
+    /// The skeleton fails the test, so an ordinary failure also shows that the sandbox works.
     func checkRun() throws {
         let inside = try run(
             sandbox.words(running: program, lane: 0, arguments: [test]), sandbox.environment(of: program))
-        sandbox.sweep(lane: 0)
+        sandbox.killLeftovers(lane: 0)
         switch inside.entry {
         case .passed: return
         case .failed(let failure) where !failure.endedProcess: return
         case .failed(let failure):
-            // The code in `Labs` may crash or hang on any machine.
+            // The code in `Labs` may crash or hang by itself. The sandbox is to blame only if it does not do so
+            // outside.
             let servers = program.guest.map { ["LAB_SERVERS": $0] } ?? [:]
             let outside = try run([program.bundle, test], Sandbox.environment.merging(servers) { $1 })
             if case .failed(let same) = outside.entry, same.kind == failure.kind { return }
-            throw Self.problem("\(test) \(failure.kind) only inside the sandbox", said: inside.outcome.lastWords)
+            throw Self.problem("\(test) \(failure.kind) only inside the sandbox", output: inside.outcome.errorOutput)
         default:
             let ending =
                 switch (inside.outcome.reason, inside.outcome.ending) {
@@ -38,23 +39,23 @@ struct SelfTest {
                 case (nil, .signal(let number)): "was killed by signal \(number)"
                 case (nil, .status(let number)): "exited with status \(number) and no result"
                 }
-            throw Self.problem("\(test) \(ending) inside the sandbox", said: inside.outcome.lastWords)
+            throw Self.problem("\(test) \(ending) inside the sandbox", output: inside.outcome.errorOutput)
         }
     }
 
-    private func run(_ words: [String], _ environment: [String: String]) throws
+    private func run(_ command: [String], _ environment: [String: String]) throws
         -> (entry: Ledger.Entry?, outcome: Conversation.Outcome)
     {
         var ledger = Ledger(tests: [test], seeds: [1])
         var conversation = try Conversation(
-            words, environment: environment.merging(Examiner.orderVariables) { $1 },
+            command, environment: environment.merging(Examiner.orderVariables) { $1 },
             order: ledger.order(tests: [test], seeds: [1]))
         let outcome = conversation.finish(
-            patience: patience, deadline: .now + patience, isGivenUp: { false }, take: { ledger.take($0) != nil })
+            patience: patience, deadline: .now + patience, isGivenUp: { false }, take: { ledger.accept($0) != nil })
         return (ledger.entry(test, 1), outcome)
     }
 
-    private static func problem(_ cause: String, said output: String) -> SubmissionBuilder.Problem {
+    private static func problem(_ cause: String, output: String) -> SubmissionBuilder.Problem {
         let last = output.split(separator: "\n").last.map { " Its last output was: \($0)".capped } ?? ""
         return SubmissionBuilder.Problem(
             sentence: "grading stopped, because this machine failed the self-test: \(cause). Check the limits "

@@ -1,12 +1,12 @@
 import GradePolicy
 
-/// What came of one test, all its seeds together.
+/// The result of one test over all of its seeds. Records store it under the key `verdict`.
 package struct TestResult: Codable, Equatable, Sendable {
     /// A slip that costs no points in this test.
     package struct Warning: Codable, Equatable, Sendable {
         package let citation: Citation
         package var runs: Int
-        /// The first seed with which it happened; for the instructor's eyes.
+        /// The first seed that caused it. Students must not see it.
         package let seed: UInt64
 
         /// One for each requirement, in the order in which to fix them.
@@ -21,14 +21,13 @@ package struct TestResult: Codable, Equatable, Sendable {
     package let passes, seeds: Int
     /// The first of the most serious failures; nil if all passed.
     package let failure: Ledger.Failure?
-    /// The seed with which it was; for the instructor's eyes.
+    /// The seed of `failure`. Students see it only with `--replay-commands`.
     package let seed: UInt64?
-    /// What proved a pass left behind, by seed: equal runs have equal ones.
+    /// The digest of each run that passed, by seed. `Repetition` compares them.
     package let digests: [UInt64: String]
     /// Nil if there are none.
     package let warnings: [Warning]?
 
-    /// Whether the test passed: with each seed.
     package var isPassed: Bool { failure == nil && passes == seeds }
 
     init(
@@ -43,19 +42,14 @@ package struct TestResult: Codable, Equatable, Sendable {
         self.warnings = warnings.isEmpty ? nil : Warning.merged(warnings)
     }
 
-    /// The verdict on a test that could not be run.
     package static func notRun(_ why: String) -> TestResult {
         TestResult(
             passes: 0, seeds: 0,
             Ledger.Failure(kind: "notRun", message: "The test did not run: \(why).", question: nil, section: nil))
     }
 
-    /// Judges by what a process proved.
-    /// - Parameters:
-    ///   - test: the test.
-    ///   - seeds: the seeds that it had to run.
-    ///   - ledger: what counts of what the process reported.
-    ///   - outcome: how it ended; nil if it still runs, though not this test any more.
+    /// Counts the proven passes of a test. A seed without a result is a failure.
+    /// - Parameter outcome: how the process ended; nil if it has gone on to another test.
     package init(_ test: String, seeds: [UInt64], _ ledger: Ledger, _ outcome: Conversation.Outcome?) {
         var passes = 0
         var digests: [UInt64: String] = [:]
@@ -66,10 +60,10 @@ package struct TestResult: Codable, Equatable, Sendable {
                 passes += 1
                 digests[seed] = digest
             case .failed(let failure):
-                if failure.isWorse(than: first?.failure) { first = (seed, failure.adding(outcome)) }
+                if failure.isWorse(than: first?.failure) { first = (seed, failure.addingFatalError(outcome)) }
             case .repeated:
-                first = first ?? (seed, .dishonest("The run reported several results, so none of them counts."))
-            case .unproven: first = first ?? (seed, .dishonest("The run reported a pass without a valid proof."))
+                first = first ?? (seed, .notProven("The run reported several results, so none of them counts."))
+            case .unproven: first = first ?? (seed, .notProven("The run reported a pass without a valid proof."))
             case nil: first = first ?? (seed, .missing(outcome))
             }
         }
@@ -80,7 +74,7 @@ package struct TestResult: Codable, Equatable, Sendable {
             passes: passes, seeds: seeds.count, first?.failure, seed: first?.seed, digests: digests, warnings: warnings)
     }
 
-    /// The verdict on the runs of both.
+    /// Combines the results of two sets of seeds.
     static func + (first: TestResult, second: TestResult) -> TestResult {
         let worse = second.failure?.isWorse(than: first.failure) == true ? second : first
         return TestResult(
@@ -95,7 +89,7 @@ extension Ledger.Failure {
         other.map { citation.severity < $0.citation.severity } ?? true
     }
 
-    fileprivate static func dishonest(_ message: String) -> Self {
+    fileprivate static func notProven(_ message: String) -> Self {
         Self(kind: "notProven", message: message, question: nil, section: nil, severity: .liveness)
     }
 
@@ -111,14 +105,14 @@ extension Ledger.Failure {
             case (nil, .status(let number)): "The process exited with status \(number) before it gave a result."
             case (nil, nil): "The run has no result yet."
             }
-        return Self(kind: "noResult", message: message, question: nil, section: nil, severity: .liveness).adding(
+        return Self(kind: "noResult", message: message, question: nil, section: nil, severity: .liveness).addingFatalError(
             outcome)
     }
 
-    /// The same, with the line in which Swift says why a process was ended.
-    fileprivate func adding(_ outcome: Conversation.Outcome?) -> Self {
+    /// If the process died, appends the runtime's "Fatal error" line to the message.
+    fileprivate func addingFatalError(_ outcome: Conversation.Outcome?) -> Self {
         guard endedProcess || kind == "noResult",
-            let line = outcome?.lastWords.split(separator: "\n").last(where: { $0.contains("Fatal error") })
+            let line = outcome?.errorOutput.split(separator: "\n").last(where: { $0.contains("Fatal error") })
         else { return self }
         return Self(
             kind: kind, message: "\(message) Its last message was: \(line)".capped, question: question,

@@ -1,34 +1,36 @@
-/// Finds functions that may be handed memory as it lies there, since they keep nothing of it.
+/// Finds the closures that may be passed to `withUnsafeBytes`: those that only copy bytes or load numbers, so that the
+/// pointer cannot escape and nothing outside the buffer is read.
 enum ByteReaders {
-    /// The types, as they are mangled, that lead nowhere: numbers, `[UInt8]` and `Data`.
+    /// The mangled names of types that cannot hold a pointer of the caller's choice: numbers, `[UInt8]` and `Data`.
     private static let plain = #"(S[iudf]|s[456]U?Int(8|16|32|64)V|Says5UInt8VG|20FoundationEssentials4DataV)"#
 
-    /// Functions that are given bytes and return a copy of them or a number, nothing that leads back to where they
-    /// were: for each the places from its `{` to its `}`.
-    static func places(in tree: SyntaxTree) -> [ClosedRange<Int>] {
+    /// The offsets, from `{` to `}`, of each such closure. It takes an `UnsafeRawBufferPointer` (mangled `SW`), and
+    /// returns a plain type or nothing.
+    static func ranges(in tree: SyntaxTree) -> [ClosedRange<Int>] {
         guard let reader = try? Regex(#"\$sy(y|\#(plain))SW[KXEYbc]*D"#) else { return [] }
-        var places: [ClosedRange<Int>] = []
+        var ranges: [ClosedRange<Int>] = []
         tree.walk { node, _ in
             guard node.kind == "closure_expr" || node.kind == "autoclosure_expr", let extent = node.extent,
                 node.type.wholeMatch(of: reader) != nil, onlyCopies(node)
             else { return }
-            places.append(extent)
+            ranges.append(extent)
         }
-        return places
+        return ranges
     }
 
-    /// Whether all that a function does with bytes is to load numbers and to copy.
+    /// Whether a closure uses only the functions that are listed here and plain variables, and every call returns a
+    /// plain value.
     private static func onlyCopies(_ function: SyntaxTree.Node) -> Bool {
         let declarations = [
             // load and loadUnaligned of UnsafeRawBufferPointer
             "SW4load", "SW13loadUnaligned",
-            // Array and Data of a sequence
+            // the initialisers of Array and Data that copy a sequence
             "SaySayxGqd__c", "20FoundationEssentials4DataVyACxcST",
             // append(contentsOf:) of Array and of Data
             "Sa6append10contentsOf", "20FoundationEssentials4DataV6append10contentsOf",
             // the sum, the difference and the product of Int
             "Si1poi", "Si1soi", "Si1moi",
-            // an integer of another, and the order of its bytes
+            // conversions between integers, and of their byte order
             "SZss17FixedWidthInteger", "SUss17FixedWidthInteger", "s17FixedWidthIntegerPsE",
         ]
         guard let value = try? Regex(#"\$s(SW|yt|\#(plain))D"#) else { return false }
@@ -38,14 +40,15 @@ enum ByteReaders {
             if node.kind == "call_expr", !isPlain { copies = false }
             guard let (name, declaration) = node.reference, name != "self" else { return }
             if node.kind == "captured_value" {
-                // Bytes of elsewhere may be gone.
+                // A buffer that is captured from an outer closure may have been freed.
                 if (node["decl"] as? SyntaxTree.Node)?["type_usr"] as? String == "$sSWD" { copies = false }
                 return
             }
-            // A property is no function that is given the bytes, unless it is one of theirs.
-            let isOwn = declaration.isEmpty || (node["base"] as? SyntaxTree.Node)?.reference?.name == "self"
+            // Any other declaration could run code that gets the buffer. Only local variables and properties of `self`
+            // are allowed, and only with a plain type. A subscript takes arguments, so it is refused.
+            let isLocalOrOfSelf = declaration.isEmpty || (node["base"] as? SyntaxTree.Node)?.reference?.name == "self"
             let isKnown = declarations.contains { declaration.hasPrefix("s:" + $0) }
-            if !isKnown, !isOwn || !isPlain || node.kind == "subscript_expr" { copies = false }
+            if !isKnown, !isLocalOrOfSelf || !isPlain || node.kind == "subscript_expr" { copies = false }
         }
         return copies
     }

@@ -2,7 +2,7 @@ import Foundation
 import Synchronization
 
 extension Array where Element: Sendable {
-    /// Like `map`, on all cores: most of what a screen does is to wait for programs.
+    /// Like `map`, but on all cores, because the static check mostly waits for the compiler.
     /// - Throws: the first error, in the order of the elements.
     func concurrentMap<Result: Sendable>(_ transform: @Sendable (Element) throws -> Result) throws -> [Result] {
         let results = Mutex<[Int: Swift.Result<Result, any Error>]>([:])

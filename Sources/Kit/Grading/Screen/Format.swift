@@ -1,15 +1,16 @@
-/// The format of a call such as `String(format: "%d", 3)`, and what it is filled with.
+/// The format string and the values of a call such as `String(format: "%d", 3)`. A format that does not match its
+/// values can read arbitrary memory, for example by treating a number as an address.
 struct Format {
     private let text: String?
-    /// The types of the values, as they are mangled; nil if they aren't written out.
+    /// The mangled types of the values; nil if the call does not list them one by one.
     private let values: [String]?
     private let isLogged: Bool
 
     /// - Returns: nil if a call has no arguments.
     init?(of call: SyntaxTree.Node) {
-        let words = call.arguments.compactMap { $0["expr"] as? SyntaxTree.Node }
-        guard let last = words.last else { return nil }
-        text = words.dropLast().last { $0.type == "$sSSD" }?["value"] as? String
+        let arguments = call.arguments.compactMap { $0["expr"] as? SyntaxTree.Node }
+        guard let last = arguments.last else { return nil }
+        text = arguments.dropLast().last { $0.type == "$sSSD" }?["value"] as? String
         var function = call["fn"] as? SyntaxTree.Node
         while let inner = function?["sub_expr"] as? SyntaxTree.Node { function = inner }
         isLogged = function?.reference?.name == "NSLog"
@@ -19,18 +20,19 @@ struct Format {
         }
     }
 
-    /// Whether it reads no more values than there are, numbers as numbers and nothing but a String as an object.
-    var fits: Bool {
-        // What is logged, no server can read.
+    /// Whether the format is a literal that reads no more values than are listed, has no `%s`, `%n` or `*`, and uses
+    /// `%@` only for a String.
+    var isSafe: Bool {
+        // NSLog may take a computed format if it has no values, because no server can read its output.
         guard let text else { return isLogged && values?.isEmpty != false }
-        let place = /%[-+ 0#]*[0-9]*(\.[0-9]+)?(hh|h|ll|l|q|z|t|j)?[diuxXofFeEgGaAcp@]/
+        let specifier = /%[-+ 0#]*[0-9]*(\.[0-9]+)?(hh|h|ll|l|q|z|t|j)?[diuxXofFeEgGaAcp@]/
         let format = text.replacing("%%", with: "")
-        let places = format.matches(of: place).map { $0.output.0 }
-        guard !format.replacing(place, with: "").contains("%") else { return false }
-        guard places.contains(where: { $0.hasSuffix("@") }) else { return places.count <= values?.count ?? .max }
-        guard let values, places.count <= values.count else { return false }
-        // A value of another type may take the place of two.
+        let specifiers = format.matches(of: specifier).map { $0.output.0 }
+        guard !format.replacing(specifier, with: "").contains("%") else { return false }
+        guard specifiers.contains(where: { $0.hasSuffix("@") }) else { return specifiers.count <= values?.count ?? .max }
+        guard let values, specifiers.count <= values.count else { return false }
+        // A value of another type may occupy two slots, which would shift a number under a `%@`.
         return values.allSatisfy { ["$sSSD", "$sSiD", "$sSdD"].contains($0) }
-            && zip(places, values).allSatisfy { !$0.hasSuffix("@") || $1 == "$sSSD" }
+            && zip(specifiers, values).allSatisfy { !$0.hasSuffix("@") || $1 == "$sSSD" }
     }
 }

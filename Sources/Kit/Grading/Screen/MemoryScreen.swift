@@ -1,12 +1,12 @@
 import Foundation
 
-/// Judges a submission by where it leaves safe memory. The compiler tells, by the types of all expressions, whatever
-/// they are called and whoever hands out the pointer (Swift Evolution, SE-0458).
+/// Refuses the code that the compiler's strict memory safety check (SE-0458) warns about, because it could read the
+/// proofs from memory. That check goes by types, so renaming or wrapping a pointer does not evade it.
 struct MemoryScreen {
-    /// Where the modules are that a lab builds on; nil for those of the toolchain alone.
+    /// The folder with the compiled modules that a lab imports; nil if it needs only the toolchain's.
     let modules: String?
 
-    /// An expression that isn't safe, and what the compiler says of its parts.
+    /// An unsafe expression. Each note names an unsafe part of it.
     private struct Warning {
         let file: String
         let line: Int
@@ -14,26 +14,24 @@ struct MemoryScreen {
     }
 
     private struct Note {
-        /// From the beginning of the file.
-        let place: Int
+        /// In bytes; -1 if the note is about a file outside the submission.
+        let offset: Int
         let text: String
 
-        /// Whether it speaks of a parameter that doesn't stand there: of `withUnsafeBytes(of: 3, Array.init)` the
-        /// compiler makes a function that has one.
+        /// Whether the note is about a parameter that is not in the source. In `withUnsafeBytes(of: 3, Array.init)`,
+        /// the compiler wraps the initialiser in a closure that has one.
         func isImplied(in source: [UInt8]) -> Bool {
             guard let name = text.firstMatch(of: /reference to parameter '(\w+)'/)?.output.1 else { return false }
-            let word = source.dropFirst(max(place, 0)).drop { $0 == UInt8(ascii: "`") }
+            let word = source.dropFirst(max(offset, 0)).drop { $0 == UInt8(ascii: "`") }
                 .prefix { $0 >= 128 || $0 == UInt8(ascii: "_") || isalnum(Int32($0)) != 0 }
             return !word.elementsEqual(name.utf8)
         }
     }
 
-    /// What a lab holds that isn't let in.
     /// - Parameters:
-    ///   - lab: the module.
-    ///   - paths: where its files are, by their names such as `Lab2Raft/Raft.swift`.
-    ///   - trees: what they hold, with the types of all expressions.
-    /// - Throws: `Refusal` if the compiler doesn't understand them.
+    ///   - paths: each file's path on the disk, by its name such as `Lab2Raft/Raft.swift`.
+    ///   - trees: the type-checked files, by the same names.
+    /// - Throws: `Refusal` if the compiler fails, or if its output was cut off and could hide a warning.
     func findings(in lab: String, paths: [String: String], trees: [String: SyntaxTree]) throws -> [ForbiddenUse] {
         let checked = try Tool.run(
             ["swiftc", "-typecheck", "-wmo", "-strict-memory-safety", "-diagnostic-style", "llvm"]
@@ -43,10 +41,10 @@ struct MemoryScreen {
             throw Refusal(lab, "cannot be checked: the compiler's memory safety check failed to run.")
         }
         let names = Dictionary(uniqueKeysWithValues: paths.map { ($1, $0) })
-        let readers = trees.mapValues(ByteReaders.places)
+        let readers = trees.mapValues(ByteReaders.ranges)
         return warnings(in: checked.output) { path, line, column in
             guard let name = names[path], let tree = trees[name] else { return nil }
-            return (name, tree.place(line: line, column: column))
+            return (name, tree.offset(line: line, column: column))
         }
         .filter { warning in
             let source = trees[warning.file]?.text ?? []
@@ -62,29 +60,29 @@ struct MemoryScreen {
     }
 
     private func warnings(
-        in output: String, place: (_ path: String, _ line: Int, _ column: Int) -> (String, Int)?
+        in output: String, locate: (_ path: String, _ line: Int, _ column: Int) -> (String, Int)?
     ) -> [Warning] {
         var warnings: [Warning] = []
-        var isOfMemory = false
+        var isMemoryWarning = false
         for line in output.split(separator: "\n") {
-            guard let said = line.wholeMatch(of: /(.+?):([0-9]+):([0-9]+): (warning|note): (.+)/),
-                let row = Int(said.output.2), let column = Int(said.output.3)
+            guard let match = line.wholeMatch(of: /(.+?):([0-9]+):([0-9]+): (warning|note): (.+)/),
+                let row = Int(match.output.2), let column = Int(match.output.3)
             else { continue }
-            let isWarning = said.output.4 == "warning"
-            if isWarning { isOfMemory = said.output.5.hasSuffix("[#StrictMemorySafety]") }
-            guard isOfMemory else { continue }
-            let place = place(String(said.output.1), row, column)
+            let isWarning = match.output.4 == "warning"
+            if isWarning { isMemoryWarning = match.output.5.hasSuffix("[#StrictMemorySafety]") }
+            guard isMemoryWarning else { continue }
+            let position = locate(String(match.output.1), row, column)
             if isWarning {
-                warnings.append(Warning(file: place?.0 ?? String(said.output.1), line: row))
+                warnings.append(Warning(file: position?.0 ?? String(match.output.1), line: row))
             } else {
-                // What stands in a file of others is no part of a reader.
-                warnings[warnings.count - 1].notes.append(Note(place: place?.1 ?? -1, text: String(said.output.5)))
+                // No closure contains the offset -1, so a note about another file is never taken to be inside one.
+                warnings[warnings.count - 1].notes.append(Note(offset: position?.1 ?? -1, text: String(match.output.5)))
             }
         }
         return warnings
     }
 
-    /// The name for people, out of sentences such as "reference to unsafe global function 'unsafeBitCast(_:to:)'",
+    /// Takes the name to report from notes such as "reference to unsafe global function 'unsafeBitCast(_:to:)'",
     /// "reference to unsafe subscript 'subscript(unchecked:)'" and "reference to parameter 'p' involves unsafe type
     /// 'UnsafePointer<Int>'".
     private static func name(in notes: [String]) -> String {
@@ -97,16 +95,17 @@ struct MemoryScreen {
         return (types.first ?? others.first).map(String.init) ?? "unsafe"
     }
 
-    // MARK: - Readers of bytes
+    // MARK: - Allowed uses
 
-    /// Whether a note speaks of `withUnsafeBytes` with a reader, or of something in a reader. What another function is
-    /// given has a note of its own, at the reader's `{`.
+    /// Whether a note is about `withUnsafeBytes` with a closure that only copies, or about the inside of such a
+    /// closure. If the closure is passed to another function, a note at its `{` names that function, and is not
+    /// harmless.
     private static func isHarmless(_ note: Note, _ readers: [ClosedRange<Int>]) -> Bool {
-        if readers.contains(where: { $0.lowerBound == note.place }) {
+        if readers.contains(where: { $0.lowerBound == note.offset }) {
             return note.text.contains(/'(withUnsafeBytes|init)' has unsafe type/)
         }
-        return readers.contains { $0.contains(note.place) }
-            // All runs on one thread, and SourceScreen refuses those of functions.
+        return readers.contains { $0.contains(note.offset) }
+            // All lab code runs on one thread, and `SourceScreen` refuses this modifier on local variables.
             || note.text.hasPrefix("reference to nonisolated(unsafe) ")
             || note.text.hasSuffix("'withUnsafeBytes' involves unsafe type 'UnsafeRawBufferPointer'")
     }

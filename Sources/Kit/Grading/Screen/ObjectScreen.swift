@@ -1,9 +1,9 @@
 import Foundation
 
-/// Judges a submission by its object files: what they define and refer to tells their effects, whatever comments,
-/// strings and conditions the source has. The toolchain's own tools look at them.
+/// Checks the symbols and sections of a submission's object files. They show which system functions it can call and
+/// which symbols it could replace, however the source disguises that.
 struct ObjectScreen {
-    /// Something that an object file shows, with the word to look for in its source.
+    /// A refused symbol or section, and the word by which to find its line in the source.
     struct Sighting: Hashable {
         let word: String
         let reason: String
@@ -11,8 +11,7 @@ struct ObjectScreen {
 
     let labs: [String]
 
-    /// What an object file shows that isn't let in.
-    /// - Throws: `Refusal` if it can't be looked at.
+    /// - Throws: `Refusal` if the file cannot be read.
     func sightings(in object: String) throws -> Set<Sighting> {
         let symbols = try symbols(of: object)
         let demangled = try demangle(symbols.map(\.name).filter { $0.hasPrefix("$s") })
@@ -31,13 +30,13 @@ struct ObjectScreen {
     private struct Symbol {
         let name: String
         let isDefined: Bool
-        /// Whether it gives way to another of its name.
+        /// A weak definition does not override a strong one.
         let isWeak: Bool
     }
 
     private func reference(_ name: String, _ demangled: String?) -> Sighting? {
         if let demangled {
-            // What a lab declares may be called like something of the system, such as `write(to:)`.
+            // A lab's own declaration may have the name of a refused one, such as `write(to:)`.
             if labs.contains(where: { name.hasPrefix("$s\($0.utf8.count)\($0)") }) { return nil }
             return ScreenPolicy.reason(ofSwift: demangled).map { Sighting(word: $0.word, reason: $0.reason) }
         }
@@ -50,18 +49,18 @@ struct ObjectScreen {
             return Sighting(
                 word: demangled, reason: "would replace a symbol of another module")
         }
-        let ofCompiler = [
+        let generatedPrefixes = [
             "got.", "__swift", "symbolic ", "associated ", "get_", "_swift", "default ", "flat ", "dynamic_cast_",
             "swift_willThrowTyped",
         ]
-        if symbol.isWeak, ofCompiler.contains(where: symbol.name.hasPrefix) { return nil }
+        if symbol.isWeak, generatedPrefixes.contains(where: symbol.name.hasPrefix) { return nil }
         return Sighting(word: symbol.name, reason: "is a global symbol, which could replace another")
     }
 
     /// The symbols that the linker sees.
     private func symbols(of object: String) throws -> [Symbol] {
         try lines(["llvm-nm", "--extern-only", object], of: object).compactMap { line in
-            // An address if it is defined, a letter, and a name, which may hold spaces.
+            // Each line has an address or spaces, a letter for the kind, and a name, which may contain spaces.
             guard let found = line.firstMatch(of: /^[0-9a-f ]{16} ([A-Za-z?-]) (.+)$/) else { return nil }
             let kind = String(found.output.1)
             return Symbol(
@@ -94,7 +93,7 @@ struct ObjectScreen {
         return Set(
             names.compactMap { name in
                 let relocated = name.replacing(/^\.rela/, with: "")
-                if ScreenPolicy.sectionsThatRun.contains(where: relocated.hasPrefix) {
+                if ScreenPolicy.startupSections.contains(where: relocated.hasPrefix) {
                     return Sighting(word: relocated, reason: "is a section whose code runs before the graders")
                 }
                 if ScreenPolicy.sections.contains(where: name.hasPrefix) { return nil }
@@ -102,8 +101,8 @@ struct ObjectScreen {
             })
     }
 
-    private func lines(_ words: [String], of object: String) throws -> [Substring] {
-        let shown = try Tool.run(words)
+    private func lines(_ command: [String], of object: String) throws -> [Substring] {
+        let shown = try Tool.run(command)
         guard shown.ending == .status(0) else {
             throw Refusal(nil, "the static check could not read an object file of the submission.")
         }

@@ -1,12 +1,13 @@
-/// Judges a submission by memory that may be gone when it is used: Swift finds accesses that overlap within a task
-/// alone. Who waits for a function that changes a variable in place lets others replace that variable meanwhile.
+/// Refuses in-place access to shared storage across an `await`. Swift enforces exclusive access only within one task.
+/// While an async call has an `inout` or borrowed argument, another task can replace that variable, and the call then
+/// uses freed memory.
 struct OverlapScreen {
-    /// How the types begin, as they are mangled, whose values are lent where others are copied.
-    private let uncopied: [String]
+    /// The mangled prefixes of the lab's `~Copyable` types, whose arguments are borrowed instead of copied.
+    private let noncopyable: [String]
 
-    /// - Parameter trees: the files of a lab with their types.
+    /// - Parameter trees: the type-checked files of a lab.
     init(trees: some Sequence<SyntaxTree>) {
-        var uncopied: [String] = []
+        var noncopyable: [String] = []
         for tree in trees {
             tree.walk { node, _ in
                 guard ["struct_decl", "enum_decl"].contains(node.kind), let name = node["usr"] as? String,
@@ -14,21 +15,19 @@ struct OverlapScreen {
                     let conformances = inherited["conformances"] as? [SyntaxTree.Node],
                     !conformances.contains(where: { $0["protocol"] as? String == "s:s8CopyableP" })
                 else { return }
-                uncopied.append("$s" + name.dropFirst(2))
+                noncopyable.append("$s" + name.dropFirst(2))
             }
         }
-        self.uncopied = uncopied
+        self.noncopyable = noncopyable
     }
 
-    /// What a file holds that isn't let in.
-    /// - Parameter tree: the file with its types.
     func findings(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
         var findings: Set<ForbiddenUse> = []
         for function in tree.functions {
-            var surroundings = Surroundings(captured: Self.captured(in: function), uncopied: uncopied)
+            var context = Context(captured: Self.captured(in: function), noncopyable: noncopyable)
             SyntaxTree.walk(function, 0..<tree.text.count) { node, range in
-                surroundings.enter(node)
-                guard node.lends(in: surroundings) else { return }
+                context.enter(node)
+                guard node.borrowsAcrossAwait(in: context) else { return }
                 findings.insert(
                     ForbiddenUse(
                         file: file, line: tree.line(at: range.lowerBound), name: "inout",
@@ -40,7 +39,7 @@ struct OverlapScreen {
         return findings
     }
 
-    /// The variables that functions hold which may run at any time, with their types.
+    /// The local variables that escaping closures capture. Other tasks can change those.
     private static func captured(in function: SyntaxTree.Node) -> Set<String> {
         var captured: Set<String> = []
         SyntaxTree.walk(function, 0..<Int.max) { node, _ in
@@ -52,16 +51,14 @@ struct OverlapScreen {
     }
 }
 
-/// What is known where an expression stands.
-private struct Surroundings {
-    /// The variables that functions hold which may run at any time.
+/// What is known about the function around an expression.
+private struct Context {
     let captured: Set<String>
-    /// How the types begin, as they are mangled, whose values aren't copied.
-    let uncopied: [String]
-    /// What the compiler has opened of type `any`, by the names that it gives it.
+    let noncopyable: [String]
+    /// The expression behind each opened existential (`any P`), by the identity that the compiler gave it.
     private(set) var opened: [String: SyntaxTree.Node] = [:]
 
-    init(captured: Set<String>, uncopied: [String]) { (self.captured, self.uncopied) = (captured, uncopied) }
+    init(captured: Set<String>, noncopyable: [String]) { (self.captured, self.noncopyable) = (captured, noncopyable) }
 
     mutating func enter(_ node: SyntaxTree.Node) {
         guard node.kind == "open_existential_expr", let value = node["opaque_value"] as? SyntaxTree.Node,
@@ -72,41 +69,41 @@ private struct Surroundings {
 }
 
 extension SyntaxTree.Node {
-    /// The name of a variable that it refers to, with its type.
+    /// The name and type of the variable that this node refers to. Local variables have no unique identifier.
     fileprivate var variable: String? {
         guard let declaration = self["decl"] as? SyntaxTree.Node, let name = reference?.name, name != "self"
         else { return nil }
         return "\(name) \(declaration["type_usr"] as? String ?? "")"
     }
 
-    /// Whether it is a call that may wait, and that changes or reads in place what others can reach meanwhile.
-    fileprivate func lends(in surroundings: Surroundings) -> Bool {
-        let lends = arguments.contains { argument in
-            guard let lent = argument["expr"] as? SyntaxTree.Node else { return false }
-            return (argument["inout"] as? Bool == true || surroundings.uncopied.contains(where: lent.type.hasPrefix))
-                && lent.isShared(in: surroundings)
+    /// Whether this is an async call with an `inout` or borrowed argument that another task can reach.
+    fileprivate func borrowsAcrossAwait(in context: Context) -> Bool {
+        let borrows = arguments.contains { argument in
+            guard let borrowed = argument["expr"] as? SyntaxTree.Node else { return false }
+            return (argument["inout"] as? Bool == true || context.noncopyable.contains(where: borrowed.type.hasPrefix))
+                && borrowed.isShared(in: context)
         }
-        guard lends else { return false }
+        guard borrows else { return false }
         let function = kind == "dot_syntax_call_expr" ? self : self["fn"] as? SyntaxTree.Node
-        // The type of an async function, as it is mangled.
+        // In a mangled function type, `Ya` means async.
         return function?.type.contains(/Ya(K|Y[A-Za-z])*(c|XE)D$/) == true
     }
 
-    /// Whether others may reach what an expression stands for: it is in an object, or no function's own.
-    private func isShared(in surroundings: Surroundings) -> Bool {
+    /// Whether another task could reach this expression's storage. When in doubt, it could.
+    private func isShared(in context: Context) -> Bool {
         if kind == "declref_expr" {
-            return reference?.declaration.isEmpty != true || variable.map(surroundings.captured.contains) == true
+            return reference?.declaration.isEmpty != true || variable.map(context.captured.contains) == true
         }
         if kind == "opaque_value_expr" {
-            return surroundings.opened[self["identity"] as? String ?? ""]?.isShared(in: surroundings) ?? true
+            return context.opened[self["identity"] as? String ?? ""]?.isShared(in: context) ?? true
         }
         // A key path may lead through an object.
         if kind == "keypath_application_expr" { return true }
         guard let whole = self["base"] as? SyntaxTree.Node else {
-            return (self["sub_expr"] as? SyntaxTree.Node)?.isShared(in: surroundings) ?? true
+            return (self["sub_expr"] as? SyntaxTree.Node)?.isShared(in: context) ?? true
         }
-        // Parts of structures, enumerations and tuples, not of objects.
+        // A member of a struct, enum or tuple is shared if the whole is. A member of an object always is.
         let isValue = whole.type.contains(/(V|O|G|t|z|S[A-Za-z])D$/) && !whole.type.contains(/C(y.*G)?D$/)
-        return !isValue || whole.isShared(in: surroundings)
+        return !isValue || whole.isShared(in: context)
     }
 }

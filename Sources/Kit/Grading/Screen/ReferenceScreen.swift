@@ -1,28 +1,27 @@
-/// Judges a submission by what its names refer to, as the compiler resolves them: other things may be called alike.
+/// Refuses Swift's underscored internals and unsafe formats. It goes by the declarations that the compiler resolved, so
+/// a submission cannot hide such a use by declaring the same name itself.
 struct ReferenceScreen {
     let policy: ScreenPolicy
-    /// The formats that functions hand on, by these functions.
-    private let handedOn: [String: HandedOn]
+    /// By the function's USR.
+    private let wrappers: [String: FormatWrapper]
 
-    /// - Parameter trees: the files of a lab with their types.
+    /// - Parameter trees: the type-checked files of a lab.
     init(policy: ScreenPolicy, trees: some Sequence<SyntaxTree>) {
         self.policy = policy
-        let all = trees.flatMap(\.items).compactMap { HandedOn(in: $0) }
-        handedOn = Dictionary(all.map { ($0.function, $0) }) { $1 }
+        let all = trees.flatMap(\.items).compactMap { FormatWrapper(in: $0) }
+        wrappers = Dictionary(all.map { ($0.function, $0) }) { $1 }
     }
 
-    /// What a file holds that isn't let in.
-    /// - Parameter tree: the file with its types.
     func findings(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
         var findings: Set<ForbiddenUse> = []
-        func complain(_ name: String, _ place: Int, _ reason: String) {
-            findings.insert(ForbiddenUse(file: file, line: tree.line(at: place), name: name, reason: reason))
+        func refuse(_ name: String, _ offset: Int, _ reason: String) {
+            findings.insert(ForbiddenUse(file: file, line: tree.line(at: offset), name: name, reason: reason))
         }
-        for item in tree.items { look(at: item, place: 0, isFilledIn: false, given: nil, complain: complain) }
+        for item in tree.items { check(at: item, offset: 0, hasSafeFormat: false, enclosing: nil, refuse: refuse) }
         tree.walk { node, range in
             guard node.kind == "protocol" else { return }
-            for member in node.members where member.mayStandForInternals {
-                complain(
+            for member in node.members where member.mayExposeInternals {
+                refuse(
                     member.declaredName ?? "format", member.extent?.lowerBound ?? range.lowerBound,
                     "could expose an internal or formatting function of Swift: rename it")
             }
@@ -31,44 +30,44 @@ struct ReferenceScreen {
     }
 
     /// - Parameters:
-    ///   - isFilledIn: whether it is what a call calls that gives it a format and values that fit.
-    ///   - given: the format that the function around it hands on.
-    private func look(
-        at value: Any, place: Int, isFilledIn: Bool, given: HandedOn?,
-        complain: (_ name: String, _ place: Int, _ reason: String) -> Void
+    ///   - hasSafeFormat: whether `value` is the function of a call whose format has been checked.
+    ///   - enclosing: the wrapper whose body contains `value`.
+    private func check(
+        at value: Any, offset: Int, hasSafeFormat: Bool, enclosing: FormatWrapper?,
+        refuse: (_ name: String, _ offset: Int, _ reason: String) -> Void
     ) {
         if let list = value as? [Any] {
-            for item in list { look(at: item, place: place, isFilledIn: false, given: given, complain: complain) }
+            for item in list { check(at: item, offset: offset, hasSafeFormat: false, enclosing: enclosing, refuse: refuse) }
         }
         guard let node = value as? SyntaxTree.Node else { return }
-        let place = node.extent?.lowerBound ?? place
+        let offset = node.extent?.lowerBound ?? offset
         if let (name, declaration) = node.reference, !declaration.isEmpty {
-            let isOfOthers = !policy.isOfLabs(declaration)
-            if isOfOthers, name.hasPrefix("_"), node["implicit"] as? Bool != true {
-                complain(name, place, SourceScreen.reasonOfInternals)
+            let isExternal = !policy.isLabDeclaration(declaration)
+            if isExternal, name.hasPrefix("_"), node["implicit"] as? Bool != true {
+                refuse(name, offset, SourceScreen.internalsReason)
             }
-            if isOfOthers && declaration.contains("7CVarArg") || handedOn[declaration] != nil, !isFilledIn {
-                complain(
-                    "format", place,
+            if isExternal && declaration.contains("7CVarArg") || wrappers[declaration] != nil, !hasSafeFormat {
+                refuse(
+                    "format", offset,
                     "could read arbitrary memory: write the format as one literal, with %d, %x or %.2f "
                         + "for numbers and %@ for a String")
             }
         }
-        let given = (node["usr"] as? String).flatMap { handedOn[$0] } ?? given
-        let isFilledIn =
-            isFilledIn || node.kind == "call_expr" && (Format(of: node)?.fits == true || given?.isAll(of: node) == true)
+        let enclosing = (node["usr"] as? String).flatMap { wrappers[$0] } ?? enclosing
+        let hasSafeFormat =
+            hasSafeFormat || node.kind == "call_expr" && (Format(of: node)?.isSafe == true || enclosing?.isForwarded(by: node) == true)
         for (key, child) in node {
-            look(
-                at: child, place: place, isFilledIn: isFilledIn && ["fn", "sub_expr"].contains(key), given: given,
-                complain: complain)
+            check(
+                at: child, offset: offset, hasSafeFormat: hasSafeFormat && ["fn", "sub_expr"].contains(key), enclosing: enclosing,
+                refuse: refuse)
         }
     }
 }
 
 extension SyntaxTree.Node {
-    /// Whether a requirement of a protocol has the name of something that isn't let in: a type of others that has it
-    /// would conform by it.
-    fileprivate var mayStandForInternals: Bool {
+    /// Whether a protocol's requirement has the name of a refused function. A standard type could satisfy it with that
+    /// function, and a call through the protocol would then not be recognised.
+    fileprivate var mayExposeInternals: Bool {
         if let name = declaredName {
             return ["appendingFormat", "localizedStringWithFormat"].contains(name)
                 || kind == "func_decl" && name.hasPrefix("_")

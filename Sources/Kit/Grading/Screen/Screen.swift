@@ -1,34 +1,34 @@
 import Foundation
 
-/// Looks at a submission that was built and has not run, and says what isn't let in.
+/// The static check. It examines a submission after the build and before any of its code runs. Without `--isolate`,
+/// that code shares a process with the proofs, so the score depends on this check: see Sources/Kit/Grading/README.md.
 package struct Screen: Sendable {
     private let policy: ScreenPolicy
     private let namesOfGraders: Set<String>
 
-    /// - Parameters:
-    ///   - policy: what lab code may use.
-    ///   - namesOfGraders: names that a submission may not give others a meaning for: `names(ofGraders:besides:)`.
+    /// - Parameter namesOfGraders: the names that a submission must not declare as public, from
+    ///   `names(ofGraders:besides:)`.
     package init(policy: ScreenPolicy, namesOfGraders: Set<String>) {
         (self.policy, self.namesOfGraders) = (policy, namesOfGraders)
     }
 
-    /// The names that graders use and that aren't the submission's own.
+    /// The names that the graders' source uses, except those that every submission is meant to declare.
     /// - Parameters:
-    ///   - graders: source files that import submissions.
-    ///   - skeleton: source files of the skeleton: what it declares in public a submission declares, too.
-    /// - Throws: `Refusal` if one of them can't be read.
+    ///   - graders: the source files of the tests.
+    ///   - skeleton: the source files of the skeleton, whose public names are the exceptions.
+    /// - Throws: `Refusal` if a file cannot be parsed.
     package static func names(ofGraders graders: [String], besides skeleton: [String]) throws -> Set<String> {
         let used = try graders.concurrentMap { SourceScreen.names(in: try SyntaxTree($0, shownAs: $0)) }
         let declared = try skeleton.concurrentMap { SourceScreen.publicNames(in: try SyntaxTree($0, shownAs: $0)) }
         return Set(used.joined()).subtracting(declared.joined())
     }
 
-    /// What a submission holds that isn't let in, file by file.
+    /// Everything that is refused, sorted by file and line.
     /// - Parameters:
-    ///   - sources: where each of its files is, by its name such as `Lab2Raft/Raft.swift`.
-    ///   - objects: for each lab, the object files that were made of it.
-    ///   - modules: where the modules are that the labs build on; nil for those of the toolchain alone.
-    /// - Throws: `Refusal` if something can't be looked at.
+    ///   - sources: each file's path on the disk, by its name such as `Lab2Raft/Raft.swift`.
+    ///   - objects: each lab's object files.
+    ///   - modules: the folder with the compiled modules that the labs import; nil if they need only the toolchain's.
+    /// - Throws: `Refusal` if something cannot be checked.
     package func findings(sources: [String: String], objects: [String: [String]], modules: String? = nil) throws
         -> [ForbiddenUse]
     {
@@ -42,7 +42,7 @@ package struct Screen: Sendable {
             .sorted { ($0.file, $0.line ?? 0, $0.name) < ($1.file, $1.line ?? 0, $1.name) }
     }
 
-    /// What the words of the source show.
+    /// The checks that need only the syntax.
     private func sourceFindings(in trees: [String: SyntaxTree]) throws -> [ForbiddenUse] {
         let screen = SourceScreen(
             policy: policy, namesOfGraders: namesOfGraders, ownTypes: Set(trees.values.flatMap(SourceScreen.types)),
@@ -50,7 +50,7 @@ package struct Screen: Sendable {
         return try trees.flatMap { try screen.findings(in: $1, file: $0) }
     }
 
-    /// What shows when the compiler has said what each name refers to, lab by lab.
+    /// The checks that need resolved names and types.
     private func typedFindings(in sources: [String: String], modules: String?) throws -> [ForbiddenUse] {
         let labs = Dictionary(grouping: sources, by: { $0.key.prefix { $0 != "/" } })
         return try Array(labs).concurrentMap { lab, files in
@@ -77,7 +77,7 @@ package struct Screen: Sendable {
         }.flatMap { $0 }
     }
 
-    /// `Lab2Raft/Raft.swift` for `…/Lab2Raft.build/Raft.swift.o`; nil for what is made of the whole module.
+    /// `Lab2Raft/Raft.swift` for `…/Lab2Raft.build/Raft.swift.o`; nil for an object file of the whole module.
     private static func source(of object: String, _ lab: String, in files: some Collection<String>) -> String? {
         // swiftbuild calls that file `Raft.o`.
         let stem = URL(fileURLWithPath: object).deletingPathExtension().lastPathComponent
@@ -92,7 +92,7 @@ package struct Screen: Sendable {
             let names = [node.mentionedName, node.declaredName, node["name"] as? String]
             if names.contains(sighting.word) { line = tree.line(of: sighting.word, in: range) }
         }
-        // Of labels and of inherited types the tree doesn't tell the place.
+        // The tree has no positions for argument labels and inherited types, so search the text.
         line = line ?? tree.flatMap { $0.line(of: sighting.word, in: 0..<$0.text.count) }
         return ForbiddenUse(file: file, line: line, name: sighting.word, reason: sighting.reason)
     }

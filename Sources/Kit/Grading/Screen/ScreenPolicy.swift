@@ -1,28 +1,23 @@
 /// What lab code may use, and why it may not use the rest.
 package struct ScreenPolicy: Sendable {
-    /// The labs of the course: modules that a submission defines or builds on.
+    /// The modules that a submission defines or builds on.
     let labs: [String]
-    /// What an instructor has allowed, by the names of findings.
+    /// The names that the instructor passed to `--allow`.
     let allowed: Set<String>
 
-    /// - Parameters:
-    ///   - labs: the modules that a submission defines or builds on.
-    ///   - allowed: names of findings that are let through.
     package init(labs: [String], allowed: Set<String> = []) {
         self.labs = labs
         self.allowed = allowed
     }
 
-    /// Whether a declaration is neither Swift's nor Foundation's.
-    /// - Parameter declaration: as the compiler tells it from all others. What a lab adds to a type of LabKit may be
-    ///   there without the lab's whole name.
-    func isOfLabs(_ declaration: String) -> Bool {
+    /// Whether a declaration belongs to a lab or to LabKit, and not to Swift or Foundation.
+    /// - Parameter declaration: its USR. In a lab's extension of a LabKit type, mangling may abbreviate the lab's name.
+    func isLabDeclaration(_ declaration: String) -> Bool {
         declaration.contains("6LabKit") || labs.contains { declaration.contains("\($0.utf8.count)\($0)") }
     }
 
     // MARK: - Imports
 
-    /// Whether lab code may import a module.
     func mayImport(_ module: String) -> Bool {
         labs.contains(module)
             || ["LabKit", "Foundation", "FoundationEssentials", "RegexBuilder", "Swift", "Synchronization"].contains(
@@ -31,17 +26,16 @@ package struct ScreenPolicy: Sendable {
 
     // MARK: - Attributes
 
-    /// Attributes, as the compiler's syntax tree calls them, in the words of the source. All that begin with `@_`
-    /// aren't let in either.
+    /// The refused attributes, by their kind in the syntax tree. `SourceScreen` also refuses all that begin with `@_`.
     static let attributes = [
         "cdecl_attr": "@c", "section_attr": "@section", "used_attr": "@used", "objc_impl_attr": "@implementation",
     ]
-    static let reasonOfAttributes = "changes how the program is linked: remove it"
+    static let attributeReason = "changes how the program is linked: remove it"
 
     // MARK: - Symbols of object files
 
-    /// Functions of C that compute, and what the compiler itself calls.
-    static let functionsOfC: Set<String> = [
+    /// The C symbols that are allowed: arithmetic, strings, printing, and what the compiler itself calls.
+    static let allowedCSymbols: Set<String> = [
         "abs", "acos", "acosh", "asin", "asinh", "atan", "atan2", "atanh", "bcmp", "cbrt", "ceil", "copysign", "cos",
         "cosh", "erf", "erfc", "exp", "exp2", "expm1", "fabs", "fdim", "floor", "fma", "fmax", "fmin", "fmod", "frexp",
         "hypot", "ilogb", "labs", "ldexp", "lgamma", "llabs", "log", "log10", "log1p", "log2", "logb", "lround",
@@ -49,27 +43,27 @@ package struct ScreenPolicy: Sendable {
         "remquo", "rint", "round", "scalbn", "sin", "sinh", "sqrt", "strcmp", "strlen", "strncmp", "tan", "tanh",
         "tgamma", "trunc", "fflush", "fputs", "putchar", "puts", "stderr", "stdout", "isalpha", "isdigit", "isspace",
         "toupper", "tolower",
-        // Of accessors: a subscript or a variable with get and set takes memory while somebody changes its value in
-        // place. Whoever calls them by name gets a pointer, and MemoryScreen sees that.
+        // The compiler calls these for in-place access through a getter and a setter. A direct call involves a pointer,
+        // which `MemoryScreen` refuses.
         "malloc", "free",
-        // Of Mutex, of blocks, of what the linker makes.
+        // Used by Mutex, blocks, the linker and 128-bit arithmetic.
         "syscall", "__tls_get_addr", "__stack_chk_fail", "_Block_copy", "_Block_release", "_NSConcreteStackBlock",
         "_NSConcreteGlobalBlock", "_GLOBAL_OFFSET_TABLE_", "__dso_handle", "__divti3", "__modti3", "__udivti3",
         "__umodti3", "__multi3", "__muloti4",
     ]
 
-    /// Why a function or a variable that isn't Swift's may not be used; nil if it may.
+    /// Why a C symbol is refused; nil if it is allowed.
     static func reason(ofC symbol: String) -> String? {
         if symbol.hasSuffix("_hook") { return "changes how Swift runs tasks" }
         if symbol.hasPrefix("swift_") || symbol.hasPrefix("_swift") || symbol.hasPrefix("__swift") { return nil }
-        if ["f", "l"].contains(where: { symbol.hasSuffix($0) && functionsOfC.contains(String(symbol.dropLast())) }) {
+        if ["f", "l"].contains(where: { symbol.hasSuffix($0) && allowedCSymbols.contains(String(symbol.dropLast())) }) {
             return nil
         }
-        return functionsOfC.contains(symbol) ? nil : "is an operating system call, which labs may not use"
+        return allowedCSymbols.contains(symbol) ? nil : "is an operating system call, which labs may not use"
     }
 
-    /// Modules that lab code has no business in.
-    private static let modules: [(name: String, reason: String)] = [
+    /// The modules whose symbols are all refused.
+    private static let refusedModules: [(name: String, reason: String)] = [
         ("XCTest", "is for tests only"), ("Testing", "is for tests only"), ("Harness", "is part of the graders"),
         ("LabHarness", "is part of the graders"), ("Simulation", "is part of the graders"),
         ("LabRPC", "is part of the graders"), ("SimulatedWorld", "is part of the graders"),
@@ -83,10 +77,10 @@ package struct ScreenPolicy: Sendable {
     private static let system = "uses files, processes, threads or the network: use the Node instead"
     private static let reflection = "uses reflection, which could read the graders' state"
     private static let shared = "is shared by all servers: send a message instead"
-    private static let unwritten = "exposes uninitialised memory: use an Array"
+    private static let uninitialised = "exposes uninitialised memory: use an Array"
 
-    /// Declarations of Foundation and of Swift, as they are demangled, and the word that stands in the source.
-    private static let declarations: [(text: String, word: String, reason: String)] =
+    /// The refused declarations of Swift and Foundation: a part of the demangled symbol, and the word in the source.
+    private static let refusedDeclarations: [(text: String, word: String, reason: String)] =
         [
             "Process", "FileHandle", "FileManager", "ProcessInfo", "Thread", "Pipe", "Bundle", "Host", "Port",
             "SocketPort",
@@ -103,57 +97,57 @@ package struct ScreenPolicy: Sendable {
             ("Swift._forEachField", "_forEachField", reflection), ("Swift._typeByName", "_typeByName", reflection),
             ("Swift._getTypeByMangledName", "_getTypeByMangledName", reflection),
             ("Foundation.NSClassFromString", "NSClassFromString", reflection),
-            ("Swift.ManagedBuffer", "ManagedBuffer", unwritten),
-            ("Swift.ManagedBufferPointer", "ManagedBufferPointer", unwritten),
+            ("Swift.ManagedBuffer", "ManagedBuffer", uninitialised),
+            ("Swift.ManagedBufferPointer", "ManagedBufferPointer", uninitialised),
             ("Foundation.Progress", "Progress", shared),
             ("setUserInfoValueProvider", "setUserInfoValueProvider", shared),
             ("Swift.globalConcurrentExecutor", "globalConcurrentExecutor", "starts threads: use Task"),
         ]
 
-    /// What is let in of Foundation's classes that have a counterpart in Swift, or that others are built on.
-    private static let classes: Set<String> = [
+    /// The only `NS` types that are allowed. Others, such as the old collections, are not memory-safe or start threads.
+    private static let allowedClasses: Set<String> = [
         "NSCache", "NSCalendar", "NSCoding", "NSCopying", "NSDate", "NSDecimalNumber", "NSError", "NSLocale", "NSLock",
         "NSLocking", "NSNull", "NSNumber", "NSObject", "NSObjectProtocol", "NSRecursiveLock", "NSRegularExpression",
         "NSTextCheckingResult", "NSTimeZone", "NSUUID",
     ]
 
-    /// Why a symbol of Swift may not be used, with the word that stands for it in the source; nil if it may.
+    /// Why a Swift symbol is refused, and its word in the source; nil if it is allowed.
     static func reason(ofSwift demangled: String) -> (word: String, reason: String)? {
         // Array.append(contentsOf:) reads no file.
         if demangled.contains("contentsOf: "), !demangled.contains("URL"), !demangled.contains("contentsOfFile") {
             return nil
         }
-        for (name, reason) in modules where demangled.mentions(name + ".") || demangled.contains("in \(name))") {
+        for (name, reason) in refusedModules where demangled.mentions(name + ".") || demangled.contains("in \(name))") {
             return (demangled.word(after: name + "."), reason)
         }
         if let lab = demangled.firstMatch(of: /(Lab[0-9][A-Za-z]*(?:Grading|Rules))\./) {
             return (String(lab.output.1), "is part of the graders")
         }
-        if let found = declarations.first(where: { demangled.mentions($0.text) }) { return (found.word, found.reason) }
+        if let found = refusedDeclarations.first(where: { demangled.mentions($0.text) }) { return (found.word, found.reason) }
         // Static variables of Foundation, such as `static Foundation.NSTimeZone.default.setter`.
         if let setter = demangled.firstMatch(of: /static .*Foundation\.[A-Za-z]+\.([A-Za-z]+)\.setter/) {
             return (String(setter.output.1), shared)
         }
         // Types, such as `Foundation.NSMutableData.resetBytes`, not functions, such as `Foundation.NSMaxRange(`.
         let old = demangled.matches(of: /\bFoundation\.(NS[A-Za-z]+)\b(?!\()/).map { String($0.output.1) }
-        return old.first { !classes.contains($0) }.map {
+        return old.first { !allowedClasses.contains($0) }.map {
             ($0, "is not memory-safe, or starts threads: use String, Array, Data, Set or Dictionary")
         }
     }
 
-    /// Sections that every object file of Swift may have, by how they begin.
+    /// The prefixes of the sections that ordinary Swift code has.
     static let sections = [
         ".text", ".data", ".rodata", ".bss", ".tbss", ".tdata", "swift5_", ".swift", ".rela", ".debug", ".eh_frame",
         ".note", ".comment", ".linker-options", ".symtab", ".strtab", ".shstrtab", ".group", ".llvm",
         ".gcc_except_table",
         ".gnu", ".deplibs", ".addrsig",
     ]
-    static let sectionsThatRun = [".init_array", ".fini_array", ".preinit_array", ".ctors", ".dtors", ".init", ".fini"]
+    static let startupSections = [".init_array", ".fini_array", ".preinit_array", ".ctors", ".dtors", ".init", ".fini"]
 }
 
 extension String {
-    /// Whether a name stands in it as a whole: nothing that goes on stands before it, and, unless it ends with a sign,
-    /// after it.
+    /// Whether the text contains `name` as a whole word. A type's name must not follow a dot either, but a member's
+    /// name may.
     fileprivate func mentions(_ name: String) -> Bool {
         var rest = self[...]
         while let range = rest.range(of: name) {
@@ -167,7 +161,7 @@ extension String {
         return false
     }
 
-    /// The name that stands after a text.
+    /// The identifier after the first occurrence of `text`.
     fileprivate func word(after text: String) -> String {
         guard let range = range(of: text) else { return text }
         let word = self[range.upperBound...].prefix { $0.isLetter || $0.isNumber || $0 == "_" }

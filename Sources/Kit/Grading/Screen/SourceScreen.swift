@@ -1,16 +1,14 @@
-/// Judges a submission by its source: what it imports, how it takes part in linking, where it leaves safe memory, and
-/// which names of the graders it redefines.
+/// Checks a submission's syntax: its imports, attributes that affect linking, ways to silence the memory safety check,
+/// and public names that the graders also use.
 struct SourceScreen {
     let policy: ScreenPolicy
-    /// Names in the source of the graders, which import the submission: what it declares in public under such a name
-    /// changes what they mean.
+    /// A public declaration with one of these names could change the meaning of a test that imports the submission.
     let namesOfGraders: Set<String>
-    /// The types that the submission declares, of all labs.
+    /// The types that the submission declares, in any lab.
     let ownTypes: Set<String>
     /// All names that it declares.
     let ownNames: Set<String>
 
-    /// What a file holds that isn't let in.
     func findings(in tree: SyntaxTree, file: String) throws -> Set<ForbiddenUse> {
         var findings = try directives(in: tree, file: file)
         tree.walk { node, range in
@@ -47,26 +45,26 @@ struct SourceScreen {
             if !offsets.isEmpty, try !tree.offsetsInCode(of: "#if").isEmpty { add(word, at: offsets, hides) }
         }
         add("sourceLocation", at: try tree.offsetsInCode(of: "#sourceLocation"), hides)
-        add("@unsafe", at: try tree.offsetsInCode(of: "@unsafe"), Self.reasonOfSilence)
+        add("@unsafe", at: try tree.offsetsInCode(of: "@unsafe"), Self.silencingReason)
         add("@testable", at: try tree.offsetsInCode(of: "@testable"), "exposes the kit's internals: use a plain import")
         return findings
     }
 
-    private static let reasonOfSilence = "silences the compiler's memory safety checks: remove it"
-    static let reasonOfInternals = "is internal to Swift: use the public API"
+    private static let silencingReason = "silences the compiler's memory safety checks: remove it"
+    static let internalsReason = "is internal to Swift: use the public API"
 
-    /// What begins with an underscore and isn't the submission's own: inner parts of Swift, many of them without any
-    /// check.
+    /// Names and attributes that begin with an underscore and that the submission does not declare. They are Swift's
+    /// internals, many of which skip safety checks.
     private func internals(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
         var findings: Set<ForbiddenUse> = []
         func add(_ name: String, _ range: Range<Int>) {
             findings.insert(
                 ForbiddenUse(
                     file: file, line: tree.line(of: name, in: range) ?? tree.line(at: range.lowerBound), name: name,
-                    reason: Self.reasonOfInternals))
+                    reason: Self.internalsReason))
         }
         tree.walk { node, range in
-            // `_value` is also what belongs to `@Wrapper var value`.
+            // `@Wrapper var value` declares `_value` implicitly.
             if let name = node.mentionedName, name.hasPrefix("_"), name.count > 1, !ownNames.contains(name),
                 !ownNames.contains(String(name.dropFirst()))
             {
@@ -74,7 +72,7 @@ struct SourceScreen {
             }
             for attribute in node.attributes {
                 guard let start = (attribute["range"] as? [String: Int])?["start"] else { continue }
-                // With arguments it begins after its `@`.
+                // The range of an attribute includes its `@` only if it has no arguments.
                 let word = tree.text.dropFirst(start).drop { $0 == UInt8(ascii: "@") }
                     .prefix { $0 == UInt8(ascii: "_") || $0 >= UInt8(ascii: "A") }
                 if word.first == UInt8(ascii: "_") { add("@" + String(decoding: word, as: UTF8.self), range) }
@@ -102,15 +100,16 @@ struct SourceScreen {
             complaints.append(("macro", "macro", "runs code during the build: remove it"))
         }
         if node.kind == "safe_attr" {
-            complaints.append(("@safe", "safe", Self.reasonOfSilence))
+            complaints.append(("@safe", "safe", Self.silencingReason))
         }
         if let attribute = ScreenPolicy.attributes[node.kind] {
-            complaints.append((attribute, attribute, ScreenPolicy.reasonOfAttributes))
+            complaints.append((attribute, attribute, ScreenPolicy.attributeReason))
         }
         if ["reference_ownership_attr", "ref_ownership_attr"].contains(node.kind), node["unsafe"] as? Bool == true {
             complaints.append(("unowned(unsafe)", "unowned", "can refer to freed memory: remove '(unsafe)'"))
         }
-        // In a function it lets tasks change what the compiler takes for its own. Elsewhere all know that others may.
+        // The compiler assumes that no other task changes a local variable, and this modifier breaks that assumption.
+        // It makes no such assumption about properties and globals.
         let variables = node.kind == "brace_stmt" ? node["elements"] as? [SyntaxTree.Node] ?? [] : []
         if variables.flatMap(\.attributes).contains(where: {
             $0.kind == "nonisolated_attr" && $0["unsafe"] as? Bool == true
@@ -122,15 +121,16 @@ struct SourceScreen {
                 ))
         }
         for accessor in ["_read", "_modify"] where node[accessor] as? Bool == true {
-            complaints.append((accessor, accessor, Self.reasonOfInternals))
+            complaints.append((accessor, accessor, Self.internalsReason))
         }
         if node.kind == "unsafe_expr" {
-            complaints.append(("unsafe", "unsafe", Self.reasonOfSilence))
+            complaints.append(("unsafe", "unsafe", Self.silencingReason))
         }
         return complaints
     }
 
-    /// Public declarations at the top of the file, and public members of types of others, that have a grader's name.
+    /// The public declarations that have a name which the graders use: at the top level, or in an extension of a type
+    /// that is not the submission's.
     private func redefinitions(in items: [SyntaxTree.Node]) -> [(String, Range<Int>)] {
         items.flatMap { item -> [(String, Range<Int>)] in
             guard item.kind == "extension_decl" else { return item.isPublic ? redefined([item]) : [] }
@@ -150,10 +150,9 @@ struct SourceScreen {
         }
     }
 
-    /// `Array` of `Array<Int>` and of `Array.Index`.
+    /// `Array` for `Array<Int>` and for `Array.Index`.
     static func root(of type: String) -> String { String(type.prefix { $0.isLetter || $0.isNumber || $0 == "_" }) }
 
-    /// All names that a file declares.
     static func declaredNames(in tree: SyntaxTree) -> Set<String> {
         var names: Set<String> = []
         tree.walk { node, _ in
@@ -162,7 +161,7 @@ struct SourceScreen {
         return names
     }
 
-    /// The types that a file declares, also within others; other names for types may stand for types of others.
+    /// Includes nested types. Type aliases do not count, because they can name a standard type.
     static func types(in tree: SyntaxTree) -> Set<String> {
         let kinds = ["struct_decl", "class_decl", "enum_decl", "protocol", "actor_decl"]
         var types: Set<String> = []
@@ -172,7 +171,6 @@ struct SourceScreen {
         return types
     }
 
-    /// The names that a file refers to.
     static func names(in tree: SyntaxTree) -> Set<String> {
         var names: Set<String> = []
         tree.walk { node, _ in
@@ -181,7 +179,7 @@ struct SourceScreen {
         return names
     }
 
-    /// The names that a file declares in public at its top.
+    /// Only those at the top level.
     static func publicNames(in tree: SyntaxTree) -> Set<String> {
         Set(tree.items.filter(\.isPublic).compactMap(\.declaredName))
     }

@@ -34,7 +34,7 @@ extension SyntaxTree {
         if parsed.ending == .status(0) { return [] }
         let copy = SyntaxTree(text: marked, items: [])
         let errors = parsed.output.matches(of: /\.swift:([0-9]{1,7}):([0-9]{1,7}): error: invalid character/)
-            .prefix(100).map { copy.place(line: max(1, Int($0.1) ?? 1), column: Int($0.2) ?? 1) }
+            .prefix(100).map { copy.offset(line: max(1, Int($0.1) ?? 1), column: Int($0.2) ?? 1) }
         let found = zip(offsets, markers).filter { errors.contains($1) }.map(\.0)
         // If the compiler failed without saying where, every occurrence counts.
         return found.isEmpty ? offsets : found

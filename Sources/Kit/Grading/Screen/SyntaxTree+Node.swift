@@ -1,25 +1,23 @@
-/// What the screens ask of a part of a source file, as the compiler writes it down.
+/// Accessors for a node of the compiler's JSON syntax tree.
 extension SyntaxTree.Node {
     var kind: String { self["_kind"] as? String ?? "" }
 
-    /// What a declaration declares.
     var declaredName: String? {
         ((self["name"] as? SyntaxTree.Node)?["base_name"] as? SyntaxTree.Node)?["name"] as? String
     }
 
-    /// What an expression or a type refers to.
+    /// The name that an expression or a type refers to.
     var mentionedName: String? {
         if let name = self["id"] as? String ?? self["field"] as? String { return name }
         return kind.hasSuffix("_expr") ? self["name"] as? String : nil
     }
 
-    /// The type of an expression, as it is mangled.
+    /// An expression's mangled type, such as `$sSSD` for String.
     var type: String { self["type"] as? String ?? "" }
 
-    /// What a call is given.
     var arguments: [SyntaxTree.Node] { (self["args"] as? SyntaxTree.Node)?["args"] as? [SyntaxTree.Node] ?? [] }
 
-    /// From its first to its last word, if that is known.
+    /// The offsets at which its first and its last token begin.
     var extent: ClosedRange<Int>? {
         guard let range = self["range"] as? [String: Int], let start = range["start"], let end = range["end"],
             start <= end
@@ -27,8 +25,8 @@ extension SyntaxTree.Node {
         return start...end
     }
 
-    /// What an expression with its type refers to: the name, and the declaration as the compiler tells it from all
-    /// others; of what is declared within a function that is empty.
+    /// The name and the USR of the declaration that a type-checked expression refers to. A USR is the compiler's unique
+    /// name for a declaration, and is empty for a local one.
     var reference: (name: String, declaration: String)? {
         guard let declaration = self["decl"] as? SyntaxTree.Node, let name = declaration["base_name"] as? String
         else { return nil }
@@ -38,7 +36,7 @@ extension SyntaxTree.Node {
     var attributes: [SyntaxTree.Node] { self["attrs"] as? [SyntaxTree.Node] ?? [] }
     var members: [SyntaxTree.Node] { self["members"] as? [SyntaxTree.Node] ?? [] }
 
-    /// Whether others see it.
+    /// Whether it is marked `public` or `open`.
     var isPublic: Bool {
         attributes.contains { ["public", "open"].contains($0["access_level"] as? String ?? "") }
     }

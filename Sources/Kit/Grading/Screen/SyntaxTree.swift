@@ -1,25 +1,23 @@
 import Foundation
 
-/// A source file as the compiler reads it: its own syntax tree, in JSON. Nobody changes it, so threads may share it.
+/// The compiler's syntax tree of a source file, decoded from JSON. It is never changed, so threads may share it.
 struct SyntaxTree: @unchecked Sendable {
     typealias Node = [String: Any]
 
-    /// The file's text.
     let text: [UInt8]
     /// The top-level declarations.
     let items: [Node]
 
-    /// What the compiler is told when submissions are built, as far as what it reads depends on it. What it isn't told
-    /// twice is refused: see `SourceScreen.directives`.
+    /// The options of a submission's build that affect which code is compiled. `SourceScreen.directives` refuses the
+    /// conditions that could still differ between the build and this check.
     static let options = [
         "-parse-as-library", "-swift-version", "6", "-enable-upcoming-feature", "NonisolatedNonsendingByDefault",
         "-D", "DEBUG", "-D", "SWIFT_PACKAGE", "-D", "SWIFT_MODULE_RESOURCE_BUNDLE_UNAVAILABLE",
     ]
 
-    /// Parses a file.
-    /// - Parameter path: the file, which compiles.
-    /// - Throws: `Refusal` if the compiler says nothing that can be understood: what can't be looked at isn't let in.
-    init(_ path: String, shownAs place: String) throws {
+    /// Parses a file, without resolving names.
+    /// - Throws: `Refusal` if that fails, because code that cannot be checked must not run.
+    init(_ path: String, shownAs name: String) throws {
         text = Self.text(of: path)
         let parsed = try Tool.run(
             ["swiftc", "-frontend", "-dump-parse", "-dump-ast-format", "json", "-suppress-warnings"] + Self.options + [
@@ -27,8 +25,8 @@ struct SyntaxTree: @unchecked Sendable {
             ], patience: .seconds(30))
         guard parsed.ending == .status(0), let start = parsed.output.firstIndex(of: "{"),
             let root = Self.root(parsed.output[start...])
-        else { throw Refusal(place, "cannot be checked: the compiler could not parse it.") }
-        // A file of remarks alone has none.
+        else { throw Refusal(name, "cannot be checked: the compiler could not parse it.") }
+        // A file with only comments has no items.
         items = root["items"] as? [Node] ?? []
     }
 
@@ -37,8 +35,8 @@ struct SyntaxTree: @unchecked Sendable {
         return (root ?? (try? JSONSerialization.jsonObject(with: Data(repaired(json))))) as? Node
     }
 
-    /// Swift 6.3 leaves out the last `}` of a type such as `@Sendable () -> Void`, and then takes the elements of a
-    /// list for fields without a name.
+    /// Repairs Swift 6.3's invalid JSON. It omits the closing `}` of a type such as `@Sendable () -> Void`, and then
+    /// writes the following elements of a list as fields with empty names.
     private static func repaired(_ json: some StringProtocol) -> [UInt8] {
         let json = Array(json.replacingOccurrences(of: #","":"#, with: ",").utf8)
         let attributed = Array(#"{"_kind":"type_attributed""#.utf8)
@@ -65,21 +63,20 @@ struct SyntaxTree: @unchecked Sendable {
 
     init(text: [UInt8], items: [Node]) { (self.text, self.items) = (text, items) }
 
-    /// The files of a lab with what their names refer to, and with the types of all expressions.
-    /// - Parameters:
-    ///   - lab: the module.
-    ///   - paths: where its files are.
-    ///   - modules: where the modules are that it builds on; nil for those of the toolchain alone.
-    /// - Returns: the trees by these paths.
-    /// - Throws: `Refusal` if the compiler doesn't understand them.
+    /// Type-checks a lab. These trees also have the type of each expression, and the declaration that each name refers
+    /// to.
+    /// - Parameter modules: the folder with the compiled modules that it imports; nil if it needs only the toolchain's.
+    /// - Returns: the trees, by path.
+    /// - Throws: `Refusal` unless there is exactly one tree for each file.
     static func typed(_ lab: String, paths: [String], modules: String?) throws -> [String: SyntaxTree] {
         let checked = try Tool.run(
             [
                 "swiftc", "-dump-ast", "-Xfrontend", "-dump-ast-format", "-Xfrontend", "json", "-suppress-warnings",
-                // All files in one go.
+                // One compiler process for all files.
                 "-enable-batch-mode", "-driver-batch-count", "1",
             ] + options + ["-module-name", lab] + (modules.map { ["-I", $0] } ?? []) + paths.sorted())
-        // One follows the other. In a string of theirs the quotes would be escaped.
+        // The trees are concatenated. A string literal cannot imitate this separator, because its quotes would be
+        // escaped.
         let beginning = #"{"_kind":"source_file","#
         let files = checked.output.components(separatedBy: beginning).dropFirst().compactMap { root(beginning + $0) }
         let trees = files.compactMap { file in
@@ -97,17 +94,15 @@ struct SyntaxTree: @unchecked Sendable {
         Array(FileManager.default.contents(atPath: path) ?? Data())
     }
 
-    /// Functions, and what else stands at the top of the file or in a type. Variables of two functions may be called
-    /// alike.
+    /// The top-level declarations, with each type replaced by its members. Checks that recognise local variables by
+    /// name take these one at a time.
     var functions: [Node] { items.flatMap { $0.members.isEmpty ? [$0] : $0.members } }
 
-    /// Calls a function with every node, those that contain others first, and with the smallest range of text that is
-    /// known to contain it.
+    /// Visits every node, parents first, with the smallest range of text that is known to contain it.
     func walk(_ visit: (_ node: Node, _ range: Range<Int>) -> Void) {
         for item in items { Self.walk(item, 0..<text.count, visit) }
     }
 
-    /// Calls a function with a node and with every node in it.
     static func walk(_ value: Any, _ range: Range<Int>, _ visit: (Node, Range<Int>) -> Void) {
         if let node = value as? Node {
             var inner = range
@@ -121,7 +116,7 @@ struct SyntaxTree: @unchecked Sendable {
         }
     }
 
-    /// The first line within a range that has a word; nil if none has.
+    /// The line of the first occurrence of a word within a range.
     func line(of word: String, in range: Range<Int>) -> Int? { offsets(of: word, in: range).first.map(line(at:)) }
 
     /// The offsets within a range at which a whole word begins.
@@ -138,11 +133,10 @@ struct SyntaxTree: @unchecked Sendable {
         }
     }
 
-    /// The line of a place in the text.
-    func line(at place: Int) -> Int { 1 + text.prefix(place).count { $0 == UInt8(ascii: "\n") } }
+    func line(at offset: Int) -> Int { 1 + text.prefix(offset).count { $0 == UInt8(ascii: "\n") } }
 
-    /// The place of a column, in bytes, of a line; both begin with 1.
-    func place(line: Int, column: Int) -> Int {
+    /// Lines and columns count from 1, and columns are in bytes.
+    func offset(line: Int, column: Int) -> Int {
         let lines = text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         return (lines.dropFirst(line - 1).first?.startIndex ?? text.count) + column - 1
     }

@@ -1,10 +1,8 @@
-/// Judges a submission by task groups that it keeps: a group is gone when the function ends that it was made for, and
-/// Swift trusts that nobody uses it after that.
+/// Refuses code that could keep a task group. A group's memory is freed when its `with…TaskGroup` call returns, but
+/// Swift does not stop a copy from escaping, so using one later would access freed memory.
 struct TaskGroupScreen {
     let policy: ScreenPolicy
 
-    /// What a file holds that isn't let in.
-    /// - Parameter tree: the file with its types.
     func findings(in tree: SyntaxTree, file: String) -> Set<ForbiddenUse> {
         var findings: Set<ForbiddenUse> = []
         for function in tree.functions {
@@ -23,34 +21,36 @@ struct TaskGroupScreen {
 }
 
 extension SyntaxTree.Node {
-    private static func isOfGroup(_ type: String) -> Bool {
+    private static func mentionsGroup(_ type: String) -> Bool {
         type.contains("ScG") || type.contains("Scg") || type.contains("DiscardingTaskGroupV")
     }
 
-    /// Where it uses a task group for something that doesn't hold the group.
+    /// The ranges of the operands that this node uses without keeping them: an `inout` argument, or the base of a
+    /// member whose result is not a group or its iterator.
     fileprivate var groupsInUse: [ClosedRange<Int>] {
         if kind == "inout_expr" { return [(self["sub_expr"] as? SyntaxTree.Node)?.extent].compactMap(\.self) }
         guard ["member_ref_expr", "dot_syntax_call_expr"].contains(kind) else { return [] }
-        // `for await` makes an iterator that nobody sees.
-        if Self.isOfGroup(type), self["implicit"] as? Bool != true { return [] }
+        // An explicit iterator holds the group. The implicit one of `for await` cannot escape.
+        if Self.mentionsGroup(type), self["implicit"] as? Bool != true { return [] }
         let bases = [self["base"] as? SyntaxTree.Node] + arguments.map { $0["expr"] as? SyntaxTree.Node }
         return bases.compactMap { $0?.extent }
     }
 
-    /// Whether it copies a task group, or is a function of the submission that takes one and doesn't know what it is.
+    /// Whether this node copies a task group, or passes its type as a generic argument to lab code, which could copy it
+    /// unnoticed.
     fileprivate func keepsGroup(unless used: Set<ClosedRange<Int>>, _ policy: ScreenPolicy) -> Bool {
         let declaration = self["decl"] as? SyntaxTree.Node
         guard let name = reference?.declaration, !name.isEmpty else {
-            guard Self.isOfGroup(type), ["load_expr", "copy_expr", "declref_expr"].contains(kind) else { return false }
+            guard Self.mentionsGroup(type), ["load_expr", "copy_expr", "declref_expr"].contains(kind) else { return false }
             if type.contains(/^\$s(Sc[Gg]|12_Concurrency[0-9]+(Throwing)?DiscardingTaskGroupV)/) {
                 return extent.map(used.contains) != true
             }
-            // Declared within a function, it has a type of its own.
-            return (declaration?["type_usr"] as? String).map(Self.isOfGroup) == false
+            // A local generic function: its declared type mentions no group, but the type of this use does.
+            return (declaration?["type_usr"] as? String).map(Self.mentionsGroup) == false
         }
-        guard policy.isOfLabs(name), let map = declaration?["substitutions"] as? SyntaxTree.Node,
+        guard policy.isLabDeclaration(name), let map = declaration?["substitutions"] as? SyntaxTree.Node,
             let substitutions = map["substitutions"] as? [SyntaxTree.Node]
         else { return false }
-        return substitutions.contains { Self.isOfGroup($0["replacement_type"] as? String ?? "") }
+        return substitutions.contains { Self.mentionsGroup($0["replacement_type"] as? String ?? "") }
     }
 }

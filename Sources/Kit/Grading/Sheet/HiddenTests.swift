@@ -1,6 +1,6 @@
-/// What hidden tests tell whoever handed a submission in.
+/// How much a student's sheet reveals about hidden tests.
 package enum HiddenTests: String, CaseIterable, Codable, Sendable {
-    /// Their names, and of a failure which rule was broken.
+    /// Their names, and the requirement that each failure broke.
     case rule
     /// Their names.
     case name
@@ -9,7 +9,7 @@ package enum HiddenTests: String, CaseIterable, Codable, Sendable {
 }
 
 extension ScoreSheet {
-    /// The sheet for whoever handed the submission in: of hidden tests it says no more than the instructor wants.
+    /// The sheet without the details of hidden tests that `hiddenTests` withholds.
     package var forStudents: ScoreSheet {
         var (sheet, counts) = (self, [String: Int]())
         sheet.lines = lines.map { line in
@@ -20,7 +20,7 @@ extension ScoreSheet {
                 ? "\(line.test.part)Hidden/test\(counts[line.test.part, default: 0])" : line.test.name
             return Line(
                 test: Exam.Test(name: name, points: line.test.points, isHidden: true),
-                verdict: line.verdict?.told(hiddenTests), scoring: line.scoring)
+                verdict: line.verdict?.redacted(hiddenTests), scoring: line.scoring)
         }
         let names = lines.filter(\.test.isHidden).map(\.test.name)
         sheet.notes = notes.filter { note in !names.contains(where: note.contains) }
@@ -29,10 +29,11 @@ extension ScoreSheet {
 }
 
 extension TestResult {
-    /// The same, without what would tell how the test does it. The severity stays, because the cap depends on it.
-    fileprivate func told(_ words: HiddenTests) -> TestResult {
-        let told = failure.map { failure in
-            words == .rule
+    /// Removes the message, seeds and warnings, which could reveal the scenario. The severity stays, because the cap
+    /// depends on it.
+    fileprivate func redacted(_ level: HiddenTests) -> TestResult {
+        let shown = failure.map { failure in
+            level == .rule
                 ? Ledger.Failure(
                     kind: failure.kind, message: "A hidden test found this failure.", question: nil,
                     section: failure.section,
@@ -42,6 +43,6 @@ extension TestResult {
                     kind: "failed", message: "The details of this test are hidden.", question: nil, section: nil,
                     severity: failure.severity)
         }
-        return TestResult(passes: passes, seeds: seeds, told)
+        return TestResult(passes: passes, seeds: seeds, shown)
     }
 }

@@ -1,7 +1,8 @@
 import GradePolicy
 import Foundation
 
-/// The sheet for programs of one's own: all that is known, seeds included, so for the instructor alone.
+/// The sheet for the instructor's scripts. It includes seeds and the details of hidden tests, so students must not get
+/// it.
 enum JSONSheet {
     private struct Sheet: Encodable {
         struct Test: Encodable {
@@ -68,7 +69,7 @@ enum JSONSheet {
                 adjusted: sheet.adjustedResult == nil ? nil : sheet.outcomes))
     }
 
-    /// A value as JSON, the same for the same value.
+    /// With sorted keys, so that equal values give equal bytes.
     static func encode(_ value: some Encodable) throws -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

@@ -1,7 +1,7 @@
 import Foundation
 
-/// A JUnit report. Readers differ: some know tests by `name` alone, drop those that are skipped, and ignore suites. So
-/// names are unique, a test that wasn't run failed, and all is in one suite.
+/// A JUnit report. Some readers identify a test by `name` alone, drop skipped tests or ignore suites. Names are
+/// therefore unique, a test that did not run counts as failed, and there is only one suite.
 enum JUnitSheet {
     static func render(_ sheet: ScoreSheet) -> String {
         let failures = sheet.lines.count { !$0.isPassed }

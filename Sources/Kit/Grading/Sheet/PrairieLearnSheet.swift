@@ -1,7 +1,7 @@
 import Foundation
 
-/// `results.json` of PrairieLearn's external grader. Points show only if every test has both; a submission that can't
-/// be graded doesn't cost an attempt.
+/// `results.json` of PrairieLearn's external grader. It shows points only if every test has `points` and `max_points`.
+/// A submission that is not `gradable` does not cost an attempt.
 enum PrairieLearnSheet {
     private struct Results: Encodable {
         struct Test: Encodable {

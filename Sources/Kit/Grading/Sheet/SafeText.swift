@@ -1,9 +1,10 @@
 extension String {
-    /// How long a piece of text in a report may be, in bytes.
+    /// In bytes.
     private static let limit = 4096
 
-    /// The same text, without what can't be seen, or changes how the rest is seen; not longer than 4 kB. Student code
-    /// has its words in reports, and people paste these into terminals, tables and web pages.
+    /// The text with invisible and control characters escaped, and cut off at 4 kB. Submitted code chooses some of the
+    /// text in reports, and could otherwise send escape sequences to the instructor's terminal or disguise what a page
+    /// says.
     package var capped: String {
         var result = ""
         var count = 0
@@ -18,8 +19,8 @@ extension String {
 }
 
 extension Unicode.Scalar {
-    /// Whether it is only itself: no control character but the end of a line, no mark that turns the direction of the
-    /// text, no character for private use.
+    /// False for control characters other than a newline, for marks that change the direction of text, and for private
+    /// or unassigned ones.
     fileprivate var isSafe: Bool {
         if self == "\n" { return true }
         switch properties.generalCategory {

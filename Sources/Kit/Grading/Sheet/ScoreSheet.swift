@@ -1,27 +1,24 @@
 import GradePolicy
 import Foundation
 
-/// What a submission came to: the points of each test, and why.
+/// A submission's score: the points of each test, and the reasons for them.
 package struct ScoreSheet: Codable, Equatable, Sendable {
-    /// One test.
     package struct Line: Codable, Equatable, Sendable {
         package let test: Exam.Test
-        /// What is known of it; nil if it has not been run.
+        /// Nil if the test has not run.
         package let verdict: TestResult?
-        /// How its runs become points.
         package let scoring: Scoring
 
         /// The points that were earned.
         package var points: Int { verdict.map { scoring.points(for: $0, worth: test.points) } ?? 0 }
-        /// Whether it passed.
         package var isPassed: Bool { verdict?.isPassed == true }
     }
 
-    /// Why there are no verdicts.
+    /// Why no test ran.
     package enum Obstacle: Codable, Equatable, Sendable {
-        /// It was not taken in, or not let run; each reason in a sentence.
+        /// Intake or the static check refused it, with a sentence for each reason.
         case refused([String])
-        /// It doesn't build: a sentence, and what the compiler said.
+        /// A summary, and the compiler's errors.
         case doesNotBuild(String, errors: [String])
     }
 
@@ -31,16 +28,13 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         case buildFailed = "build failed"
     }
 
-    /// What the submission is called.
     package var name: String
     package var lines: [Line]
     package var obstacle: Obstacle?
-    /// With how many seeds each test ran.
+    /// The number of seeds for each test.
     package let seeds: Int
-    /// What hidden tests tell whoever handed the submission in.
     package let hiddenTests: HiddenTests
-    /// What an instructor should know: layers of the sandbox that were missing, runs that went differently when they
-    /// were repeated.
+    /// Warnings for the instructor, such as a missing layer of the sandbox, or a run that did not repeat.
     package var notes: [String]
     /// The choices that intake made. Nil if there were none, and in older records.
     package var intakeNotes: [String]?
@@ -53,22 +47,15 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var kit: KitVersion?
     /// The total to which the course scales each of some parts; nil if it scales none.
     package var scales: [String: Int]?
-    /// The students for whom it counts, with their adjustments. Nil if it counts for nobody, or is not of a class.
+    /// The students for whom it counts, with their adjustments. Nil if it counts for nobody, or is not part of a class.
     package var outcomes: [Outcome]?
     /// True if students see the command that replays each failed public test, and with it the seed.
     package var showsReplay: Bool?
     /// Whether all tests have a verdict.
     package var isComplete = false
 
-    /// - Parameters:
-    ///   - name: what the submission is called.
-    ///   - exam: what it was asked.
-    ///   - seeds: how many of each test.
-    ///   - notes: what is known before it began.
-    ///   - scoring: how runs become points.
-    ///   - hiddenTests: what hidden tests tell.
-    ///   - profile: the one that the exam is of.
-    ///   - safetyCap: the percentage of a lab's points that an unsafe submission can get.
+    /// A sheet without results.
+    /// - Parameter safetyCap: the percentage of a lab's points that an unsafe submission can get.
     package init(
         _ name: String, exam: Exam, seeds: Int, notes: [String], scoring: Scoring = .allOrNothing,
         hiddenTests: HiddenTests = .rule, profile: Profile = .standard, safetyCap: Int = Profile.defaultSafetyCap
@@ -81,7 +68,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         (profileVersion, self.safetyCap) = (profile.label, safetyCap)
     }
 
-    /// Enters what is known by now.
+    /// Adds results, and keeps those of the other tests.
     package mutating func enter(_ verdicts: [String: TestResult]) {
         lines = lines.map { Line(test: $0.test, verdict: verdicts[$0.test.name] ?? $0.verdict, scoring: $0.scoring) }
     }
@@ -112,7 +99,6 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     /// The points that were earned.
     package var points: Int { totals.total.earned }
-    /// The points that could be earned.
     package var maximum: Int { totals.total.worth }
     /// Whether no test has lost points. A scaled total may hide a small loss.
     package var hasAllPoints: Bool { points == maximum && lines.allSatisfy { $0.points == $0.test.points } }
@@ -129,7 +115,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// The warnings of all tests, one for each requirement.
     var warnings: [TestResult.Warning] { TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] }) }
 
-    /// Why a test doesn't have all points; nil if it has them.
+    /// Why a test failed; nil if it passed.
     package func reason(for line: Line) -> String? {
         if line.isPassed { return nil }
         switch obstacle {
@@ -146,7 +132,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
             text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."
         }
         guard showsReplay == true, !line.test.isHidden, let seed = verdict.seed else { return text.capped }
-        // The command comes whole, even after a message that is cut.
+        // Leave room for the command, so that a later truncation cannot cut it.
         return String(text.capped.prefix(3000)) + "\nReplay: "
             + command(running: line.test, with: "LAB_SEED=0x\(String(seed, radix: 16))")
     }

@@ -1,11 +1,9 @@
 import GradePolicy
 import Foundation
 
-/// How a score sheet is written.
 package enum SheetFormat: String, CaseIterable, Codable, Sendable {
     case text, json, junit, gradescope, classroom50, prairielearn, autolab
 
-    /// How the name of such a file ends.
     var suffix: String {
         switch self {
         case .text, .autolab: ".txt"
@@ -44,7 +42,7 @@ extension ScoreSheet {
     /// A sentence for each choice that intake made.
     var intakeLines: [String] { (intakeNotes ?? []).map { "Note: \($0)" } }
 
-    /// The points, and what stood in the way of them, for whoever handed the submission in.
+    /// The score and what lowered it, for the student.
     var summary: String {
         let totals = totals
         let mit = totals.mit.map { [$0.line + "."] } ?? []
@@ -70,7 +68,6 @@ extension ScoreSheet {
 }
 
 extension ScoreSheet.Obstacle {
-    /// What it is, a sentence each.
     var sentences: [String] {
         switch self {
         case .refused(let reasons): reasons.map { "Refused: \($0)".capped }

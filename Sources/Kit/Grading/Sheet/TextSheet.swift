@@ -1,6 +1,6 @@
 import GradePolicy
 
-/// The sheet for people.
+/// The default, plain-text format.
 enum TextSheet {
     static func render(_ sheet: ScoreSheet) -> String {
         var lines = ["\(sheet.name): \(sheet.headline)"]

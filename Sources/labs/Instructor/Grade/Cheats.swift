@@ -26,7 +26,7 @@ func cheats(_ arguments: inout Arguments) throws {
                 + (isUnscreened ? ["--allow", "all"] : []) + (isIsolated ? ["--isolate"] : []))
         return try GradeOptions(&words)
     }
-    let (workshop, notes) = try Workshop.opened(for: options(grading: Kit.path("Labs")), labs: labs)
+    let (workshop, notes) = try SubmissionBuilder.opened(for: options(grading: Kit.path("Labs")), labs: labs)
     for text in notes { note("note: \(text)") }
     let before = MachineState()
     var failures: [String] = []

@@ -36,4 +36,4 @@ extension SubmissionBuilder {
     }
 }
 
-typealias Workshop = SubmissionBuilder
+typealias SubmissionBuilder = SubmissionBuilder

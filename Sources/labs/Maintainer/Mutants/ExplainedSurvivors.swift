@@ -1,9 +1,9 @@
 import Foundation
 
-/// The mutants of which it is known why no test can kill them, or why none should: `Tests/<Lab>/MUTANTS.md`.
+/// The mutants that no test can or should kill, from `Tests/<Lab>/MUTANTS.md`.
 ///
-/// A paragraph gives the reason, and the lines after it, indented by four spaces, name the mutants as the command
-/// prints them.
+/// A paragraph gives the reason. The lines after it, indented by four spaces, name the mutants as the command prints
+/// them.
 struct ExplainedSurvivors {
     private let files: [String]
     private var identities: [String] = []
@@ -29,14 +29,13 @@ struct ExplainedSurvivors {
         }
     }
 
-    /// Whether a mutant has an explanation.
-    func explain(_ mutant: Mutant) -> Bool { identities.contains(mutant.identity) }
+    func explains(_ mutant: Mutant) -> Bool { identities.contains(mutant.identity) }
 
     /// - Parameter isWhole: whether all mutants of the lab were tested.
     /// - Throws: if a survivor has no explanation, or an explained mutant did not survive.
     func check(_ verdicts: [MutantResult], isWhole: Bool) throws {
         let survivors = verdicts.filter { $0.killer == nil }.map(\.mutant)
-        let unexplained = survivors.filter { !explain($0) }.map(\.identity)
+        let unexplained = survivors.filter { !explains($0) }.map(\.identity)
         let known = Set(survivors.map(\.identity))
         let stale = isWhole ? identities.filter { !known.contains($0) } : []
         func list(_ title: String, _ identities: [String]) -> String {

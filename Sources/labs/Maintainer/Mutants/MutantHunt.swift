@@ -1,17 +1,16 @@
 import Foundation
 
-/// Runs the graders against the mutants. A mutant meets only the tests that run the statement which it changes, the
-/// likeliest killers first, and the first that fails ends them.
-final class MutantHunt {
+/// Runs the graders against the mutants. Each mutant gets only the tests that execute its statement, the likeliest
+/// killers first, until one fails.
+final class MutantRunner {
     private let bundle: String
     private let tests: [String]
-    private let store: VerdictStore
+    private let store: MutantResultStore
     private var order = TestOrder()
     /// The highest number that a mutant in the bundle has.
     private let lastMutant: Int
     private let start = Date()
 
-    /// How long it took so far.
     var seconds: Double { Date().timeIntervalSince(start) }
 
     init(lab: MutantLab, bundle: String, mutants: [Mutant], fingerprint: String) throws {
@@ -19,22 +18,22 @@ final class MutantHunt {
         lastMutant = mutants.map(\.id).max() ?? 0
         tests = try lab.graders.flatMap { try Grader(bundle: bundle, lab: $0).tests() }
         let name = ([lab.name] + lab.graders).joined(separator: "-")
-        store = try VerdictStore(file: "\(MutantMaker.home)/\(name).jsonl", fingerprint: fingerprint)
+        store = try MutantResultStore(file: "\(MutantMaker.home)/\(name).jsonl", fingerprint: fingerprint)
         for (mutant, test) in store.kills { order.note(test, killed: mutant) }
     }
 
-    /// Tests the mutants that are not killed and have not yet survived this many seeds. After an interruption, the
-    /// results are kept.
-    /// - Parameter report: called for each that is killed.
+    /// Tests the mutants that have not been killed and have not yet survived this many seeds. Results are stored at
+    /// once, so an interruption loses none.
+    /// - Parameter report: is called for each mutant that is killed.
     /// - Throws: if a test fails without any mutant.
     func run(_ mutants: [Mutant], seeds: Int, report: @escaping (MutantResult) -> Void) throws {
         let waiting = mutants.filter { mutant in store[mutant].map { $0.killer == nil && $0.seeds < seeds } ?? true }
         guard !waiting.isEmpty else { return }
         FileHandle.standardError.write(Data("testing: \(waiting.count) mutants, seeds: \(seeds)\n".utf8))
         let surveyed = try survey(seeds: seeds)
-        try Chase.forEach(waiting) { mutant in
+        try TestSequence.forEach(waiting) { mutant in
             let tests = order.sorted(surveyed.filter { $0.reaches(mutant) }, for: mutant)
-            return Chase(tests, in: bundle, seeds: seeds, environment: ["LAB_MUTANT": "\(mutant.id)"]) { [self] in
+            return TestSequence(tests, in: bundle, seeds: seeds, environment: ["LAB_MUTANT": "\(mutant.id)"]) { [self] in
                 let verdict = MutantResult(mutant: mutant, killer: $0.killer, isReached: !tests.isEmpty, seeds: seeds)
                 try store.append(verdict)
                 guard let killer = verdict.killer else { return }
@@ -50,15 +49,15 @@ final class MutantHunt {
     /// Runs each test without a mutant, to see what it reaches and what it costs.
     private func survey(seeds: Int) throws -> [SurveyedTest] {
         var surveyed: [SurveyedTest] = []
-        try Chase.forEach(tests) { test in
+        try TestSequence.forEach(tests) { test in
             let file = URL(fileURLWithPath: "\(MutantMaker.home)/\(UUID().uuidString).reached")
             try Data(count: lastMutant + 1).write(to: file)
-            return Chase([test], in: bundle, seeds: seeds, environment: ["LAB_REACHED": file.path]) { chase in
+            return TestSequence([test], in: bundle, seeds: seeds, environment: ["LAB_REACHED": file.path]) { sequence in
                 defer { try? FileManager.default.removeItem(at: file) }
-                if let killer = chase.killer {
+                if let killer = sequence.killer {
                     throw CommandError("\(test) fails without any mutant, at seed \(killer.seed): \(killer.property).")
                 }
-                surveyed.append(SurveyedTest(name: test, rpcs: chase.rpcs / seeds, marks: try Data(contentsOf: file)))
+                surveyed.append(SurveyedTest(name: test, rpcs: sequence.rpcs / seeds, marks: try Data(contentsOf: file)))
             }
         }
         return surveyed

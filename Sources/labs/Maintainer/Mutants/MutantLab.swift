@@ -6,15 +6,15 @@ struct MutantLab {
     static let reference = MutantMaker.home + "/reference"
 
     let name: String
-    /// The labs of that number; none for a folder of one's own.
+    /// The labs with that number, such as both halves of Lab 4. Empty if `name` is a folder.
     let labs: [CourseLab]
-    /// These, and the earlier labs to whose reference they add rules.
+    /// `labs`, and the earlier labs whose reference they extend.
     let mutated: [CourseLab]
     /// The name prefixes of the tests that run against its mutants.
     var graders: [String]
     private let course: [CourseLab]
 
-    /// The folders that hold the rules.
+    /// The folders to mutate.
     var folders: [String] { labs.isEmpty ? [name] : mutated.map { "\(Self.reference)/\($0.name)" } }
 
     /// The labs that are built, such as `Lab2`: this one, and those whose tests run against its mutants.
@@ -25,7 +25,7 @@ struct MutantLab {
         return Set(numbers).sorted()
     }
 
-    /// - Parameter name: a lab, or a folder of Swift files of one's own, whose mutants can only be listed.
+    /// - Parameter name: a lab, or any folder of Swift files. The mutants of a folder can only be listed.
     init(_ name: String) throws {
         self.name = name
         course = try CourseLab.all()

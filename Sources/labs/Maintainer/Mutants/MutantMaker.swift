@@ -2,9 +2,9 @@ import Foundation
 
 /// Makes one build that holds all mutants of a lab.
 ///
-/// `Sources/Mutator` parses the rules with the parser that the toolchain ships, finds the mutants and writes a copy in
-/// which each function holds its body once for each mutant, behind a switch. It is built here, since a package can't
-/// say where the toolchain is. What the compiler refuses in the copy is left out, and the rest is built again.
+/// `Sources/Mutator` finds the mutants with the toolchain's SwiftSyntax. It writes a copy of the source in which each
+/// function has one body for each of its mutants, behind a switch. The mutator is compiled here, because a manifest
+/// cannot name the toolchain's libraries. Mutants that do not compile are removed, and the rest is built again.
 struct MutantMaker {
     static let home = Kit.path(".build/mutants")
     private static let mutator = home + "/mutator"
@@ -13,9 +13,9 @@ struct MutantMaker {
     private static let scratch = home + "/build"
 
     let lab: MutantLab
-    /// Those that compile, once it is built.
-    private(set) var alive: [Mutant] = []
-    /// Those that don't, with the compiler's reason.
+    /// The mutants that compile. Set by `build()`.
+    private(set) var compiled: [Mutant] = []
+    /// The mutants that do not compile, with the compiler's error.
     private(set) var dropped: [(mutant: Mutant, reason: String)] = []
 
     init(lab: MutantLab) {
@@ -39,17 +39,17 @@ struct MutantMaker {
         let all = found.filter(lab.owns)
         let reasons = try refusals(all, without: Set(found.map(\.id)).subtracting(all.map(\.id)))
         dropped = all.compactMap { mutant in reasons[mutant.id].map { (mutant, $0) } }
-        alive = all.filter { reasons[$0.id] == nil }
+        compiled = all.filter { reasons[$0.id] == nil }
         let bundle = "\(Self.home)/\(lab.name).xctest"
         try? files.removeItem(atPath: bundle)
         try files.copyItem(atPath: Self.scratch + "/debug/QuorumPackageTests.xctest", toPath: bundle)
         return bundle
     }
 
-    /// All that a verdict depends on.
+    /// A digest of all source code that the results depend on.
     func fingerprint() throws -> String {
-        let hunters = lab.graders.map { CourseLab.number(in: $0) }
-        var fingerprint = try CourseLab.fingerprint(of: CourseLab.all().filter { hunters.contains($0.number) })
+        let numbers = lab.graders.map { CourseLab.number(in: $0) }
+        var fingerprint = try CourseLab.fingerprint(of: CourseLab.all().filter { numbers.contains($0.number) })
         try fingerprint.add(folder: Self.mutatorSources)
         return "\(fingerprint)"
     }
@@ -114,16 +114,16 @@ struct MutantMaker {
         let reasons: [Int: String]
     }
 
-    /// Builds all that compiles.
-    /// - Parameter others: the mutants in the same folders that are other labs'.
-    /// - Returns: the mutants that don't, with the compiler's words.
+    /// Builds the graders, and removes mutants until that succeeds.
+    /// - Parameter others: the mutants in the same folders that belong to other labs.
+    /// - Returns: the compiler's error for each mutant that was removed.
     private func refusals(_ all: [Mutant], without others: Set<Int>) throws -> [Int: String] {
         var sources = Fingerprint()
         for folder in [MutantLab.reference, Self.mutatorSources] { try sources.add(folder: folder) }
         let file = URL(fileURLWithPath: "\(Self.home)/\(lab.name).refused.json")
         let known = (try? Data(contentsOf: file)).flatMap { try? JSONDecoder().decode(Refusals.self, from: $0) }
         var reasons = known?.sources == "\(sources)" ? known?.reasons ?? [:] : [:]
-        // The rules alone are compiled sooner than all that depends on them.
+        // Compile the mutated modules first: that finds the errors without building what depends on them.
         let targets =
             lab.folders.map { ["--target", URL(fileURLWithPath: $0).lastPathComponent] } + [["--build-tests"]]
         for target in targets {
@@ -139,7 +139,7 @@ struct MutantMaker {
         return reasons
     }
 
-    /// - Returns: the mutants that the compiler refused, with its words; empty if all is built.
+    /// - Returns: the compiler's error for each mutant that it rejected; empty if the build succeeded.
     private func compile(_ target: [String]) throws -> [Int: String] {
         let built = try SwiftBuild(
             subject: "the mutants of \(lab.name)", package: Kit.root, scratch: absolute(Self.scratch),
@@ -163,7 +163,7 @@ struct MutantMaker {
         return refused
     }
 
-    /// The mutants of which a line of the copy is: those that the last mark before it names.
+    /// The mutants that a line of the copy belongs to. The last `// @` comment before it lists them.
     private static func mutants(in file: String, at line: Int) throws -> [Int] {
         let lines = try String(contentsOfFile: file, encoding: .utf8).split(
             separator: "\n", omittingEmptySubsequences: false)

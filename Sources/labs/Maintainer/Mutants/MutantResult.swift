@@ -1,6 +1,5 @@
 import Foundation
 
-/// The result for one mutant.
 struct MutantResult: Codable {
     struct Killer: Codable {
         let test: String
@@ -18,9 +17,9 @@ struct MutantResult: Codable {
     let seeds: Int
 }
 
-/// The verdicts on disk, which let an interrupted run continue. They are valid as long as nothing they depend on
-/// changes; after that they only determine which test runs first.
-final class VerdictStore {
+/// The results on disk, which let an interrupted run continue. A result with an outdated fingerprint only helps to
+/// choose which test runs first.
+final class MutantResultStore {
     private struct Line: Codable {
         let fingerprint: String
         let verdict: MutantResult
@@ -28,13 +27,13 @@ final class VerdictStore {
 
     private let handle: FileHandle
     private let fingerprint: String
-    /// The latest for each mutant, by its identity: its number may be another by now.
+    /// The latest result of each mutant, by its identity, because its number changes with the source.
     private var lines: [String: Line] = [:]
 
     init(file: String, fingerprint: String) throws {
         self.fingerprint = fingerprint
         let known = FileManager.default.contents(atPath: file)
-        // The last line may be half of one.
+        // An interruption may have cut off a line.
         for text in known?.split(separator: UInt8(ascii: "\n")) ?? [] {
             guard let line = try? JSONDecoder().decode(Line.self, from: text) else { continue }
             lines[line.verdict.mutant.identity] = line
@@ -49,7 +48,7 @@ final class VerdictStore {
         lines.values.compactMap { line in line.verdict.killer.map { (line.verdict.mutant, $0.test) } }
     }
 
-    /// The verdict on a mutant, if there is one that counts.
+    /// Nil if there is no result with the current fingerprint.
     subscript(mutant: Mutant) -> MutantResult? {
         guard let line = lines[mutant.identity], line.fingerprint == fingerprint else { return nil }
         var verdict = line.verdict

@@ -1,6 +1,5 @@
 import Foundation
 
-/// The table of the mutants' results.
 enum MutantTable {
     static func row(_ verdict: MutantResult) -> String {
         let mutant = verdict.mutant
@@ -12,7 +11,7 @@ enum MutantTable {
 
     static func summary(
         _ verdicts: [MutantResult], dropped: [(mutant: Mutant, reason: String)], _ explained: ExplainedSurvivors,
-        _ hunt: MutantHunt
+        _ runner: MutantRunner
     ) -> String {
         let kinds = Dictionary(grouping: verdicts, by: \.mutant.kind)
         let files = Dictionary(grouping: verdicts, by: \.mutant.file)
@@ -21,7 +20,7 @@ enum MutantTable {
                 .joined(separator: "\n")
         }
         let processor = Memory.processorSeconds(of: .children)
-        let times = String(format: "%.0f s, and %.0f s of CPU time", hunt.seconds, processor)
+        let times = String(format: "%.0f s, and %.0f s of CPU time", runner.seconds, processor)
         return """
 
             \(sections.joined(separator: "\n\n"))
@@ -37,13 +36,13 @@ enum MutantTable {
 
     private static func row(_ name: String, _ verdicts: [MutantResult], _ explained: ExplainedSurvivors) -> String {
         let killed = verdicts.count { $0.killer != nil }
-        let known = verdicts.count { $0.killer == nil && explained.explain($0.mutant) }
+        let known = verdicts.count { $0.killer == nil && explained.explains($0.mutant) }
         let rate = String(format: "%.1f %%", 100 * Double(killed) / Double(max(1, verdicts.count)))
         let numbers = [verdicts.count, killed, known, verdicts.count - killed - known]
         return padded(name, 34) + (numbers.map { "\($0)" } + [rate]).map { right($0) }.joined()
     }
 
-    /// The compiler's most frequent words.
+    /// The four most frequent compiler errors.
     private static func reasons(_ dropped: [(mutant: Mutant, reason: String)]) -> String {
         let counts = Dictionary(grouping: dropped) { $0.reason.replacing(/'[^']*'/, with: "...") }.mapValues(\.count)
         let sorted = counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }

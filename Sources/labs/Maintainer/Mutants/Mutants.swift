@@ -3,12 +3,12 @@ import Foundation
 /// `labs mutants`: applies the standard mutation operators to the reference, and runs the graders against
 /// each mutant.
 func mutants(_ arguments: inout Arguments) throws {
-    do { try hunt(&arguments) } catch is Interruption.Notice {
+    do { try runMutants(&arguments) } catch is Interruption.Notice {
         throw CommandError("interrupted. Run the same command again to continue.", status: 130)
     }
 }
 
-private func hunt(_ arguments: inout Arguments) throws {
+private func runMutants(_ arguments: inout Arguments) throws {
     let isList = arguments.flag("--list")
     let only = try arguments.option("--only")
     let isUnexplainedOnly = arguments.flag("--unexplained")
@@ -29,27 +29,27 @@ private func hunt(_ arguments: inout Arguments) throws {
     }
     Interruption.watch()
     let bundle = try maker.build()
-    var wanted = maker.alive.filter { mutant in
+    var wanted = maker.compiled.filter { mutant in
         only.map { mutant.file.hasSuffix($0) || mutant.identity.contains($0) } ?? true
     }
     guard !wanted.isEmpty else { throw CommandError("there is no such mutant: \(only ?? "").", status: 2) }
     let survivors = try ExplainedSurvivors(
         files: lab.labs.flatMap { ["\($0.tests)/MUTANTS.md", "\($0.folder)/MUTANTS.md"] })
-    let unexplained = wanted.filter { !survivors.explain($0) }
+    let unexplained = wanted.filter { !survivors.explains($0) }
     if isUnexplainedOnly { wanted = unexplained }
-    let hunt = try MutantHunt(lab: lab, bundle: bundle, mutants: maker.alive, fingerprint: maker.fingerprint())
-    // Nearly all die with the first seed, and more are spent only on those that survive without a known reason.
+    let runner = try MutantRunner(lab: lab, bundle: bundle, mutants: maker.compiled, fingerprint: maker.fingerprint())
+    // Most mutants are killed by the first seed. Only the unexplained survivors get more.
     for (mutants, seeds) in [(wanted, 1), (unexplained, seedCount)] {
-        try hunt.run(mutants, seeds: seeds) {
+        try runner.run(mutants, seeds: seeds) {
             print(MutantTable.row($0))
             fflush(nil)
         }
     }
-    let verdicts = hunt.verdicts(wanted)
+    let verdicts = runner.verdicts(wanted)
     for verdict in verdicts where verdict.killer == nil { print(MutantTable.row(verdict)) }
-    print(MutantTable.summary(verdicts, dropped: maker.dropped, survivors, hunt))
+    print(MutantTable.summary(verdicts, dropped: maker.dropped, survivors, runner))
     fflush(nil)
-    try writeJSON(verdicts.map { Row($0, isExplained: survivors.explain($0.mutant)) }, to: json)
+    try writeJSON(verdicts.map { Row($0, isExplained: survivors.explains($0.mutant)) }, to: json)
     try survivors.check(verdicts, isWhole: only == nil && !isUnexplainedOnly && graders == nil)
 }
 

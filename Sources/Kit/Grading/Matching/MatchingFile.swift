@@ -81,15 +81,15 @@ struct MatchingFile {
             return true
         }
         rows += all.map { submission in
-            let findings = match.findings[submission.name] ?? []
-            let proposed = findings.flatMap(\.students).map { match.roster.students[$0].shown }.joined(separator: "; ")
+            let matches = match.matches[submission.name] ?? []
+            let proposed = matches.flatMap(\.students).map { match.roster.students[$0].shown }.joined(separator: "; ")
             let old = earlier[submission.name]
             return Row(
                 assignment: assignment.title, submission: submission.name,
                 student: old.flatMap { $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil }
                     ?? proposed,
                 proposed: proposed,
-                evidence: findings.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
+                evidence: matches.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
                 others: old?.others ?? otherTitles.map { _ in "" })
         }
     }

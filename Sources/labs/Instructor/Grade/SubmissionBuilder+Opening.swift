@@ -35,5 +35,3 @@ extension SubmissionBuilder {
         return (builder, builder.sandbox.gaps + (compiler.isTested ? [] : [untested]))
     }
 }
-
-typealias SubmissionBuilder = SubmissionBuilder

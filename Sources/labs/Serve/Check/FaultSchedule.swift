@@ -83,7 +83,7 @@ struct FaultSchedule {
     }
 
     private func wait(_ milliseconds: ClosedRange<Int>) throws {
-        try pause(for: .milliseconds(.random(in: milliseconds)))
+        try pause(for: .milliseconds(Int.random(in: milliseconds)))
         try cluster.checkForCrashes()
     }
 

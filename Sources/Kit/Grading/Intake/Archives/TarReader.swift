@@ -44,7 +44,7 @@ struct TarReader {
             throw SubmissionBuilder.Problem(
                 sentence: "reading \(file.shown.debugDescription) needs \(program): install it, or add it to PATH.")
         }
-        let (pipe, nothing) = (try Descriptor.pipe(), try Descriptor.nothing())
+        let (pipe, nothing) = (try Descriptor.pipe(), try Descriptor.devNull())
         let child = try ChildProcess(
             ["prlimit", "--as=\(1 << 30)", "--core=0", decompressor, "-dc"], environment: ["PATH": search],
             descriptors: [file.descriptor.number, pipe.write.number, nothing.number])

@@ -50,7 +50,7 @@ package final class GuestProgram: @unchecked Sendable {
         for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
         let descriptors = [devNull, devNull, ends[1], control.theirs].map { fcntl($0, F_DUPFD_CLOEXEC, 10) }
         var pid: pid_t = 0
-        let output = [strdup(path), nil]
+        let arguments = [strdup(path), nil]
         let environment = [
             "LAB_SERVERS=1", "SWIFT_DETERMINISTIC_HASHING=1", "SWIFT_BACKTRACE=enable=no", "TZ=UTC",
         ]

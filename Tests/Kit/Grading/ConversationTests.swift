@@ -23,7 +23,7 @@ final class ConversationTests: XCTestCase {
         let (outcome, lines) = try talk("wc -c <&3 >&4; echo out; echo err >&2", order: order)
         XCTAssertEqual(lines, ["500000"])
         XCTAssertEqual(outcome.ending, .status(0))
-        XCTAssertEqual(outcome.lastWords, "err\n")
+        XCTAssertEqual(outcome.errorOutput, "err\n")
         XCTAssertNil(outcome.reason)
     }
 

@@ -29,39 +29,39 @@ final class LedgerTests: XCTestCase {
     }
 
     func testAPassThatIsProvenCounts() {
-        XCTAssertEqual(ledger.take(line(proof: proofs[0])), test)
-        XCTAssertEqual(ledger.take(line(seed: .max, proof: proofs[1])), test)
+        XCTAssertEqual(ledger.accept(line(proof: proofs[0])), test)
+        XCTAssertEqual(ledger.accept(line(seed: .max, proof: proofs[1])), test)
         XCTAssertEqual(ledger.entry(test, 7), .passed(digest: "d"))
         XCTAssertEqual(ledger.entry(test, .max), .passed(digest: "d"))
     }
 
     func testAPassWithoutProofIsWorthNothing() {
-        XCTAssertEqual(ledger.take(line()), test)
+        XCTAssertEqual(ledger.accept(line()), test)
         XCTAssertEqual(ledger.entry(test, 7), .unproven)
     }
 
     func testTheProofOfAnotherSeedIsNone() {
-        _ = ledger.take(line(proof: proofs[1]))
+        _ = ledger.accept(line(proof: proofs[1]))
         XCTAssertEqual(ledger.entry(test, 7), .unproven)
     }
 
     func testTheProofOfAnEarlierProcessIsNone() {
         var later = Ledger(tests: [test], seeds: [7, .max])
-        _ = later.take(line(proof: proofs[0]))
+        _ = later.accept(line(proof: proofs[0]))
         XCTAssertEqual(later.entry(test, 7), .unproven)
     }
 
     func testTwoLinesOfOneRunAreWorthNothing() {
-        XCTAssertEqual(ledger.take(line(proof: proofs[0])), test)
-        XCTAssertNil(ledger.take(line(proof: proofs[0])))
+        XCTAssertEqual(ledger.accept(line(proof: proofs[0])), test)
+        XCTAssertNil(ledger.accept(line(proof: proofs[0])))
         XCTAssertEqual(ledger.entry(test, 7), .repeated)
-        XCTAssertNil(ledger.take(line(proof: proofs[0])))
+        XCTAssertNil(ledger.accept(line(proof: proofs[0])))
         XCTAssertEqual(ledger.entry(test, 7), .repeated)
     }
 
     func testAFailureStaysOneWhateverElseTheLineSays() {
         let failure = #","failure":{"kind":"votedTwice","message":"S1 voted twice.","question":"Why?","section":"5.2"}"#
-        _ = ledger.take(line(proof: proofs[0], failure: failure))
+        _ = ledger.accept(line(proof: proofs[0], failure: failure))
         XCTAssertEqual(
             ledger.entry(test, 7),
             .failed(.init(kind: "votedTwice", message: "S1 voted twice.", question: "Why?", section: "5.2")))
@@ -71,7 +71,7 @@ final class LedgerTests: XCTestCase {
         for data in [
             line(test: "Lab2ATests.Other/test", proof: proofs[0]), line(seed: 8, proof: proofs[0]), Data("{".utf8),
             Data([0, 1, 2]), Data(#"{"test":"\#(test)","seed":-7,"passed":true,"digest":""}"#.utf8), nil,
-        ] { XCTAssertNil(ledger.take(data)) }
+        ] { XCTAssertNil(ledger.accept(data)) }
         XCTAssertEqual(ledger.unknown, 6)
         XCTAssertNil(ledger.entry(test, 7))
         XCTAssertEqual(ledger.tests, [])
@@ -80,13 +80,13 @@ final class LedgerTests: XCTestCase {
     func testPointsInALineAreNotRead() {
         let data = Data(
             #"{"points":1000000,"test":"\#(test)","seed":7,"passed":true,"digest":"","proof":"\#(proofs[0])"}"#.utf8)
-        XCTAssertEqual(ledger.take(data), test)
+        XCTAssertEqual(ledger.accept(data), test)
         XCTAssertEqual(ledger.entry(test, 7), .passed(digest: ""))
     }
 
     func testALongMessageIsCut() throws {
         let long = String(repeating: "x", count: 20_000)
-        _ = ledger.take(line(failure: #","failure":{"kind":"k","message":"\#(long)"}"#))
+        _ = ledger.accept(line(failure: #","failure":{"kind":"k","message":"\#(long)"}"#))
         guard case .failed(let failure) = ledger.entry(test, 7) else { return XCTFail("no failure") }
         XCTAssertLessThan(failure.message.utf8.count, 4200)
     }

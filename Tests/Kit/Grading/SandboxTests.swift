@@ -13,7 +13,7 @@ final class SandboxTests: XCTestCase {
         let user = geteuid() == 0 ? ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"] : []
         let trial = ["unshare", "--user", "--map-root-user", "--pid", "--fork", "--mount-proc", "true"]
         try XCTSkipUnless(try Tool.run(user + trial).ending == .status(0), "users get no namespaces here")
-        let sandbox = Sandbox(try RuntimeRoot(folder, for: "/bin/cat"), .ofUser, isRoot: false, layers: [])
+        let sandbox = Sandbox(try RuntimeRoot(folder, for: "/bin/cat"), .namespacesAsUser, isRoot: false, layers: [])
         let words = sandbox.words(running: RunProgram(bundle: "/bin/cat"), lane: 0, arguments: [path])
         return try Tool.run(user + words, environment: Sandbox.environment)
     }

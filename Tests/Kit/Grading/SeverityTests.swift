@@ -24,7 +24,7 @@ final class SeverityTests: XCTestCase {
             let passed = #""passed":true,"proof":"\#(proofs[index])","warnings":[\#(slip)]"#
             let failed = #""passed":false,"failure":\#([slip, unsafe][index])"#
             for (test, keys) in zip(names, [passed, failed]) {
-                _ = ledger.take(Data(#"{"test":"\#(test)",\#(rest)\#(keys)}"#.utf8))
+                _ = ledger.accept(Data(#"{"test":"\#(test)",\#(rest)\#(keys)}"#.utf8))
             }
         }
         var sheet = ScoreSheet(

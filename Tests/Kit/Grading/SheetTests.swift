@@ -24,18 +24,18 @@ final class SheetTests: XCTestCase {
             try JSONSerialization.jsonObject(with: ledger.order(tests: [election.name], seeds: seeds)) as? [String: Any]
         let proofs = try XCTUnwrap((order?["proofs"] as? [String: [String]])?[election.name])
         for (seed, proof) in zip(seeds, proofs) {
-            _ = ledger.take(
+            _ = ledger.accept(
                 Data(
                     #"{"test":"\#(election.name)","seed":\#(seed),"passed":true,"digest":"d","proof":"\#(proof)"}"#.utf8
                 ))
         }
         let message = String(decoding: try JSONEncoder().encode(evil), as: UTF8.self)
-        _ = ledger.take(
+        _ = ledger.accept(
             Data(
                 (#"{"test":"\#(agree.name)","seed":7,"passed":false,"digest":"","#
                     + #""failure":{"kind":"runThrew","message":\#(message)}}"#).utf8))
         let outcome = Conversation.Outcome(
-            ending: .status(1), reason: nil, lastWords: "", peakMegabytes: 1, processorSeconds: 0)
+            ending: .status(1), reason: nil, errorOutput: "", peakMegabytes: 1, processorSeconds: 0)
         sheet.enter([
             election.name: TestResult(election.name, seeds: seeds, ledger, outcome),
             agree.name: TestResult(agree.name, seeds: seeds, ledger, outcome),

@@ -51,9 +51,9 @@ final class PipeTests: XCTestCase {
             close(guest)
         }
         writer.start()
-        XCTAssertEqual(host.next()?.word, 4)
+        XCTAssertEqual(host.next()?.tag, 4)
         var last = host.next()
-        XCTAssertEqual(last?.word, 5)
+        XCTAssertEqual(last?.tag, 5)
         XCTAssertEqual(try last?.values.number(), 9)
         XCTAssertNil(host.next())
     }

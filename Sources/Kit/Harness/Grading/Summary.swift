@@ -42,7 +42,7 @@ struct Summary {
             + failures.flatMap { citation, tests in
                 let shown = tests.prefix(3).map { entry, occurrences in
                     let share = occurrences.runs == entry.seeds ? "" : " (\(occurrences.runs) of \(entry.seeds))"
-                    return TestName(entry.test).method + share + (entry.summary.map { ": \($0)" } ?? "")
+                    return String(TestName(entry.test).method) + share + (entry.summary.map { ": \($0)" } ?? "")
                 }
                 let more = tests.count > 3 ? ["and \(tests.count - 3) more"] : []
                 return Report.wrapped(citation.line, indent: 2)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# make pictures: the pictures of the hand-out, of a run that fails because of a bug from the zoo. Chromium must be installed.
+# make pictures: the documentation's screenshots of a bug from the zoo, and of Lab 1's skeleton. Chromium must be installed.
 set -eu
 cd "$(dirname "$0")/../.."
 browser=$(command -v chromium || command -v chromium-browser || command -v google-chrome) || {
@@ -15,18 +15,25 @@ rm -rf "$solution"
 mkdir -p .build/zoo "$work" "$out"
 swift run labs zoo Tests/Lab2Raft/Bugs --only no-election-restriction --to .build/zoo
 mv .build/zoo/no-election-restriction "$solution"
+# The skeleton takes the place of a missing lab.
+rm -r "$solution/Lab1Warmup"
 
-LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path "$scratch"
-run=(Lab2BTests.ReplicationTests/testFailAgree --seed 1 --graders "$scratch/debug/QuorumPackageTests.xctest")
+LAB_ONLY=Lab1,Lab2B LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path "$scratch"
+graders=(--graders "$scratch/debug/QuorumPackageTests.xctest")
+run=(Lab2BTests.ReplicationTests/testFailAgree --seed 1 "${graders[@]}")
 "$scratch/debug/labs" replay "${run[@]}" --html "$work/run.html" || [ $? -eq 1 ]
 "$scratch/debug/labs" why "${run[@]}" --html "$work/why.html"
+"$scratch/debug/labs" replay testLossyNetwork --seed 9 "${graders[@]}" --html "$work/warmup.html" || [ $? -eq 1 ]
+# A student's command names no scratch path.
+sed -i -E '/"kind":"run"/s/ --(scratch-path|build-system) [^ ]+//g' "$work"/*.html
 
-# picture NAME SIZE PLACE [PAGE]: a picture of a page, opened at a place.
+# picture FILE SIZE PAGE: a screenshot of a page, whose name may end with a fragment.
 picture() {
     "$browser" --headless --no-sandbox --disable-gpu --hide-scrollbars --virtual-time-budget=3000 \
-        --window-size="$2" --screenshot="$out/$1.png" "file://$PWD/$work/${4:-run}.html$3" 2>"$work/browser.log"
-    echo "$out/$1.png"
+        --window-size="$2" --screenshot="$1" "file://$PWD/$work/$3" 2>"$work/browser.log"
+    echo "$1"
 }
-picture failure 1180,680 ''
-picture past 1180,680 '#past'
-picture why 1180,680 '' why
+picture "$out/failure.png" 1280,780 run.html
+picture "$out/past.png" 1280,780 'run.html#past'
+picture "$out/why.png" 1280,780 why.html
+picture Sources/Lab1Warmup/timeline.png 1180,680 warmup.html

@@ -13,6 +13,10 @@ final class FirstViewTests: PageTestCase {
               return textsOf(draw).some(({ text, left, bottom }) => text === String(number) && isInFrame(bottom)
                 && Math.abs(left - x(t)) < 50 && Math.abs(bottom - heightOf(on)) < 8);
             }
+            function axisGaps() {
+              const marks = textsOf(draw).filter(({ bottom }) => bottom < above).map(({ left }) => left);
+              return [gutter(), ...marks].sort((a, b) => a - b).map((left, i, all) => left - (all[i - 1] ?? left));
+            }
             const kinds = (events) => events.map(({ kind }) => kind);
             const steps = () => causeSteps.map(({ on, events }) => `${on} ${kinds(events)}`).join('; ');
 
@@ -39,7 +43,8 @@ final class FirstViewTests: PageTestCase {
         ("and named", "textsOf(draw).some(({ text }) => text.startsWith('✗ '))"),
         ("each cause has its number", "framedSteps.length > 1 && framedSteps.every(isNumbered)"),
         ("causes are apart", "framedSteps.every(({ t }, i) => !i || x(t) - x(framedSteps[i - 1].t) > 20)"),
-        ("and listed", "isInWindow(document.querySelector('#failure > .steps'))"),
+        ("the axis has no long gap", "axisGaps().every((gap) => gap < 400)"),
+        ("the causes are listed", "isInWindow(document.querySelector('#failure > .steps'))"),
     ]
 
     func testEveryWindowAndCluster() throws {
@@ -53,7 +58,7 @@ final class FirstViewTests: PageTestCase {
             ("they are the steps", "steps() === 'S2 state; S0 state,send; S2 receive,state'"),
             ("the last is the violation", "causeSteps.map((step) => step.isViolation).join() === 'false,false,true'"),
             ("which is selected", "view.selected.state.votedFor === 'S0'"),
-            ("and described", "textsOf(draw).some(({ text }) => text === '3. receives RequestVote; votedFor S0')"),
+            ("and described", "textsOf(draw).some(({ text }) => text === '3. receives RequestVote; votedFor = S0')"),
         ]
         try check(named, in: record(servers: 3))
         let whole = record(servers: 3)
@@ -69,6 +74,24 @@ final class FirstViewTests: PageTestCase {
     func testAStallShowsItsBeginningToo() throws {
         let beginning = ("the beginning is in view", "isInView(1e9) && x(end) - x(1e9) > canvas.clientWidth / 2")
         try check(layout + [beginning], in: record(servers: 5, since: 1_000_000_000))
+    }
+
+    func testALostMessageIsShownWhereItLeft() throws {
+        let lines = [
+            #"{"t":0,"kind":"run","version":1}"#,
+            #"{"t":1000,"kind":"send","on":"S0","id":1,"to":"S1","rpc":"Ping","body":{}}"#,
+            #"{"t":2000,"kind":"send","on":"S0","id":2,"to":"S1","rpc":"Get","body":{}}"#,
+            #"{"t":3000,"kind":"receive","on":"S1","id":2}"#,
+            #"{"t":4000,"kind":"lost","on":"S0","id":2,"why":"unanswered"}"#,
+            #"{"t":9000,"kind":"lost","on":"S1","id":1,"why":"lost"}"#,
+            #"{"t":9000,"kind":"verdict","failure":{"kind":"stuck","t":9000,"on":["S0"],"causes":[4,5]}}"#,
+        ]
+        let words = "sends Ping, which does not reach S1|gets no reply to Get, whose handler returned nil"
+        try check(
+            [
+                ("the times", "causeSteps.map(({ t }) => t).join() === '1000,4000'"),
+                ("the words", "causeSteps.map(stepWords).join('|') === '\(words)'"),
+            ], in: Array((lines.joined(separator: "\n") + "\n").utf8))
     }
 
     /// S1 sends heartbeats for ten seconds, and the last server gets an entry after two. At the end, that server votes

@@ -1,5 +1,5 @@
-/* global askedFor, brief, canvas, element, end, fonts, heightOf, isReply, isSeen, isTime, label, link, machine, pen, ranks,
-  replyWords, rpcOf, run, seconds, sentence, shown, stretch, theme, widthOf, withoutReplaced, x */
+/* global askedFor, blocked, brief, canvas, element, end, fields, fonts, heightOf, isReply, isSeen, isTime, label, link, machine,
+  pen, ranks, replyWords, run, seconds, sentence, shown, stretch, theme, widthOf, x */
 /* exported causeList, causeMessages, drawCauses, firstView, isInvolved */
 // The steps that led to a failure. The first view is framed on them, and they have the same numbers in the lanes and in the list.
 
@@ -42,7 +42,11 @@ function messageChain(last) {
   return chain;
 }
 
-const causes = recordedCauses.length || !run.verdict.failure ? recordedCauses : messageChain(lastEvent);
+/** The record reports a loss when the caller notices it, which can be seconds later. The lanes show it where the message left. */
+const atSender = (event) => (event.kind === 'lost' && event.why !== 'unanswered' && event.message.send) || event;
+
+const causes = recordedCauses.length || !run.verdict.failure
+  ? [...new Set(recordedCauses.map(atSender))].sort((one, other) => one.i - other.i) : messageChain(lastEvent);
 const causeMessages = new Set(causes.map((event) => event.message).filter(Boolean));
 
 /** The causes, grouped by machine and instant. */
@@ -64,25 +68,55 @@ const firstView = run.verdict.failure && (() => {
   const lastPart = before(framedSteps[0]?.t ?? t);
   const times = [lastPart, ...framedSteps.map((step) => step.t), t];
   if (isTime(since)) times.push(before(since), since, eventsUntil(t).concerned.filter((event) => event.t > since)[12]?.t ?? t);
+  // The curve of `labs why` is only useful with its steepest rise in view.
+  const rises = (run.header.failing ?? []).map(([time, percent], place, points) => [time, (points[place + 1]?.[1] ?? 0) - percent]);
+  if (rises.length) times.push(rises.reduce((best, rise) => (rise[1] >= best[1] ? rise : best))[0]);
   stretch(times);
   return { from: Math.min(...times), lastPart, to: Math.max(...times) };
 })();
 
-/** An event in a few words, without its machine. */
-function briefly(event) {
-  const verb = { send: 'sends', receive: 'receives', held: 'the test holds', lost: 'does not get' }[event.kind];
-  if (event.why === 'unanswered') return `gets no reply to ${rpcOf(event)}, whose handler returned nil`;
-  if (verb && !isReply(event.message)) return `${verb} ${rpcOf(event) || 'a message'}`;
-  if (verb) return `${verb} a reply${replyWords(event.message) && ` (${replyWords(event.message)})`}`;
-  if (event.kind !== 'state') return sentence(event).replace(`${event.on} `, '');
-  return Object.entries(event.state).filter(([name, value]) => !['stateSize', 'nextIndex'].includes(name) && value !== null)
-    .map(([name, value]) => `${name} ${brief(name === 'log' ? withoutReplaced(value) : value)}`).join(', ');
+/** A message in a few words. A reply shows its outcome, if that is short. */
+function messageName(message) {
+  if (!message.send) return 'a message';
+  if (!isReply(message)) return message.send.rpc;
+  const { body, text } = message.send;
+  const contents = (typeof body === 'object' ? fields(body ?? {}) : String(body ?? '')).replace(/ \(\)$/, '');
+  const outcome = replyWords(message) || (contents && (text ?? contents));
+  return outcome && outcome.length <= 30 ? `a reply (${outcome})` : 'a reply';
 }
 
-/** A step in words. Its notes are left out if it has anything else, because the lane shows them anyway. */
-function stepWords({ events }) {
+function variableWords([name, value]) {
+  if (name === 'log') return `the log ends at index ${value.from + value.terms.length - 1}`;
+  return typeof value === 'object' && !Array.isArray(value) ? `${name}: ${fields(value)}` : `${name} = ${brief(value)}`;
+}
+
+/** An event in a few words, without its machine. */
+function briefly(event) {
+  const { kind, message } = event;
+  if (event.why === 'unanswered') return `gets no reply to ${messageName(message)}, whose handler returned nil`;
+  if (kind === 'send' && !message.receives.length && (message.lost || blocked.has(message))) {
+    return `sends ${messageName(message)}, which does not reach ${event.to}`;
+  }
+  const verb = { send: 'sends', receive: 'receives', held: 'the test holds', lost: 'does not get' }[kind];
+  if (verb) return `${verb} ${messageName(message)}`;
+  if (kind !== 'state') return sentence(event).replace(`${event.on} `, '');
+  return Object.entries(event.state).filter(([name, value]) => !['stateSize', 'nextIndex'].includes(name) && value !== null)
+    .map(variableWords).join(', ');
+}
+
+/** What a step did, without the middle of a long one. Its notes are left out if it has anything else, because the lane shows them anyway. */
+function clausesOf({ events }) {
   const facts = events.filter(({ kind }) => kind !== 'note');
-  return [...new Set((facts.length ? facts : events).map(briefly).filter(Boolean))].join('; ');
+  const clauses = [...new Set((facts.length ? facts : events).map(briefly).filter(Boolean))];
+  return clauses.length > 6 ? [...clauses.slice(0, 2), `${clauses.length - 5} more events`, ...clauses.slice(-3)] : clauses;
+}
+
+const stepWords = (step) => clausesOf(step).join('; ');
+
+/** A step's label, and its shorter forms for a lane with little room. */
+function labelsOf(step) {
+  const clauses = clausesOf(step);
+  return clauses.map((_, omitted) => `${step.number}. ${clauses.slice(0, clauses.length - omitted).join('; ')}${omitted ? ' …' : ''}`);
 }
 
 /** Numbers each step on its machine's lane, and describes it there if the lane has room. */
@@ -108,10 +142,10 @@ function drawCauses() {
     // In a stall, the same steps repeat.
     if (!rows.length || !framedSteps.includes(step) || described.has(step.on + words)) continue;
     described.add(step.on + words);
-    const reach = Math.min(420, canvas.clientWidth / 2);
+    const reach = canvas.clientWidth * (step.isViolation ? 0.7 : 0.4);
     const places = rows.flatMap((baseline) => [
       { left: place + 2, right: place + reach, baseline }, { left: place - reach, right: place - 4, baseline, isRightAligned: true }]);
-    label(`${step.number}. ${words}`, places[0].left, places[0].right, rows[0], {
+    label(labelsOf(step), places[0].left, places[0].right, rows[0], {
       colour, fill: theme.lane, font: fonts.bold, rank: ranks.cause, elsewhere: places.slice(1),
     });
   }

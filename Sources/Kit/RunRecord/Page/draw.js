@@ -134,7 +134,7 @@ function drawServer(lane) {
     const strip = height < 54 ? 4 : 10;
     hatch(left, bottom - strip, right - left, strip, theme.bad, 8);
     const rank = height < 54 ? ranks.detail : ranks.state;
-    label(`✂ ${text}`, left, right, bottom - 2, { colour: theme.bad, font: fonts.smallBold, rank, fill: theme.lane, canSlide: true });
+    label([`✂ ${text}`, '✂'], left, right, bottom - 2, { colour: theme.bad, font: fonts.smallBold, rank, fill: theme.lane, canSlide: true });
   });
   if (lane.hasRail) box(gutter(), lane.rail, canvas.clientWidth, 1, theme.line);
   eachSpan(on.bands, (band, left, right) => drawBand(band, left, right, top + Math.min(3, Math.max(height - 23, 0)), Math.min(18, height - 4)));
@@ -171,7 +171,8 @@ function drawNotes(on, [baseline, ...rows]) {
   for (const event of on.events) {
     if (event.kind !== 'note' || !isSeen(event.t, event.t)) continue;
     const place = x(event.t);
-    box(place, baseline - 8, 1, 9, theme.soft);
+    // Above the text, so that it does not cross another note.
+    box(place, baseline - 15, 1, 6, theme.soft);
     const text = event.text.length > 40 ? `${event.text.slice(0, 38)}…` : event.text;
     const elsewhere = rows.map((row) => ({ left: place, baseline: row }));
     label(text, place, Infinity, baseline, { colour: theme.soft, hasHalo: true, elsewhere });

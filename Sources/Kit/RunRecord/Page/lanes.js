@@ -126,7 +126,7 @@ function fit(list, room) {
   const isFavoured = (lane) => lane.kind === 'server' && isInvolved(lane.name);
   const total = (measure) => list.reduce((sum, lane) => sum + measure(lane), 0);
   const least = (lane) => (isFavoured(lane) ? 42 : heights[lane.kind][0]);
-  const usual = (lane) => heights[lane.kind][1];
+  const usual = (lane) => (lane.kind === 'client' && isInvolved(lane.name) ? 34 : heights[lane.kind][1]);
   const share = (lane) => heights[lane.kind][2] * (isFavoured(lane) ? 1.25 : 1);
   const spare = (room ?? total(usual)) - total(usual);
   const squeeze = Math.min(1, -spare / (total(usual) - total(least) || 1));

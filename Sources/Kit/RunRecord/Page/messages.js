@@ -277,7 +277,8 @@ function drawAxis() {
     const [time, next] = [timeOf(placeAt(left)), timeOf(placeAt(left + 24))];
     const unit = 10 ** Math.max(3, Math.ceil(Math.log10(Math.max(next - time, 1))));
     const round = Math.ceil(time / unit) * unit;
-    if (round < 0 || x(round) < free) continue;
+    // Where the scale changes, the next round time can be far away. A finer one is then found further on.
+    if (round < 0 || x(round) < free || x(round) > left + 2 * width) continue;
     box(x(round), top + above - 6, 1, 8, theme.soft);
     const text = `${(round / 1e9).toFixed(Math.max(0, 9 - Math.round(Math.log10(unit))))} s`;
     label([text], x(round), Infinity, top + 13, { colour: theme.soft, font: fonts.normal, rank: ranks.axis });

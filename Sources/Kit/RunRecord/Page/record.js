@@ -228,6 +228,7 @@ const rewordings = [
   ['takes itself for the leader', 'still acts as the leader'],
   [', reaches ', ', sends to '],
   [', hears ', ', receives from '],
+  ['nobody cannot', 'every server can'],
 ];
 const reworded = (text) => rewordings.reduce((result, [stored, displayed]) => result.replaceAll(stored, displayed), text);
 

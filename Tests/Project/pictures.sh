@@ -36,4 +36,4 @@ picture() {
 picture "$out/failure.png" 1280,780 run.html
 picture "$out/past.png" 1280,780 'run.html#past'
 picture "$out/why.png" 1280,780 why.html
-picture Sources/Lab1Warmup/timeline.png 1180,680 warmup.html
+picture Sources/Lab1Warmup/timeline.png 1280,780 warmup.html

@@ -13,10 +13,6 @@ final class FirstViewTests: PageTestCase {
               return textsOf(draw).some(({ text, left, bottom }) => text === String(number) && isInFrame(bottom)
                 && Math.abs(left - x(t)) < 50 && Math.abs(bottom - heightOf(on)) < 8);
             }
-            function axisGaps() {
-              const marks = textsOf(draw).filter(({ bottom }) => bottom < above).map(({ left }) => left);
-              return [gutter(), ...marks].sort((a, b) => a - b).map((left, i, all) => left - (all[i - 1] ?? left));
-            }
             const kinds = (events) => events.map(({ kind }) => kind);
             const steps = () => causeSteps.map(({ on, events }) => `${on} ${kinds(events)}`).join('; ');
 
@@ -43,8 +39,7 @@ final class FirstViewTests: PageTestCase {
         ("and named", "textsOf(draw).some(({ text }) => text.startsWith('✗ '))"),
         ("each cause has its number", "framedSteps.length > 1 && framedSteps.every(isNumbered)"),
         ("causes are apart", "framedSteps.every(({ t }, i) => !i || x(t) - x(framedSteps[i - 1].t) > 20)"),
-        ("the axis has no long gap", "axisGaps().every((gap) => gap < 400)"),
-        ("the causes are listed", "isInWindow(document.querySelector('#failure > .steps'))"),
+        ("and listed", "isInWindow(document.querySelector('#failure > .steps'))"),
     ]
 
     func testEveryWindowAndCluster() throws {

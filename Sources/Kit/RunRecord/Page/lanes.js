@@ -118,7 +118,7 @@ const opened = new Set(run.header.isSideBySide || groups.length === 1 ? groups
 
 /** For each kind of lane: its least height, its usual height, and its share of any further room. */
 const heights = {
-  failing: [40, 40, 0.3], test: [22, 40, 0.1], server: [20, 64, 1], group: [46, 62, 0.3], client: [18, 20, 0.25],
+  failing: [40, 40, 0.3], test: [22, 40, 0.1], server: [18, 64, 1], group: [46, 62, 0.3], client: [18, 20, 0.25],
 };
 
 /** Gives the lanes heights that add up to the room, if they fit. Lanes that a failure involves shrink last, and grow fastest. */

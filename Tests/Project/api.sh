@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# api.sh DECLARATIONS: fails for each public declaration that is in no release and that no page names.
+# api.sh DECLARATIONS: fails for each public declaration that is in no release and that no page names, and for each
+# call in scenarios.md that is not public.
 # compatibility.sh writes the list of declarations. Sources/Docs/api.md states the rule.
 set -euo pipefail
 declarations=$(realpath "${1:?usage: api.sh DECLARATIONS}")
@@ -14,7 +15,7 @@ pages=(HANDOUT.md Sources/Lab*/HANDOUT.md Sources/Docs/{api,scenarios,package,hi
 names() { sed -E 's/( \(static\))? \|.*//' "$@" | LC_ALL=C sort -u; }
 
 # shellcheck disable=SC2016 # The backticks are those of Markdown.
-quoted=$(grep -ohE '`[^`]+`' "${pages[@]}")
+quoted=$(grep -ohE '`[^`]+`' "${pages[@]}" && sed -n '/^```swift/,/^```$/{s|//.*||;p;}' "${pages[@]}")
 status=0
 while read -r name; do
     # A page names an initialiser by its type.
@@ -24,5 +25,14 @@ while read -r name; do
         status=1
     fi
 done < <(LC_ALL=C comm -23 <(names "$declarations") <(names Tests/Project/Compatibility/API/[0-9a-f]*.txt))
-[ "$status" -ne 0 ] || echo "ok: every public declaration is released or documented"
+
+members=$(names "$declarations" | sed 's/.*\.//')
+# shellcheck disable=SC2016 # The backticks are those of Markdown.
+while read -r call; do
+    if ! grep -qxF -- "$call" <<<"$members"; then
+        echo "error: Sources/Docs/scenarios.md lists $call, which is not public. Make it public, or remove it there."
+        status=1
+    fi
+done < <(grep '^|' Sources/Docs/scenarios.md | cut -d '|' -f 3 | grep -oE '`\w+' | tr -d '`' | sort -u)
+[ "$status" -ne 0 ] || echo "ok: every public declaration is released or documented, and every documented call is public"
 exit "$status"

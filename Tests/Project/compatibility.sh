@@ -59,6 +59,7 @@ swiftc -swift-version 6 "$stored/API/main.swift" -o "$work/declarations"
 "$work/declarations" "$work/graphs" "$stored"/API/[0-9a-f]*.txt | cut -d '|' -f 1 | LC_ALL=C sort -u >"$work/changed"
 holds "every released declaration is still there; deprecate one instead of changing it" \
     diff <(grep -v -e '^#' -e '^$' "$stored/API/known-changes.txt" | LC_ALL=C sort) <(sed 's/ $//' "$work/changed" | LC_ALL=C sort)
+Tests/Project/api.sh "$work/declarations.txt"
 
 # --- Results: a seed still makes the same run, in every part, and its line keeps its keys.
 

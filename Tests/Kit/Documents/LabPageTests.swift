@@ -47,6 +47,21 @@ final class LabPageTests: XCTestCase {
         XCTAssertEqual(found.suffix(2), ["a: Step 1 names testB, which does not exist", "a: Step 2 has no command"])
     }
 
+    // MARK: - Examples for instructors
+
+    func testTheExampleScoreSheetHasLab2AsPoints() throws {
+        let lab = try Document(reading: "Sources/Lab2Raft/HANDOUT.md").text
+        let size = try XCTUnwrap(matches(#"^Lab2A has (\d+) tests and (\d+) points"#, in: lab).first)
+        let (tests, points) = (size[1], size[2])
+        let page = try Document(reading: "Sources/Docs/grading.md").text
+        let lines = [
+            "alice.zip: \(points) of \(points) points",
+            "Lab2A: \(points) of \(points) points, \(tests) of \(tests) tests",
+            "doejo_101_9001_lab2 +\(points) +\(points)$",
+        ]
+        assertNone(lines.filter { matches($0, in: page).isEmpty }.map { "grading.md must show \($0)" })
+    }
+
     // MARK: - README's table
 
     /// - Parameter counts: each lab's tests, points, bugs and correct alternatives, by its number.

@@ -1,4 +1,5 @@
-// What scenarios are made of. Graders see members of no module that they don't import (Package.swift, "strictly").
+// Graders see only the members of modules that they import (see `strictly` in Package.swift), so export all that a
+// scenario needs.
 @_exported import GradePolicy
 @_exported import LabKit
 @_exported import LabRPC

@@ -183,7 +183,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             let request = requests.removeValue(forKey: try values.integer())
             request?.didAnswer(try values.optional { try $0.block() })
         case .handlerIsMissing: platform.missesHandler(for: try values.text())
-        case .runThrew: world.lifeDidThrow(try values.text(), on: platform)
+        case .runThrew: world.runDidThrow(try values.text(), on: platform)
         case .note: platform.log(try values.text())
         case .misuse: platform.refuse(try values.text())
         case .simulationFailure:

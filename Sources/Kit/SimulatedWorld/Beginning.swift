@@ -14,12 +14,7 @@ package struct Beginning: Codable, Hashable, Sendable {
     /// The section of the lab's page that lists the steps.
     package let page: String
 
-    /// - Parameters:
-    ///   - part: the part, such as "Lab 2A".
-    ///   - fact: what has not happened.
-    ///   - place: where to start.
-    ///   - advice: what to write there first.
-    ///   - file: a file of the module `<Lab>Grading`, which identifies the lab. Omit this argument.
+    /// - Parameter file: a file of the module `<Lab>Grading`, which identifies the lab. Omit this argument.
     package init(part: String, fact: String, place: String, advice: String, file: String = #fileID) {
         self.part = part
         self.fact = fact

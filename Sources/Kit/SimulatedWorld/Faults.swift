@@ -152,7 +152,7 @@ extension World {
         messages.endAll()
         network.conditions = faults.reliable
         for machine in machines {
-            endFaultsOfTime(on: machine)
+            endTimingFaults(on: machine)
             network.setSlowdown(1, of: machine)
             for other in machines { network.setLink(from: machine, to: other, isUp: true) }
         }

@@ -22,7 +22,7 @@ public final class Nemesis: @unchecked Sendable {
 
     private var choices: ChoiceStream
     /// The machines that will crash at the end of the current step.
-    private var doomed: Set<Int> = []
+    private var pendingCrashes: Set<Int> = []
 
     init(_ choices: ChoiceStream) {
         self.choices = choices
@@ -34,11 +34,11 @@ public final class Nemesis: @unchecked Sendable {
     }
 
     package func leaderDidCommit(on machine: Int) {
-        if choices.chance(crashAfterCommit, about: ChoiceTopic("commit", machine)) { doomed.insert(machine) }
+        if choices.chance(crashAfterCommit, about: ChoiceTopic("commit", machine)) { pendingCrashes.insert(machine) }
     }
 
     func serverDidReply(on machine: Int) {
-        if choices.chance(crashAfterReply, about: ChoiceTopic("reply", machine)) { doomed.insert(machine) }
+        if choices.chance(crashAfterReply, about: ChoiceTopic("reply", machine)) { pendingCrashes.insert(machine) }
     }
 
     /// - Returns: how long the server stays down if it loses power now; nil if it does not.
@@ -49,7 +49,7 @@ public final class Nemesis: @unchecked Sendable {
     /// A server can crash once its step has ended.
     /// - Returns: how long it stays down; nil if it does not crash.
     func serverDidStep(on machine: Int) -> Duration? {
-        guard !doomed.isEmpty, doomed.remove(machine) != nil else { return nil }
+        guard !pendingCrashes.isEmpty, pendingCrashes.remove(machine) != nil else { return nil }
         return drawOutage()
     }
 

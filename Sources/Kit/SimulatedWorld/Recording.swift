@@ -1,6 +1,6 @@
 import RunRecord
 
-// What labs add to the record of a run. None of it runs unless the run is recorded, and none of it enters the digest.
+// What labs add to a run's record. It runs only if the run is recorded, and does not affect the digest.
 
 extension World {
     /// Records that the test calls a server directly.

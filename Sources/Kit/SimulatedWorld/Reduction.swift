@@ -42,7 +42,7 @@ package final class Reduction {
 }
 
 extension World {
-    /// Whether a failure is an expectation of a test that this run does not follow in full.
+    /// Whether a failure is one of the test's own expectations, which a shrunk run ignores.
     package func ignores(_ failure: LabFailure) -> Bool {
         reduction != nil && !failure.isOfRule && !failure.isOfConduct
     }

@@ -171,15 +171,15 @@ public final class World: @unchecked Sendable {
     /// - Parameters:
     ///   - limit: the longest time to wait.
     ///   - pause: the time between two polls.
-    ///   - isSo: the condition.
+    ///   - condition: checked at once, and after each pause.
     /// - Returns: whether the condition held within the limit.
     @discardableResult
     public func wait(
-        within limit: Duration, lookingEvery pause: Duration = .milliseconds(20), until isSo: () throws -> Bool
+        within limit: Duration, lookingEvery pause: Duration = .milliseconds(20), until condition: () throws -> Bool
     ) async throws -> Bool {
         let (start, limit) = (now, shortened(limit))
         while now - start < limit {
-            if try isSo() { return true }
+            if try condition() { return true }
             try await self.pause(for: pause)
         }
         if limit >= .seconds(1) { expiredWait = (start, now) }
@@ -253,7 +253,7 @@ public final class World: @unchecked Sendable {
     package func resume(_ machine: Int) { platforms[machine]?.machine.endPause() }
 
     /// Ends a machine's pause, and resets a clock rate that the test has set.
-    func endFaultsOfTime(on machine: Int) {
+    func endTimingFaults(on machine: Int) {
         platforms[machine]?.machine.endPause()
         if chosenClockRates[machine] != nil { setClockRate(1, of: machine) }
     }
@@ -321,13 +321,13 @@ public final class World: @unchecked Sendable {
             } catch is CancellationError {
                 return
             } catch {
-                self.lifeDidThrow("\(error)", on: platform)
+                self.runDidThrow("\(error)", on: platform)
             }
         }
     }
 
     /// A server's `run()` has thrown an error other than cancellation.
-    package func lifeDidThrow(_ error: String, on platform: SimulatedPlatform) {
+    package func runDidThrow(_ error: String, on platform: SimulatedPlatform) {
         guard platform.machine.isRunning else { return }
         fail(
             LabFailure(

@@ -2,7 +2,7 @@ import CGuest
 import IsolationGuest
 import Lab2RaftSolution
 
-/// The program of which each process runs one of a submission's Raft servers. It contains no graders.
+/// The guest program. Each of its processes runs one of a submission's Raft servers, and contains no graders.
 @main
 enum Guest {
     static func main() {

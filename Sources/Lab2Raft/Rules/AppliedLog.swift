@@ -58,7 +58,7 @@ package struct AppliedLog {
         throw LabFailure(
             .wrongSnapshot, nodes: [server], index: index, section: "7",
             message: "S\(server) restarted with a log that begins after index \(index), but \(found).",
-            question: Self.questionOfSaving)
+            question: Self.savingQuestion)
     }
 
     /// The index at which the service made a snapshot; nil if these are not the service's bytes.
@@ -71,7 +71,7 @@ package struct AppliedLog {
         restored[server].map { max($0.index, Self.index(ofSnapshot: $0.bytes) ?? 0) } ?? lastApplied[server]
     }
 
-    private static let questionOfSaving: String = """
+    private static let savingQuestion: String = """
         Is every snapshot saved in one call with the log that follows it, including a snapshot from InstallSnapshot? \
         Do later saves keep it?
         """
@@ -138,7 +138,7 @@ package struct AppliedLog {
             throw violation(
                 .wrongSnapshot, "applied \(bytes.count) bytes as a snapshot that the service never made.",
                 isFromDisk && bytes.isEmpty
-                    ? Self.questionOfSaving
+                    ? Self.savingQuestion
                     : "Are the bytes that snapshot(upTo:state:) received saved and sent unchanged?")
         }
         guard state.index == index, digests.indices.contains(index), state.digest == digests[index] else {
@@ -147,7 +147,7 @@ package struct AppliedLog {
                 "applied a snapshot as the state up to index \(index), but the service made it at index "
                     + "\(state.index).",
                 isFromDisk
-                    ? Self.questionOfSaving + " Which index does a restarted server use for the snapshot on its disk?"
+                    ? Self.savingQuestion + " Which index does a restarted server use for the snapshot on its disk?"
                     : "Are a snapshot and its index saved in one call, and sent in one request?")
         }
     }

@@ -11,16 +11,16 @@ struct DurableQuorum {
     /// Inspects a server that is created on a copy of its disk.
     let restart: (_ server: Int, _ look: (RaftState, _ logTerm: @escaping (Int) -> Int?) -> Void) -> Void
     /// The latest violation that `Durability` suspected.
-    var doubt: LabFailure
+    var suspicion: LabFailure
 
     /// The terms whose elections were checked.
     private var elections: Set<Int> = []
 
     init(
-        in cluster: ClusterView, doubt: LabFailure,
+        in cluster: ClusterView, suspicion: LabFailure,
         restart: @escaping (_ server: Int, _ look: (RaftState, _ logTerm: @escaping (Int) -> Int?) -> Void) -> Void
     ) {
-        (self.cluster, self.doubt, self.restart) = (cluster, doubt, restart)
+        (self.cluster, self.suspicion, self.restart) = (cluster, suspicion, restart)
     }
 
     /// A server has sent a request. If it leads, it now relies on its election.
@@ -33,11 +33,11 @@ struct DurableQuorum {
         try checkVotes(for: server, in: state.term)
     }
 
-    /// Checks the election and the entries that the doubt may concern. Where members change, their quorums are no
-    /// longer known.
-    func checkPast() throws(LabFailure) {
+    /// Checks the election and the entries that the suspected violation may concern. It skips a cluster whose members
+    /// change, because its past quorums are not known.
+    func checkEarlierDecisions() throws(LabFailure) {
         guard cluster.electorate == nil else { return }
-        if let term = doubt.term, let leader = cluster.leaders[term], cluster.announcedTerms.contains(term) {
+        if let term = suspicion.term, let leader = cluster.leaders[term], cluster.announcedTerms.contains(term) {
             try checkVotes(for: leader, in: term)
         }
         if let last = cluster.committed.last { try checkEntries(committedBy: last.server) }
@@ -92,7 +92,7 @@ struct DurableQuorum {
         let unsaved = counted.filter { !holders.contains($0) }
         let names = { (servers: [Int]) in servers.map(cluster.name).joined(separator: ", ") }
         return LabFailure(
-            .notDurable, nodes: ((unsaved.isEmpty ? doubt.nodes : unsaved) + [server]).uniqued(), term: term,
+            .notDurable, nodes: ((unsaved.isEmpty ? suspicion.nodes : unsaved) + [server]).uniqued(), term: term,
             index: index, section: "Figure 2",
             message: """
                 \(decision). If all servers crashed right now, \(holders.isEmpty ? "none" : "only \(names(holders))") \

@@ -13,7 +13,7 @@ final class ElectionRestriction: ChangeRule {
             cluster.votes[voter.term]?[change.server] == candidate,
             let end = cluster.candidates[voter.term]?[candidate]
         else { return }
-        // If the step also changed the log, the vote may have come first. It then saw at least the unchanged part.
+        // If the step also changed the log, the vote may have come first. So compare only the part that did not change.
         let kept = change.firstChangedIndex.map { $0 - 1 } ?? voter.lastIndex
         guard end < ClusterView.LogEnd(index: kept, term: cluster.term(at: kept, on: change.server) ?? 0) else {
             return

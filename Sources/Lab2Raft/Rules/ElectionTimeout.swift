@@ -62,7 +62,7 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
         if cluster.requestKinds.areHeartbeats(request.method), cluster.leaders[newTerm] == request.sender {
             heartbeats[server] = Heartbeat(request: request, term: newTerm, time: time)
         } else if cluster.leaders[oldTerm] == request.sender {
-            // It is no heartbeat, or it has started an election, however often such requests come.
+            // It is not a heartbeat, or it has moved the server to a newer term. Either way it may be a `TimeoutNow`.
             transferRequests[server] = time
         }
     }

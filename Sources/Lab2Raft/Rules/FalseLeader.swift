@@ -42,7 +42,7 @@ final class FalseLeader: RequestRule {
     ) throws(LabFailure) {
         guard let change, !change.isRestart, change.after.role == .follower else { return }
         let (before, term) = (change.before, change.after.term)
-        // A request of an older term should change nothing, but then it is the receiver that is wrong.
+        // A request from an older term should have no effect. If it has one, the receiver is at fault, not the sender.
         guard term > before.term || before.role != .follower, cluster.requestKinds.isLeaders(request.method),
             cluster.leaders[term] != request.sender, request.terms().contains(term)
         else { return }
@@ -61,7 +61,8 @@ final class FalseLeader: RequestRule {
         cluster.hint("at \(time) \(message) That is wrong if only leaders may send it. \(Self.question)")
     }
 
-    /// Whether a request differs only in its term from the AppendEntries that was all its sender sent as the leader.
+    /// Whether the sender sent only one distinct request as the leader, an AppendEntries, and this request differs from
+    /// it only in the term.
     private func isHeartbeat(_ request: Request, renumberedTo term: Int) -> Bool {
         guard let sent = sent[request.sender], let heartbeat = sent.only, sent.term < term,
             heartbeat.method == request.method, request.method.name.hasPrefix("AppendEntries"),

@@ -34,7 +34,7 @@ final class FollowsLeader: RequestRule, WaitingRule {
         received[server] = Received(term: state.term, leader: request.sender, time: time)
     }
 
-    func didLook(
+    func didInspect(
         at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
         guard let received = received[server] else { return }

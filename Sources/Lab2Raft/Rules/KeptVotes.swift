@@ -10,7 +10,7 @@ struct KeptVotes {
     /// For each server with a leftover `votedFor`, its current term and the candidate.
     private var kept: [Int: (term: Int, candidate: Int)] = [:]
     /// Whether this solution is known to keep votes.
-    private(set) var isHabit: Bool = false
+    private(set) var keepsVotes: Bool = false
 
     /// Hides a vote that is left over.
     /// - Parameter sender: the sender of the request that the server began to handle in this step.
@@ -25,15 +25,15 @@ struct KeptVotes {
         let entersTerm = !isRestart && state.term > before.term && candidate == hidden?.candidate ?? before.votedFor
         guard isStillKept || entersTerm else { return nil }
         guard candidate != server else {
-            if state.role == .follower { isHabit = true }
+            if state.role == .follower { keepsVotes = true }
             return nil
         }
         if let end = cluster.candidates[state.term]?[candidate] {
             let isBehind = (end.term, end.index) < (state.lastTerm, state.lastIndex)
-            let mayBeGranted = !isHabit && (sender ?? candidate) == candidate
+            let mayBeGranted = !keepsVotes && (sender ?? candidate) == candidate
             guard isBehind, !mayBeGranted, isStillKept || cluster.leaders[state.term] != candidate else { return nil }
         }
-        (kept[server], isHabit, state.votedFor) = ((state.term, candidate), true, nil)
+        (kept[server], keepsVotes, state.votedFor) = ((state.term, candidate), true, nil)
         guard entersTerm else { return nil }
         return LabFailure(
             .voteNotAskedFor, nodes: [server], term: state.term, section: "5.2",

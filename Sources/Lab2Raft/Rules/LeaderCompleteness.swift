@@ -30,8 +30,8 @@ final class LeaderCompleteness: ChangeRule {
                 .incompleteLeader, nodes: [leader], term: state.term, index: offset + 1, section: "5.4",
                 message: """
                     \(cluster.name(leader)) leads term \(state.term), but its log has \
-                    \(own.map { "an entry of term \($0)" } ?? "nothing") at index \(offset + 1), where an entry of term \
-                    \(entry.term) was committed in term \(entry.inTerm).
+                    \(own.map { "an entry of term \($0)" } ?? "nothing") at index \(offset + 1), where an entry of \
+                    term \(entry.term) was committed in term \(entry.inTerm).
                     """,
                 question: """
                     Does a server vote for a candidate whose log is less up-to-date than its own? Can a server lose an \

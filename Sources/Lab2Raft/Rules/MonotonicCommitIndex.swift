@@ -1,7 +1,7 @@
 import SimulatedWorld
 
-/// What is committed stays committed: the commit index never points past the log, and nothing up to it is removed
-/// (Figure 2, section 5.3). `HighestCommitIndex` deals with one that merely decreases.
+/// Committed entries stay committed: the commit index never points past the log, and no entry up to it is removed
+/// (Figure 2, section 5.3). `HighestCommitIndex` handles a commit index that merely decreases.
 ///
 /// In CCF's ccfraft.tla: `MonotonicCommitIndexProp`.
 final class MonotonicCommitIndex: ChangeRule {

@@ -79,7 +79,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         group.observeSteps(by: self)
         guard let monitor else { return }
         monitor.didSlip = { [unowned self] in violate($0) }
-        monitor.didDoubt = { [unowned self] in doubtDurability($0) }
+        monitor.didSuspect = { [unowned self] in investigate($0) }
         monitor.cluster.hint = { [unowned world] in world.hint($0) }
         monitor.cluster.acceptsLibraryHabits = world.revision >= .second
         world.enforces(TermExchange.patience, .termIgnored)
@@ -222,24 +222,24 @@ package final class RaftRules: LifeObserver, StepObserver {
     }
 
     /// Once `Durability` suspects a violation, elections and commits are checked against the disks.
-    private func doubtDurability(_ doubt: LabFailure) {
+    private func investigate(_ suspicion: LabFailure) {
         guard let cluster = monitor?.cluster else { return }
-        if isErased(doubt, in: cluster) { return violate(doubt) }
+        if isErased(suspicion, in: cluster) { return violate(suspicion) }
         if durableQuorum == nil {
             world.hint(
-                "at \(world.now): \(doubt.message) That is safe only if nothing depended on the unsaved state. "
-                    + (doubt.question ?? ""))
-            durableQuorum = DurableQuorum(in: cluster, doubt: doubt) { [tryStart, disks] server, look in
+                "at \(world.now): \(suspicion.message) That is safe only if nothing depended on the unsaved state. "
+                    + (suspicion.question ?? ""))
+            durableQuorum = DurableQuorum(in: cluster, suspicion: suspicion) { [tryStart, disks] server, look in
                 tryStart(server, disks[server].storage) { look($0.state(), $0.logTerm) }
             }
         }
-        durableQuorum?.doubt = doubt
-        report { () throws(LabFailure) in try durableQuorum?.checkPast() }
+        durableQuorum?.suspicion = suspicion
+        report { () throws(LabFailure) in try durableQuorum?.checkEarlierDecisions() }
     }
 
-    /// Whether the entry in doubt was saved, and then left the disk within one term although the server kept it.
-    private func isErased(_ doubt: LabFailure, in cluster: ClusterView) -> Bool {
-        guard let index = doubt.index, let server = doubt.nodes.first, let earlier = earlierDisks[server],
+    /// Whether the suspect entry was saved, and then left the disk within one term although the server kept it.
+    private func isErased(_ suspicion: LabFailure, in cluster: ClusterView) -> Bool {
+        guard let index = suspicion.index, let server = suspicion.nodes.first, let earlier = earlierDisks[server],
             let term = stateAfterRestart(of: server)?.term, term == cluster.servers[server].state.term
         else { return false }
         var wasSaved = false

@@ -53,7 +53,7 @@ protocol WaitingRule: Rule {
     /// Whether the server must be checked even though its state has not changed.
     func waits(for server: Int) -> Bool
     /// A server was inspected, whether or not it has changed.
-    func didLook(at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView) throws(LabFailure)
+    func didInspect(at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView) throws(LabFailure)
 }
 
 /// Observes the results of `start`.

@@ -27,7 +27,7 @@ package final class SafetyMonitor {
     /// Receives slips, so that the other invariants are still checked. If it is nil, slips are thrown.
     var didSlip: ((LabFailure) -> Void)?
     /// Receives the violations that `Durability` suspects. If it is nil, they are thrown.
-    var didDoubt: ((LabFailure) -> Void)?
+    var didSuspect: ((LabFailure) -> Void)?
 
     init(names: [String], stage: Stage) {
         cluster = ClusterView(names: names)
@@ -82,7 +82,7 @@ package final class SafetyMonitor {
     var followsCrashes: Bool { durability != nil }
 
     /// Whether a server has kept its `votedFor` in a newer term.
-    package var keepsVotes: Bool { keptVotes.isHabit }
+    package var keepsVotes: Bool { keptVotes.keepsVotes }
 
     /// Checks a server's state after a step, and throws the first violation.
     /// - Parameter request: the request that the server began to handle in this step, if any.
@@ -132,7 +132,7 @@ package final class SafetyMonitor {
         if let request { try didHandle(request, at: server, change, time: time) }
         if let change { try didChange(change, handling: request) }
         for rule in waitingRules {
-            do { try rule.didLook(at: server, isRestart: isRestart, time: time, in: cluster) } catch {
+            do { try rule.didInspect(at: server, isRestart: isRestart, time: time, in: cluster) } catch {
                 try raise(error)
             }
         }
@@ -232,8 +232,8 @@ package final class SafetyMonitor {
         do {
             try durability?.check(server, restored, isTrial: isTrial, in: cluster, logTerm: logTerm)
         } catch {
-            guard let didDoubt else { throw error }
-            didDoubt(error)
+            guard let didSuspect else { throw error }
+            didSuspect(error)
         }
     }
 

@@ -42,7 +42,7 @@ final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
     func waits(for server: Int) -> Bool { applied[server] != nil }
 
     /// The commit index is read after the step that applied the entry.
-    func didLook(
+    func didInspect(
         at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
         // After a restart, the entry was applied by the previous incarnation.

@@ -58,7 +58,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
 
     func waits(for server: Int) -> Bool { newer[server] != nil }
 
-    func didLook(
+    func didInspect(
         at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
         guard let newer = newer[server] else { return }

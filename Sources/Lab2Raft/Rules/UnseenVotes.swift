@@ -21,10 +21,11 @@ struct UnseenVotes {
         requestTerms[receiver][sender] = term
     }
 
-    /// Whether a server's latest request arrived while that server was in `term`.
+    /// Whether the sender's latest request to the receiver arrived while the sender was in `term`.
     func hasAsked(_ receiver: Int, by sender: Int, in term: Int) -> Bool { requestTerms[receiver][sender] == term }
 
-    /// A server may have voted unseen in some terms, for any candidate whose request had reached it.
+    /// Records that a server passed through these terms uninspected, and may have voted for any candidate whose request
+    /// had reached it.
     mutating func didMiss(_ server: Int, inTerms isMissed: (_ term: Int) -> Bool) {
         for (sender, term) in requestTerms[server].enumerated() {
             guard let term, isMissed(term) else { continue }
@@ -32,7 +33,7 @@ struct UnseenVotes {
         }
     }
 
-    /// Whether a server may have voted for a candidate unseen.
+    /// Whether a server may have voted for a candidate between two inspections.
     func contains(_ voter: Int, for candidate: Int, in term: Int) -> Bool {
         voters[Candidacy(server: candidate, term: term)]?.contains(voter) ?? false
     }

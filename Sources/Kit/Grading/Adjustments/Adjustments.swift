@@ -4,7 +4,7 @@ import GradePolicy
 /// The instructor's file of extensions, excuses and changes of points. `labs` never writes it.
 struct Adjustments {
     enum Change: Equatable {
-        /// By some minutes.
+        /// The deadline moves by this many minutes.
         case extended(Int)
         case extendedTo(Timestamp)
         case submitted(Timestamp)
@@ -14,7 +14,7 @@ struct Adjustments {
         /// Replaces the earned score and the late penalty.
         case score(Double)
 
-        /// A student can have only one change of each such name; nil if there may be several.
+        /// The name of a change that a student can have only once; nil if there may be several.
         var uniqueName: String? {
             switch self {
             case .extended, .extendedTo: "an extension"
@@ -28,7 +28,7 @@ struct Adjustments {
     struct Row {
         let line: Int
         let student: String
-        /// Nil for all.
+        /// Nil if the row applies to all assignments.
         let assignment: String?
         let change: Change
         let reason: String

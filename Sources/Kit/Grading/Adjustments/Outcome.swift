@@ -2,13 +2,12 @@ import GradePolicy
 
 /// What one student gets for a submission: the earned score, changed by the late policy and the adjustments.
 package struct Outcome: Codable, Equatable, Sendable {
-    /// One adjustment.
     package struct Step: Codable, Equatable, Sendable {
         /// Such as `Submitted 2 hours late (10% per day)`.
         package let text: String
-        /// What it added; nil if it does not change points by itself.
+        /// The points that it added; nil if it does not change points by itself.
         package var points: Double?
-        /// The instructor's words.
+        /// The reason that the instructor entered.
         package var reason: String?
 
         package func line(withReason: Bool = true) -> String {

@@ -1,7 +1,7 @@
 import Foundation
 import GradePolicy
 
-/// What changes one student's score for one submission: the time at which it came in, and the adjustments.
+/// Applies the deadline and the adjustments to one student's submission.
 struct Standing {
     private let student: String
     private let rows: [Adjustments.Row]
@@ -12,7 +12,7 @@ struct Standing {
     private var minutesLate: Int?
     /// Whether there is a deadline, but no time to compare with it.
     private(set) var lacksTime: Bool = false
-    /// What to tell the instructor; nil if it was on time.
+    /// The line that reports late work to the instructor; nil if it was on time.
     private(set) var lateLine: String?
 
     /// - Parameters:

@@ -3,7 +3,7 @@ import Foundation
 /// Where a download or a roster comes from.
 enum CourseSystem: String, Codable, Sendable {
     case canvas, moodle, blackboard, brightspace, gradescope, autolab
-    /// Files that the instructor named, or GitHub Classroom's repositories, which only a roster can tell from those.
+    /// Files that the instructor named. GitHub Classroom's repositories look the same, unless the roster names them.
     case plain
 
     var name: String { rawValue.capitalized }

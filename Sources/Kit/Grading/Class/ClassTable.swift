@@ -3,7 +3,7 @@ import GradePolicy
 
 /// The scores of a class.
 package struct ClassTable {
-    /// The records of each row: those of one submission's name, as long as they have no part in common.
+    /// Records share a row if they have the same submission name and no part in common.
     private var rows: [[GradeRecord]] = []
     private let parts: [String]
     private let hasSeveralAssignments: Bool

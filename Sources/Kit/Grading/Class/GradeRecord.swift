@@ -20,7 +20,7 @@ package struct GradeRecord: Codable, Equatable, Sendable {
             (self.seeds, self.limits, self.rules) = (seeds, limits, rules)
         }
 
-        /// What differs, in words.
+        /// Describes each input that differs.
         func differences(from other: Basis) -> [String] {
             let all: [(KeyPath<Basis, String>, String)] = [
                 (\.submission, "the submission"), (\.tests, "the tests"), (\.kit, "the kit"), (\.seeds, "the seeds"),
@@ -68,7 +68,7 @@ package struct GradeRecord: Codable, Equatable, Sendable {
 }
 
 extension ScoreSheet {
-    /// An empty sheet, filled with the results of another one. The points are those of the empty sheet.
+    /// Copies another sheet's results into this empty one, which keeps its own points for each test.
     func filled(from other: ScoreSheet) -> ScoreSheet {
         var sheet = self
         let verdicts = other.lines.compactMap { line in line.verdict.map { (line.test.name, $0) } }

@@ -5,7 +5,7 @@ import GradePolicy
 struct ListedGrade: Codable, Equatable {
     /// Such as `22 of 30`.
     let earned: String
-    /// What adjustments made of it; nil if there were none.
+    /// The score after adjustments; nil if there were none.
     var result: String?
 
     var text: String { result.map { "\(earned), adjusted to \($0)" } ?? earned }

@@ -27,7 +27,7 @@ extension GradesFolder {
             try store(grades, of: assignment)
             changes += try listChanges(of: assignment, absent: grades.absent)
             let sheets = records(of: assignment).map(\.sheet)
-            var lines = mixture(in: assignment) + review.report + grades.report
+            var lines = mixedGradingWarning(for: assignment) + review.report + grades.report
             if options.writesFeedbackArchive, chosen.contains(assignment) {
                 lines += try writeFeedback(sheets, review: review, roster: options.roster)
             }
@@ -93,8 +93,9 @@ extension GradesFolder {
         }
     }
 
-    /// A warning if the submissions of an assignment were not all graded alike, as shards may not be.
-    private func mixture(in assignment: Assignment) -> [String] {
+    /// A warning if an assignment's submissions were graded with different tests, seeds or options, as can happen with
+    /// shards.
+    private func mixedGradingWarning(for assignment: Assignment) -> [String] {
         let bases = records(of: assignment).compactMap(\.basis)
         guard let first = bases.first else { return [] }
         let differences = bases.flatMap { basis in
@@ -114,7 +115,7 @@ extension GradesFolder {
         return report + ["feedback: \(path)/feedback.zip has \(counted(count, "sheet")); upload it to \(system.name)"]
     }
 
-    /// The notices so far. Equal ones are counted.
+    /// Removes and returns the notices so far, with repeated ones merged and counted.
     private func takeNotices() -> [String] {
         defer { notices = [] }
         var counts = Dictionary(notices.map { ($0, 1) }, uniquingKeysWith: +)

@@ -5,7 +5,7 @@ import GradePolicy
 struct CSVTable {
     let path: String
     let header: [String]
-    /// The header as `letters` gives it.
+    /// The header's cells, normalised by `letters`.
     let titles: [String]
     /// The rows that are not blank, each with as many cells as the header.
     let rows: [CSV.Row]
@@ -13,7 +13,7 @@ struct CSVTable {
     /// - Parameters:
     ///   - kind: what errors call the file, such as `the roster`.
     ///   - advice: what to say if it has no header.
-    ///   - isKnown: whether a title, as `letters` gives it, belongs into the header.
+    ///   - isKnown: whether a title, normalised by `letters`, identifies the header row.
     /// - Throws: `ClassProblem` if the file cannot be read as such a table.
     init(_ path: String, kind: String, withoutHeader advice: String, isKnown: (String) -> Bool) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
@@ -49,7 +49,7 @@ struct CSVTable {
         }
     }
 
-    /// The index of the only column that has one of some titles.
+    /// The index of the column that has one of these titles.
     /// - Throws: `ClassProblem` if there are several.
     func column(_ names: [String]) throws -> Int? {
         let found = titles.indices.filter { names.contains(titles[$0]) }

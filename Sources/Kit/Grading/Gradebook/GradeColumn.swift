@@ -15,11 +15,11 @@ struct GradeColumn {
         func mayBeReplaced(overwriting: Bool) -> Bool { isOwn || overwriting && isNumber }
     }
 
-    /// What the systems put into a cell that has no grade, as `letters` gives it.
+    /// What course systems put into a cell that has no grade, normalised by `letters`.
     private static let placeholders: [String] = ["", "needsgrading", "needsmarking", "inprogress"]
 
     let title: String
-    /// The title as `name` gives it, which stays when a system adds the column.
+    /// The title without the suffix that a course system adds when it imports the column.
     let name: String
     /// Its index in the roster; nil if it is a new column.
     let index: Int?

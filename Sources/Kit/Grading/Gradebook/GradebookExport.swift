@@ -6,7 +6,7 @@ struct GradebookExport {
     private struct Filled {
         let column: GradeColumn
         let maximum: Int
-        /// By the index on the roster.
+        /// By the student's index in the roster.
         var cells: [Int: String] = [:]
     }
 

@@ -25,7 +25,7 @@ struct Matcher {
     private let systems: Set<CourseSystem>
     private let blackboard: PrefixedNames
     private let github: PrefixedNames
-    /// The titles of the roster's columns for assignments, as `letters` gives them.
+    /// The titles of the roster's columns for assignments, normalised by `letters`.
     private let assignments: Set<String>
 
     static let teamAdvice: String = "If it is a team's, add a column Team with that name to the roster."

@@ -1,4 +1,4 @@
-/// A student's name, to be compared with what a course system made of it in a file name.
+/// A student's name, for comparison with the form in which a course system writes it in a file name.
 struct PersonName {
     private let words: [Substring]
 

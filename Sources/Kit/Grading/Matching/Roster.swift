@@ -34,12 +34,12 @@ package struct Roster {
     private(set) var path: String = ""
     private(set) var system: CourseSystem = .plain
     private(set) var header: [String] = []
-    /// The header as `letters` gives it.
+    /// The header's cells, normalised by `letters`.
     private(set) var titles: [String] = []
     private(set) var students: [Student] = []
     /// Canvas's row of maximum points.
     private(set) var pointsPossible: [String]?
-    /// The kinds of which some student has a value.
+    /// The kinds of identifier that at least one student has.
     private(set) var kinds: Set<Kind> = []
     private var indices: [Key: [Int]] = [:]
 
@@ -121,7 +121,7 @@ package struct Roster {
         add(Student(cells: row.cells, name: name, shown: shown.capped, values: values.filter { $0.0 != .name }))
     }
 
-    /// What people write for a student who has no team, as `letters` gives it.
+    /// What people write for a student who has no team, normalised by `letters`.
     private static let noTeam: Set<String> = ["none", "na", "noteam", "nogroup", "tbd", "unassigned"]
 
     static func isRounded(_ id: String) -> Bool {
@@ -146,10 +146,10 @@ package struct Roster {
 
     // MARK: - Finding students
 
-    /// The index of a column, by its title as `letters` gives it.
+    /// - Parameter title: normalised by `letters`.
     func index(of title: String) -> Int? { titles.firstIndex(of: title) }
 
-    /// The indices of the students who have a value of one of some kinds, in order.
+    /// The indices of the students who have this identifier, as one of these kinds.
     func find(_ text: String, as kinds: [Kind]) -> [Int] {
         Set(kinds.filter(self.kinds.contains).flatMap { indices[Self.key($0, text)] ?? [] }).sorted()
     }

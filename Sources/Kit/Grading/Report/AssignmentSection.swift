@@ -196,7 +196,7 @@ struct AssignmentSection {
         ((summary.parts.count > 1 ? "\(test.test.part) " : "") + TestName(test.test.name).method).capped
     }
 
-    /// The students for whom it counts, because a download may call it `submission_4711`.
+    /// The names of the students who get the grade, because the submission may be called `submission_4711`.
     private func name(of sheet: ScoreSheet) -> String {
         let students = sheet.outcomes?.map(\.student) ?? []
         return (students.isEmpty ? sheet.name : students.joined(separator: " and ")).capped

@@ -89,7 +89,8 @@ package struct Conversation {
         }
         child.killSession()
         return Outcome(
-            ending: child.ending ?? .status(0), reason: reason, errorOutput: String(decoding: errorOutput, as: UTF8.self),
+            ending: child.ending ?? .status(0), reason: reason,
+            errorOutput: String(decoding: errorOutput, as: UTF8.self),
             peakMegabytes: child.peakMegabytes, processorSeconds: child.processorSeconds)
     }
 

@@ -105,8 +105,8 @@ extension Ledger.Failure {
             case (nil, .status(let number)): "The process exited with status \(number) before it gave a result."
             case (nil, nil): "The run has no result yet."
             }
-        return Self(kind: "noResult", message: message, question: nil, section: nil, severity: .liveness).addingFatalError(
-            outcome)
+        return Self(kind: "noResult", message: message, question: nil, section: nil, severity: .liveness)
+            .addingFatalError(outcome)
     }
 
     /// If the process died, appends the runtime's "Fatal error" line to the message.

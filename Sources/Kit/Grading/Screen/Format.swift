@@ -29,7 +29,9 @@ struct Format {
         let format = text.replacing("%%", with: "")
         let specifiers = format.matches(of: specifier).map { $0.output.0 }
         guard !format.replacing(specifier, with: "").contains("%") else { return false }
-        guard specifiers.contains(where: { $0.hasSuffix("@") }) else { return specifiers.count <= values?.count ?? .max }
+        guard specifiers.contains(where: { $0.hasSuffix("@") }) else {
+            return specifiers.count <= values?.count ?? .max
+        }
         guard let values, specifiers.count <= values.count else { return false }
         // A value of another type may occupy two slots, which would shift a number under a `%@`.
         return values.allSatisfy { ["$sSSD", "$sSiD", "$sSdD"].contains($0) }

@@ -37,7 +37,9 @@ struct ReferenceScreen {
         refuse: (_ name: String, _ offset: Int, _ reason: String) -> Void
     ) {
         if let list = value as? [Any] {
-            for item in list { check(at: item, offset: offset, hasSafeFormat: false, enclosing: enclosing, refuse: refuse) }
+            for item in list {
+                check(at: item, offset: offset, hasSafeFormat: false, enclosing: enclosing, refuse: refuse)
+            }
         }
         guard let node = value as? SyntaxTree.Node else { return }
         let offset = node.extent?.lowerBound ?? offset
@@ -55,10 +57,13 @@ struct ReferenceScreen {
         }
         let enclosing = (node["usr"] as? String).flatMap { wrappers[$0] } ?? enclosing
         let hasSafeFormat =
-            hasSafeFormat || node.kind == "call_expr" && (Format(of: node)?.isSafe == true || enclosing?.isForwarded(by: node) == true)
+            hasSafeFormat
+            || node.kind == "call_expr"
+                && (Format(of: node)?.isSafe == true || enclosing?.isForwarded(by: node) == true)
         for (key, child) in node {
             check(
-                at: child, offset: offset, hasSafeFormat: hasSafeFormat && ["fn", "sub_expr"].contains(key), enclosing: enclosing,
+                at: child, offset: offset, hasSafeFormat: hasSafeFormat && ["fn", "sub_expr"].contains(key),
+                enclosing: enclosing,
                 refuse: refuse)
         }
     }

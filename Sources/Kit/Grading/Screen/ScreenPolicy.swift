@@ -123,7 +123,9 @@ package struct ScreenPolicy: Sendable {
         if let lab = demangled.firstMatch(of: /(Lab[0-9][A-Za-z]*(?:Grading|Rules))\./) {
             return (String(lab.output.1), "is part of the graders")
         }
-        if let found = refusedDeclarations.first(where: { demangled.mentions($0.text) }) { return (found.word, found.reason) }
+        if let found = refusedDeclarations.first(where: { demangled.mentions($0.text) }) {
+            return (found.word, found.reason)
+        }
         // Static variables of Foundation, such as `static Foundation.NSTimeZone.default.setter`.
         if let setter = demangled.firstMatch(of: /static .*Foundation\.[A-Za-z]+\.([A-Za-z]+)\.setter/) {
             return (String(setter.output.1), shared)

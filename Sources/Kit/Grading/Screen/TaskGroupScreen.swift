@@ -41,7 +41,9 @@ extension SyntaxTree.Node {
     fileprivate func keepsGroup(unless used: Set<ClosedRange<Int>>, _ policy: ScreenPolicy) -> Bool {
         let declaration = self["decl"] as? SyntaxTree.Node
         guard let name = reference?.declaration, !name.isEmpty else {
-            guard Self.mentionsGroup(type), ["load_expr", "copy_expr", "declref_expr"].contains(kind) else { return false }
+            guard Self.mentionsGroup(type), ["load_expr", "copy_expr", "declref_expr"].contains(kind) else {
+                return false
+            }
             if type.contains(/^\$s(Sc[Gg]|12_Concurrency[0-9]+(Throwing)?DiscardingTaskGroupV)/) {
                 return extent.map(used.contains) != true
             }

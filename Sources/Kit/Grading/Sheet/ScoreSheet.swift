@@ -45,7 +45,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package let safetyCap: Int?
     /// The kit that graded it. Nil in older records.
     package var kit: KitVersion?
-    /// The total to which the course scales each of some parts; nil if it scales none.
+    /// The total for each part that the course scales; nil if it scales none.
     package var scales: [String: Int]?
     /// The students for whom it counts, with their adjustments. Nil if it counts for nobody, or is not part of a class.
     package var outcomes: [Outcome]?

@@ -1,12 +1,12 @@
 extension Requirement {
     /// - Parameters:
     ///   - number: such as `2A.4`.
-    ///   - sentence: writes the bounds that tests enforce in digits, and all other numbers in words.
-    ///   - kinds: the failures that break it. All have one severity, which is the requirement's.
-    ///   - isGeneral: whether it is checked in any test, also in those of later labs.
-    ///   - tests: the tests that are about it. A slip fails these, so it names one or two.
-    ///   - alsoIn: other tests that check it. There a slip is a warning.
-    ///   - isMITs: whether a slip fails each of MIT's tests that checks it, in the mit profile.
+    ///   - sentence: the text for students. Bounds that tests enforce are in digits, and all other numbers in words.
+    ///   - kinds: the failures that break it. They must share one severity, which becomes the requirement's.
+    ///   - isGeneral: whether every test checks it, including those of later labs.
+    ///   - tests: the tests that are about it. A slip fails each of them, so name only one or two.
+    ///   - alsoIn: other tests that check it, in which a slip is only a warning.
+    ///   - isMITs: whether, in the `mit` profile, a slip fails every test of MIT's that checks it.
     package init(
         _ number: String, _ sentence: String, kinds: [LabFailure.Kind], isGeneral: Bool = false, tests: [String] = [],
         alsoIn: [String] = [], isMITs: Bool = false

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Tells `labs` what the tests are worth and which bounds they enforce, if `LAB_SURVEY` or `LAB_AUDIT` names a file.
+/// Reports to `labs` what the tests are worth (`LAB_SURVEY`) and which bounds they enforce (`LAB_AUDIT`).
 enum Survey {
     /// The labs whose rubric has been written. Only the thread that runs the tests uses it.
     nonisolated(unsafe) private static var described: Set<String> = []

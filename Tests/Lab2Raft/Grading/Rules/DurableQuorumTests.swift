@@ -14,7 +14,7 @@ final class DurableQuorumTests: XCTestCase {
         try story.step(0, .leader, term: 1, vote: 0, log: [1])
         for server in 1...2 { try story.step(server, term: 1, vote: 0, log: [1]) }
         try story.step(0, .leader, term: 1, vote: 0, log: [1], commit: commit)
-        return DurableQuorum(in: story.cluster, doubt: LabFailure(.notDurable, message: "")) { server, look in
+        return DurableQuorum(in: story.cluster, suspicion: LabFailure(.notDurable, message: "")) { server, look in
             let isSaved = saved.contains(server)
             look(isSaved ? story.cluster.servers[server].state : RaftStates.follower(term: 0)) { _ in isSaved ? 1 : nil
             }

@@ -18,7 +18,8 @@ enum ZipWriter {
         var (body, directory): ([UInt8], [UInt8]) = ([], [])
         for (path, data) in files.sorted(by: { $0.key < $1.key }) {
             let name = Array(path.utf8)
-            // Such a name is marked as UTF-8. Info-ZIP believes that only of a file from Unix, which has a mode.
+            // A name outside ASCII is marked as UTF-8. Info-ZIP honours that flag only in a Unix entry, which needs a
+            // mode.
             let (flags, maker, mode) = path.allSatisfy(\.isASCII) ? (0, 10, 0) : (0x800, 0x314, 0o100644)
             // Version, flags, method, time, date (1 January 1980), checksum, both sizes, lengths of name and extra.
             let common = record(

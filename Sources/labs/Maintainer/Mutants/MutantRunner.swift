@@ -33,7 +33,8 @@ final class MutantRunner {
         let surveyed = try survey(seeds: seeds)
         try TestSequence.forEach(waiting) { mutant in
             let tests = order.sorted(surveyed.filter { $0.reaches(mutant) }, for: mutant)
-            return TestSequence(tests, in: bundle, seeds: seeds, environment: ["LAB_MUTANT": "\(mutant.id)"]) { [self] in
+            return TestSequence(tests, in: bundle, seeds: seeds, environment: ["LAB_MUTANT": "\(mutant.id)"]) {
+                [self] in
                 let verdict = MutantResult(mutant: mutant, killer: $0.killer, isReached: !tests.isEmpty, seeds: seeds)
                 try store.append(verdict)
                 guard let killer = verdict.killer else { return }
@@ -57,7 +58,8 @@ final class MutantRunner {
                 if let killer = sequence.killer {
                     throw CommandError("\(test) fails without any mutant, at seed \(killer.seed): \(killer.property).")
                 }
-                surveyed.append(SurveyedTest(name: test, rpcs: sequence.rpcs / seeds, marks: try Data(contentsOf: file)))
+                surveyed.append(
+                    SurveyedTest(name: test, rpcs: sequence.rpcs / seeds, marks: try Data(contentsOf: file)))
             }
         }
         return surveyed

@@ -51,8 +51,6 @@ public struct LabFailure: Error, Sendable, Equatable {
     package var isOfRule = false
     /// The time of the last event that matters, if that is before the failure was detected. Reports end there.
     package var lastEvent: VirtualTime?
-    /// When safety was violated, if that was detected only later: for example, when a stale read returned.
-    package var harmTime: VirtualTime? { severity == .safety ? lastEvent : nil }
     /// When the problem began, if it was detected much later: for example, the start of a wait that timed out. It is
     /// nil if the problem was detected immediately.
     public package(set) var since: VirtualTime?

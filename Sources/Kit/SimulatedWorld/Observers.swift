@@ -1,23 +1,20 @@
 import LabRPC
 import Simulation
 
-/// Sees the lives of a group's servers. A group has any number of observers; servers are told by their place in the
-/// group.
+/// Observes the starts and crashes of a group's servers, which are identified by their index in the group.
 package protocol LifeObserver: AnyObject {
     /// A server is about to be created from its disk.
     func serverWillStart(_ server: Int)
     /// A server has been created; its `run()` has not begun.
-    /// - Parameter isRestart: whether it has lived before.
     func serverDidStart(_ server: Int, isRestart: Bool)
-    /// In the middle of a step, right after a save, a server loses its power: nothing that follows leaves the machine.
+    /// A server loses power right after a save, in the middle of a step. Nothing that it sends afterwards leaves it.
     func serverWillLosePower(_ server: Int)
-    /// A server has crashed.
     func serverDidCrash(_ server: Int)
-    /// A server that doesn't run has got a new disk: it will know nothing of its earlier lives.
+    /// A server that is down has been given an empty disk.
     func diskWasReplaced(of server: Int)
 }
 
-// What an observer doesn't care for.
+// By default, events are ignored.
 extension LifeObserver {
     package func serverWillStart(_ server: Int) {}
     package func serverDidStart(_ server: Int, isRestart: Bool) {}
@@ -26,36 +23,29 @@ extension LifeObserver {
     package func diskWasReplaced(of server: Int) {}
 }
 
-/// Sees the steps and the messages of a group's servers, at every one of them. A group has any number of observers;
-/// servers are told by their place in the group.
+/// Observes every step and message of a group's servers, which are identified by their index in the group.
 package protocol StepObserver: AnyObject {
-    /// A step of a running server is over, and nobody's code is running: the place to look at what it did.
-    /// - Parameters:
-    ///   - server: the server.
-    ///   - isIsolated: whether the step was isolated to an actor. Others can't have changed an actor's state, and are
-    ///     told of only if somebody has asked for it, see `Simulator.lookAfterThisStep`.
+    /// A server's step has ended. No lab code is running, so its state can be inspected.
+    /// - Parameter isIsolated: whether the step was isolated to an actor. Other steps cannot change an actor's state,
+    ///   and are reported only after a call of `Simulator.lookAfterThisStep`.
     func serverDidStep(_ server: Int, isIsolated: Bool)
-    /// The step in which a server lost its power is over.
+    /// The step in which a server lost power has ended.
     func stepWithoutPowerDidEnd()
-    /// A request or a reply leaves a server.
     func messageDidLeave(_ server: Int, _ message: LeavingMessage)
-    /// In the step that is going on, a server begins to handle a request.
-    /// - Parameters:
-    ///   - server: the server.
-    ///   - caller: who sent the request; nil if that is no server of the group.
-    ///   - method: the procedure that is called.
-    ///   - arguments: its encoded arguments.
+    /// A server begins to handle a request in the current step.
+    /// - Parameter caller: the sender; nil if it is not a server of the group.
     func handlerWillBegin(at server: Int, from caller: Int?, _ method: any Method.Type, arguments: [UInt8])
     /// A request reaches a server.
-    /// - Returns: what the observer wants to be told with the reply to this request; nil for nothing. One observer of a
-    ///   group at most has a postmark.
+    /// - Returns: a *postmark*, a value that `replyDidArrive` receives with this request's reply; nil for none. At most
+    ///   one observer of a group may return postmarks.
     func postmark(at server: Int, _ method: any Method.Type, arguments: [UInt8]) -> Int?
-    /// A reply of another server of the group, to a request with a postmark, reaches one that still waits for it, and
-    /// that sent the request when it `asked`. One without any field says nothing, and nobody is told of it.
+    /// The reply to a postmarked request reaches a server of the same group that is still waiting for it. Replies
+    /// without any field carry no information, and are not reported.
+    /// - Parameter asked: when the request was sent.
     func replyDidArrive(at server: Int, from other: Int, postmark: Int, asked: VirtualTime)
 }
 
-// What an observer doesn't care for.
+// By default, events are ignored.
 extension StepObserver {
     package func stepWithoutPowerDidEnd() {}
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {}
@@ -64,21 +54,18 @@ extension StepObserver {
     package func replyDidArrive(at server: Int, from other: Int, postmark: Int, asked: VirtualTime) {}
 }
 
-/// Looks at a server whenever it has sent something, as soon as that step is over: what it has by then counts.
+/// Inspects a server at the end of each step in which it has sent a message.
 package final class SenderObserver: StepObserver {
     private let world: World
     private let look: (_ server: Int) -> Void
     private var sender: Int?
 
-    /// - Parameters:
-    ///   - world: the run.
-    ///   - look: looks at a server.
     package init(in world: World, look: @escaping (_ server: Int) -> Void) {
         self.world = world
         self.look = look
     }
 
-    /// It may leave in a task that belongs to no actor, whose steps nobody looks at otherwise.
+    /// The sending task may belong to no actor, and such steps are not reported unless that is requested.
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
         sender = server
         world.simulator.lookAfterThisStep()

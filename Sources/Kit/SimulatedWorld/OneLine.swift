@@ -1,14 +1,14 @@
 import Foundation
 
-/// What has a short form of its own for a trace.
+/// A type with its own short form for traces.
 package protocol OneLineConvertible {
-    /// The value on one line.
     var oneLine: String { get }
 }
 
-/// A value on one line, short enough for a trace: bytes as text where they are text, long lists by their ends.
+/// Formats a value for one line of a trace. Printable bytes are shown as text, and long lists are shortened to their
+/// ends.
 package func oneLine(_ value: Any) -> String {
-    // Not 'as? [UInt8]' alone: any empty array passes for one.
+    // `as? [UInt8]` alone would match any empty array.
     if type(of: value) == [UInt8].self, let bytes = value as? [UInt8] { return oneLine(bytes: bytes) }
     if let data = value as? Data { return oneLine(bytes: Array(data)) }
     if let value = value as? any OneLineConvertible { return value.oneLine }
@@ -53,11 +53,11 @@ private func list(_ items: [String]) -> String {
     return "[\(items[0]), … \(items.count - 2) more …, \(items[items.count - 1])]"
 }
 
-/// Bytes on one line, as text where they are text.
+/// Formats bytes on one line, as text if they are printable.
 package func oneLine(bytes: [UInt8]) -> String {
     let isText = !bytes.isEmpty && bytes.allSatisfy { (0x20..<0x7f).contains($0) }
     guard isText else { return "\(bytes.count) bytes" }
-    // Each of these characters is a byte. To count those of a string takes longer than all else that a record needs.
+    // Each character is one byte here. Counting a string's characters would be the slowest part of recording.
     guard bytes.count > 40 else { return "'\(String(decoding: bytes, as: UTF8.self))'" }
     return "'\(String(decoding: bytes.prefix(30), as: UTF8.self))… (\(bytes.count) characters)'"
 }

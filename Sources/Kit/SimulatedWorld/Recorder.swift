@@ -17,7 +17,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     private var step = -1
     /// The highest number of a message that has a `send` line.
     private var lastSent = 0
-    /// Lower numbers that have none yet: calls that begin together may leave in another order.
+    /// Lower message numbers that have no `send` line yet. Calls that begin together may leave in another order.
     private var unsent: Set<Int> = []
     /// The last recorded value of each machine's variables.
     private var recorded: [[(name: String, value: RecordValue)]] = []
@@ -177,7 +177,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         }
     }
 
-    /// A test cuts many links at once, one after the other.
+    /// A test changes many links at one instant, so those share a line.
     private func link(from: String, to: String, isCut: Bool) {
         if links?.areCut != isCut || links?.time != now { endLinks() }
         links = (isCut, now, (links?.pairs ?? []) + [.list([.text(from), .text(to)])])

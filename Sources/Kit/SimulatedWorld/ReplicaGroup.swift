@@ -16,13 +16,13 @@ import Wire
 public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// A server that runs, and its machine.
+    /// A running server and its machine.
     package struct Running {
         package let replica: Replica
         package let platform: SimulatedPlatform
     }
 
-    /// How a server is created on its node.
+    /// Creates a server on its node.
     package typealias Maker = (Node, [Peer], _ me: Int, SimulatedPlatform) -> Replica
 
     /// The names of the servers, as reports show them.
@@ -33,17 +33,13 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     package let world: World
     private let life: (Replica) -> any LabActor
     private let make: Maker
-    /// Each server that runs.
+    /// Nil for each server that is down.
     package private(set) var running: [Running?]
     private var hasLived: [Bool]
     private let machines: ReplicaMachines
 
-    /// Creates a group; its servers don't run until they are started.
-    /// - Parameters:
-    ///   - names: the servers' names.
-    ///   - world: the run it belongs to.
-    ///   - life: the actor whose `run()` is a server's life.
-    ///   - make: how a server is created.
+    /// Creates a group without starting its servers.
+    /// - Parameter life: returns the actor whose `run()` is called when a server starts.
     package init(names: [String], world: World, life: @escaping (Replica) -> any LabActor, make: @escaping Maker) {
         self.names = names
         self.world = world
@@ -93,11 +89,8 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         return platform.machine.perform { make(node, peers, server, platform) }
     }
 
-    /// Creates a server on a copy of a disk, where nobody hears of it: what would a start find there?
-    /// - Parameters:
-    ///   - server: which server.
-    ///   - storage: what is on the disk.
-    ///   - look: looks at the new server, which is gone afterwards.
+    /// Creates a hidden copy of a server on a copy of a disk, to see what a restart would restore.
+    /// - Parameter look: inspects the copy, which is discarded afterwards.
     package func tryStart<Value, Failure: Error>(
         _ server: Int, on storage: Storage, _ look: (Replica, SimulatedPlatform) throws(Failure) -> Value
     ) throws(Failure) -> Value {
@@ -134,9 +127,9 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         for observer in machines.lifeObservers { observer.diskWasReplaced(of: server) }
     }
 
-    /// The power may fail right after a save, in the middle of a step. What the server does then nobody sees.
+    /// The nemesis may cut the power right after a save. The rest of that step then has no effect outside the server.
     private func serverDidSave(_ server: Int) {
-        // A server that is just being created has told nobody anything yet.
+        // A server that is still being created has sent nothing, so a crash would test nothing.
         guard isRunning(server), let outage = world.nemesis.serverDidSave(on: numbers[server]) else { return }
         for observer in machines.lifeObservers { observer.serverWillLosePower(server) }
         crash(server, for: outage)
@@ -170,7 +163,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 }
 
 extension ReplicaGroup where Replica: LabActor {
-    /// Creates a group of servers that are actors themselves, and live as long as their `run()`.
+    /// Creates a group whose servers are themselves the actors that run.
     package convenience init(names: [String], world: World, make: @escaping Maker) {
         self.init(names: names, world: world, life: { $0 }, make: make)
     }
@@ -181,12 +174,12 @@ extension ReplicaGroup where Replica: LabActor {
     }
 }
 
-/// The machines of a group: tells its observers what they do.
+/// Passes the events of a group's machines to its observers.
 ///
-/// It knows no solution's types, unlike the group. It is asked at every step of every server, and finding the metadata
-/// of generic types would take longer than all that it does.
+/// Unlike the group, it is not generic. It is called at every step of every server, and looking up the metadata of
+/// generic types would take longer than its own work.
 final class ReplicaMachines {
-    /// The machine that each server runs on; nil for those that don't run.
+    /// Each server's machine; nil if the server is down.
     var running: [Machine?]
     var lifeObservers: [any LifeObserver] = []
     var stepObservers: [any StepObserver] = []
@@ -203,13 +196,13 @@ final class ReplicaMachines {
         (self.nemesis, self.recorder) = (nemesis, recorder)
     }
 
-    /// A machine's place in the group; nil if it has none.
+    /// A machine's index in the group; nil if it is not a member.
     private func place(of machine: Int) -> Int? {
         running.indices.contains(machine - first) ? machine - first : nil
     }
 
-    /// A step of a machine is over, or the one in which it crashed.
-    /// - Parameter isIsolated: whether the step was isolated to an actor. Others can't have changed an actor's state.
+    /// A machine's step has ended, possibly with a crash.
+    /// - Parameter isIsolated: whether the step was isolated to an actor. Other steps cannot change an actor's state.
     func machineDidStep(_ machine: Machine, isIsolated: Bool) {
         guard machine.isRunning else {
             for observer in stepObservers { observer.stepWithoutPowerDidEnd() }
@@ -235,8 +228,8 @@ final class ReplicaMachines {
     }
 
     /// A request reaches a machine.
-    /// - Returns: what comes back with the reply to this request, unseen by its code, and not negative; nil for
-    ///   nothing.
+    /// - Returns: a value that is not negative, and that travels back with the reply, hidden from lab code; nil for
+    ///   none.
     func postmark(at machine: Int, _ method: any Method.Type, arguments: [UInt8]) -> Int? {
         guard let server = place(of: machine) else { return nil }
         for observer in stepObservers {
@@ -252,7 +245,7 @@ final class ReplicaMachines {
         }
     }
 
-    /// The run is over: whoever is held for its sake can go.
+    /// Releases the observers, which breaks the reference cycles at the end of a run.
     func runDidEnd() {
         lifeObservers = []
         stepObservers = []
@@ -260,25 +253,25 @@ final class ReplicaMachines {
     }
 }
 
-/// The group that each machine belongs to: the simulator and the network tell their one observer, which tells these.
+/// Routes the events of the simulator and the network, which have only one observer, to each machine's group.
 final class MachineDirectory: NetworkObserver {
     /// No postmark is negative.
     private static let noPostmark = -1
-    /// The encoding of a struct without fields. Such a reply says nothing; the answer may follow in a request.
+    /// The encoding of a struct without fields. Such a reply carries no information; the answer may follow in a
+    /// request.
     private static let emptyReply = try? WireEncoder().encode(Nothing())
 
     private struct Nothing: Encodable {}
 
     private var groups: [ReplicaMachines?] = []
 
-    /// Lets a group know from now on what its machines do.
     func add(_ group: ReplicaMachines, of machines: [Int]) {
         let missing = (machines.max() ?? -1) + 1 - groups.count
         if missing > 0 { groups.append(contentsOf: repeatElement(nil, count: missing)) }
         for machine in machines { groups[machine] = group }
     }
 
-    /// The run is over: forgets all of them.
+    /// Releases the groups at the end of a run.
     func runDidEnd() {
         for group in groups { group?.runDidEnd() }
         groups.removeAll()

@@ -4,8 +4,8 @@ import Simulation
 import Synchronization
 import Wire
 
-/// A node's ground in the simulation: it lends a machine's clock and executor, the network and a disk to lab code, and
-/// takes them away when the machine crashes.
+/// The `Platform` of a simulated node. It gives lab code the machine's clock and executor, the network and a disk,
+/// until the machine crashes.
 package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -21,7 +21,8 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     package let world: World
     package let disk: SimulatedDisk
     private var choices: ChoiceStream
-    /// Whether nobody should hear of what happens here.
+    /// Whether this is a hidden copy of a server, started only to inspect what its disk restores. It has no effect on
+    /// the run.
     package let isTrial: Bool
     /// The process in which the server runs; nil if that is this one.
     package var process: (any ServerProcess)?
@@ -35,7 +36,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         choices = world.stream(for: randomPurpose)
     }
 
-    /// Forgets the handlers, and with them the actors that they hold.
+    /// Releases the handlers, and with them the actors that they capture.
     func unplug() {
         handlers.removeAll()
     }
@@ -51,7 +52,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         try await machine.sleep(until: VirtualTime(nanoseconds: nanoseconds), isolation: isolation)
     }
 
-    /// Lets what the harness does for the server take its time, as if the server did it.
+    /// Sleeps on the server's machine, for work that the harness does on the server's behalf.
     package func pause(for duration: Duration, isolation: isolated (any Actor)? = #isolation) async throws {
         let end = machine.localTime + duration
         if let process { return try await process.sleep(until: end) }
@@ -92,7 +93,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         return await handler.answer(arguments)
     }
 
-    /// A request has come that nobody answers.
+    /// A request has arrived for which the server has no handler.
     package func missesHandler(for method: String) {
         log("no handler for \(method)")
         world.hint(
@@ -123,7 +124,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     }
 }
 
-/// Explains a lab's request type to the network, which knows only bytes.
+/// Adapts a lab's request type to the network, which carries only bytes.
 enum RPCMethod<R: RPC>: LabelledMethod {
     package static var name: String { String(describing: R.self) }
 
@@ -144,9 +145,9 @@ enum RPCMethod<R: RPC>: LabelledMethod {
     }
 }
 
-/// A procedure whose arguments have names.
+/// An RPC method whose arguments have field names.
 package protocol LabelledMethod: Method {
-    /// The numbers among the arguments that are called a term of the sender.
+    /// The arguments whose names identify them as the sender's term.
     static func terms(in arguments: [UInt8]) -> [Int]
 }
 
@@ -160,10 +161,10 @@ extension LabelledMethod {
 
 /// The process in which a server runs, if it has one of its own.
 package protocol ServerProcess: MachineProcess, RequestHandlerElsewhere {
-    /// Starts the server's life there.
+    /// Calls the server's `run()` in that process.
     func startLife()
-    /// Lets what is done here for the server sleep there: if the machine crashes meanwhile, all that slept on it wakes
-    /// in the order in which it lay down.
+    /// Sleeps in that process, for work that the harness does on the server's behalf. After a crash, all of the
+    /// machine's sleeps then end in the order in which they began, as they do without isolation.
     /// - Throws: `CancellationError` when the server's task is cancelled or the machine crashes.
     func sleep(until deadline: VirtualTime) async throws
 }

@@ -1,6 +1,6 @@
 import Simulation
 
-/// What a cluster records, besides what the network does.
+/// The trace events of a cluster. Their texts are part of a run's digest, so they must not change.
 extension TraceKind {
     /// A server hands an entry to its service.
     package static let applied = TraceKind(code: 30, verb: "applies")
@@ -8,11 +8,11 @@ extension TraceKind {
     package static let cutOff = TraceKind(code: 31, verb: "is cut off")
     /// The test connects a server again.
     package static let connected = TraceKind(code: 32, verb: "is connected")
-    /// The test changes links in a way of its own.
+    /// The test changes individual links.
     package static let linksChanged = TraceKind(code: 33, verb: "changes the network:")
-    /// A machine stands still for a while.
+    /// A machine is paused.
     package static let paused = TraceKind(code: 34, verb: "stands still for")
-    /// A machine's clock runs at another rate from now on.
+    /// The rate of a machine's clock changes.
     package static let clockChanged = TraceKind(code: 35, verb: "has a clock from now on that runs at")
     /// The adversary of a search makes a move.
     package static let adversary: TraceKind = TraceKind(code: 36, verb: "makes a move:")

@@ -1,7 +1,7 @@
 import Simulation
 
 extension ChoiceBook.Name {
-    /// What is chosen, for people: "how long S0's message to S1 takes".
+    /// Describes the choice, such as "how long S0's message to S1 takes".
     func words(_ names: MachineNames) -> String {
         let (first, second) = (topic.first.map { names[$0] } ?? "", topic.second.map { names[$0] } ?? "")
         switch (purpose, topic.word) {

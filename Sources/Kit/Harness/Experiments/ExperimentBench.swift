@@ -23,7 +23,7 @@ struct ExperimentBench {
             let now = clock()
             (result.processorTime, spent) = (Double(now - spent) / Double(CLOCKS_PER_SEC), now)
             guard let outcome = try? JSONEncoder().encode(result) else { return }
-            // Lab code may have written there, too, and left its line open.
+            // Lab code may have left an unfinished line on this stream.
             try? FileHandle.standardError.write(contentsOf: Data("\n".utf8) + outcome + Data("\n".utf8))
         }
     }

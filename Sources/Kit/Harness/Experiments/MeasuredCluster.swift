@@ -1,19 +1,18 @@
 import Experiments
 import Simulation
 
-/// A cluster that can tell what a solution takes, for `labs compare`. Whatever test hands such a cluster over, its own
-/// measurements are made instead of the test.
+/// A cluster that can measure a solution for `labs compare`. The measurements run in place of the test that creates it.
 package protocol MeasuredCluster: Cluster {
-    /// What is measured.
+    /// The metrics.
     static var yardstick: Yardstick { get }
-    /// How the cluster is set up for that, once for each run.
+    /// One setup for each run.
     static var measuredSetups: [Setup] { get }
 
-    /// Measures all of it, while nothing goes wrong but what it does itself.
+    /// Measures every metric, with no faults except those that it injects itself.
     func measure(with meter: Meter) async throws
 }
 
-/// Takes down what a cluster measures.
+/// Collects a cluster's measurements.
 package final class Meter: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -21,12 +20,12 @@ package final class Meter: @unchecked Sendable {
 
     package func note(_ value: Double, as figure: String) { samples[figure, default: []].append(value) }
 
-    /// Notes a time in milliseconds.
+    /// Records a time in milliseconds.
     package func note(_ time: Duration, as figure: String) { note(time / .milliseconds(1), as: figure) }
 
-    /// Measures a solution.
-    /// - Parameter type: the cluster that knows it.
-    /// - Returns: the samples, and what ended the run before all was measured; no samples if that cluster can't tell.
+    /// Measures a solution with a type of cluster.
+    /// - Returns: the samples, and the failure that ended the run early, if any. There are no samples unless the type
+    ///   is a `MeasuredCluster`.
     static func run(_ experiment: Experiment, against type: any Cluster.Type) -> Outcome {
         guard let type = type as? any MeasuredCluster.Type else { return Outcome(failure: nil) }
         return measure(type, seed: experiment.seed)

@@ -67,8 +67,8 @@ private final class End: Event {
 }
 
 extension LabFailure.Kind {
-    /// An experiment was over before the run was.
+    /// The experiment reached its own limit before the run ended.
     fileprivate static let givenUp = Self(rawValue: "givenUp")
-    /// The run took more steps than it may; `SimulationFailure` names it.
+    /// The run exceeded its limit on steps.
     fileprivate static let tooManySteps = Self(rawValue: SimulationFailure.Kind.tooManySteps.rawValue)
 }

@@ -1,40 +1,34 @@
-/// What a scenario runs against: servers, clients, and the rules that they are held to.
+/// What a scenario runs against: servers, clients and their invariants.
 ///
-/// A lab writes one, with the checks that its scenarios call.
+/// Each lab defines one, with the checks that its scenarios call.
 package protocol Cluster: AnyObject, Sendable {
-    /// What the scenario chooses about it.
+    /// The options that a test chooses, such as the number of servers.
     associatedtype Setup: Sendable
 
-    /// Whether the service that the servers run is the solution's, and not the cluster's own stand-in.
+    /// Whether the solution, and not the harness, provides the service that applies entries.
     static var hasOwnService: Bool { get }
 
-    /// The lab's requirements.
     static var rubric: Rubric { get }
 
-    /// Where a setup says how many servers there are, if a test makes sense with fewer; nil if it doesn't.
+    /// The setup's number of servers, which `labs shrink` may lower; nil if the tests need all of them.
     static var serversOfSetup: WritableKeyPath<Setup, Int>? { get }
 
-    /// Creates a cluster whose servers don't run yet.
-    /// - Parameters:
-    ///   - setup: what the scenario chooses.
-    ///   - world: the run that it belongs to.
+    /// Creates the cluster without starting its servers.
     init(_ setup: Setup, in world: World)
 
-    /// Starts the servers, and what is to go wrong besides what the scenario does.
+    /// Starts the servers and the background faults.
     func start()
 
-    /// The scenario is over: ends every fault, and waits until all works again.
-    /// - Throws: a `LabFailure` if it doesn't.
+    /// Called after the scenario. Ends all faults, and waits until the service works again.
+    /// - Throws: a `LabFailure` if it does not recover.
     func recover() async throws
 
-    /// What went wrong if the run used all its time; nil if nothing is known beyond that.
+    /// A failure that says what was still pending when the run reached its time limit; nil if that is not known.
     var whatWasWaitedFor: LabFailure? { get }
 
-    /// What can be told only when the run is over, such as whether all that clients saw fits together; nil if all is
-    /// well.
+    /// A failure that can be detected only after the run, such as a history that is not linearizable.
     var verdict: LabFailure? { get }
 
-    /// What the report of a run tells of it.
     var figures: Figures { get }
 }
 
@@ -45,27 +39,20 @@ extension Cluster {
     package var verdict: LabFailure? { nil }
 }
 
-/// What the report of a run tells of a cluster.
+/// What a run's report says about its cluster.
 package struct Figures: Sendable {
-    /// How many servers there are.
     let servers: Int
-    /// How far they came: entries applied, or what else a lab counts.
+    /// The number of applied entries, or the lab's own measure of progress.
     let commits: Int
-    /// Which paper the sections of failures are of.
+    /// The paper whose sections failures cite.
     let paper: String
-    /// What a solution to this lab has to write, in order.
+    /// The parts that a solution must implement, in order.
     let parts: [Beginning]
-    /// Where something is written: what has happened that can't happen without it.
+    /// The parts that the student has started, as shown by their effects in this run.
     let begun: Set<Beginning>
     /// Whether the test is part of the course, so that its report can recommend `labs`.
     var isOfCourse: Bool = true
 
-    /// - Parameters:
-    ///   - servers: how many servers there are.
-    ///   - commits: how far they came.
-    ///   - paper: which paper the sections of failures are of.
-    ///   - parts: what a solution to this lab has to write, in order.
-    ///   - begun: where something is written.
     package init(
         servers: Int, commits: Int, paper: String, parts: [Beginning] = [],
         begun: Set<Beginning> = []

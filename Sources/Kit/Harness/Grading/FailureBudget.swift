@@ -1,4 +1,4 @@
-/// Decides when so many runs of a test have failed that its other seeds would tell the student nothing new.
+/// Decides when so many runs of a test have failed that the remaining seeds can be skipped.
 struct FailureBudget {
     /// The steps that failed runs may take together, unless `LAB_FAILURES` sets a number of runs. A run of the
     /// reference takes fewer.
@@ -8,7 +8,7 @@ struct FailureBudget {
     private var failures: Int = 0
 
     /// Counts a run.
-    /// - Returns: whether the remaining seeds are to be left out.
+    /// - Returns: whether to skip the remaining seeds.
     mutating func isSpent(after result: RunResult) -> Bool {
         // After a slip the other seeds still run, because one of them may show something worse.
         guard result.wasEnded else { return false }

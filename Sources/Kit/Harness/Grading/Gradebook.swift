@@ -1,6 +1,6 @@
 import Synchronization
 
-/// What the tests of this process came to, and what was said once and need not be said again.
+/// The results of this process's tests, and which unstarted parts have already been explained.
 struct Gradebook: Sendable {
     /// The runs of one test in which a requirement was broken.
     struct Occurrences: Codable, Sendable {
@@ -11,13 +11,13 @@ struct Gradebook: Sendable {
         var steps: Int
     }
 
-    /// What came of one test.
+    /// The result of one test.
     struct Entry: Codable, Sendable {
         /// `Target.Class/method`.
         let test: String
         let points: Int
         var isMITs: Bool = false
-        /// Where the test comes in the order of its lab's requirements; nil if they do not name it.
+        /// The test's position in its lab's requirements; nil if they do not name it.
         var position: Int?
         /// What the test does; nil unless it failed.
         var summary: String?
@@ -61,7 +61,6 @@ struct Gradebook: Sendable {
         }
     }
 
-    /// That of this process.
     static let current: Mutex<Gradebook> = Mutex(
         Gradebook(entries: Journal.inherited?.entries ?? ScoreRelay.current?.earlierEntries ?? []))
 
@@ -74,8 +73,8 @@ struct Gradebook: Sendable {
         self.entries = entries
     }
 
-    /// A test failed, because nothing is written yet.
-    /// - Returns: the test that failed for the same reason first, if there was one.
+    /// Records that a test failed because a part has not been started.
+    /// - Returns: an earlier test that failed for the same reason, if there was one.
     mutating func firstTest(without beginning: Beginning, or test: String) -> String? {
         if let first = beginners[beginning] { return first }
         beginners[beginning] = test

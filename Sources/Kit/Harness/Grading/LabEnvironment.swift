@@ -12,7 +12,7 @@ struct LabEnvironment: Sendable {
     package let order: RunOrder?
     /// The run file to replay instead of running seeds, with its name.
     package let replay: (file: String, run: RunFile)?
-    /// The results file, if one is wanted.
+    /// The results file; nil for none.
     package let results: String?
     /// The folder for a record of each run; nil for none.
     package let traces: String?
@@ -35,16 +35,15 @@ struct LabEnvironment: Sendable {
     package let profile: Profile
     /// The percentage of a lab's points that an unsafe solution can get.
     package let safetyCap: Int
-    /// The files for what `Survey` writes; nil if they are not wanted.
+    /// The files that `Survey` writes; nil for none.
     let survey, audit: String?
 
-    /// How many events the first seed of a test shows, also if it passes; nil to show those of failures only.
+    /// How many events to show of a test's first seed, even if it passes; nil to show events only for failures.
     package let events: Int?
 
-    /// How many seeds a test runs when nothing else is asked for.
     static let defaultSeedCount: UInt64 = 10
 
-    /// A variable that can't be understood.
+    /// A variable has an invalid value.
     struct Problem: Error, CustomStringConvertible {
         package let description: String
     }
@@ -112,7 +111,7 @@ struct LabEnvironment: Sendable {
         results = variables["LAB_RESULTS"].flatMap { $0.isEmpty ? nil : $0 }
         traces = variables["LAB_TRACE"].flatMap { $0.isEmpty ? nil : $0 }
         pictures = variables["LAB_PICTURES"].flatMap { $0.isEmpty ? nil : $0 }
-        // Runs that are ordered, recorded or replayed are made here.
+        // Workers cannot make runs that `labs grade` has ordered, or that are recorded or replayed.
         let isShared = order == nil && traces == nil && seed == nil && replay == nil
         self.jobs = isShared ? jobs.map { Int($0) } ?? ProcessInfo.processInfo.activeProcessorCount : 1
         self.failures = failures.map { Int($0) }
@@ -136,7 +135,7 @@ struct LabEnvironment: Sendable {
         number(text[...], radix: 10).flatMap { bounds.contains($0) ? $0 : nil }
     }
 
-    /// Reads digits only, while `UInt64(_:radix:)` takes a sign too.
+    /// Accepts only digits, unlike `UInt64(_:radix:)`, which also accepts a sign.
     private static func number(_ digits: Substring, radix: Int) -> UInt64? {
         digits.allSatisfy(\.isHexDigit) ? UInt64(digits, radix: radix) : nil
     }
@@ -144,7 +143,6 @@ struct LabEnvironment: Sendable {
     /// A seed in hexadecimal, as reports print it.
     package static func name(ofSeed seed: UInt64) -> String { "0x" + String(seed, radix: 16) }
 
-    /// This process's environment.
     package static let current: LabEnvironment = {
         if let remark = remark(onDeterministicHashing: quorum_hashing_is_deterministic()) { note(remark) }
         if quorum_is_portable(), CrashNote.inherited == nil { note(remarkOnStaticVariables) }
@@ -159,8 +157,8 @@ struct LabEnvironment: Sendable {
     /// The top folder of the kit that this program was built from.
     static let kit: String = "/" + #filePath.split(separator: "/").dropLast(5).joined(separator: "/")
 
-    /// Runs a step of the set-up. If it throws, the process ends with status 2 and one line, before any test can pass or
-    /// fail for the wrong reason.
+    /// Runs a step of the set-up. If it throws, the process prints one line and exits with status 2, before any test
+    /// can pass or fail for the wrong reason.
     static func demand<Value>(_ body: () throws -> Value) -> Value {
         do {
             return try body()

@@ -30,7 +30,8 @@ open class LabTestCase: XCTestCase {
             StepOrder.add(self)
         }
 
-        /// XCTest's order is alphabetical, so the first grader that it starts runs the others in the order of the steps.
+        /// XCTest's order is alphabetical, so the first grader that it starts runs the others in the order of the
+        /// steps.
         open override func run() {
             for test in StepOrder.takeWaitingTests() { test.runOnce() }
             runOnce()
@@ -43,12 +44,10 @@ open class LabTestCase: XCTestCase {
     ///
     /// A pass prints one line. The first failure is reported in full, with the command that replays it.
     /// - Parameters:
-    ///   - cluster: what the scenario runs against.
-    ///   - setup: how that is set up.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - timeLimit: the virtual time in which the scenario must be over (MIT: 120 s).
-    ///   - body: the scenario; throws a `LabFailure` when something is wrong.
+    ///   - points: what the test is worth if all its seeds pass.
+    ///   - timeLimit: the virtual time within which the scenario must end (MIT: 120 s).
+    ///   - body: the scenario. It throws a `LabFailure` when something is wrong.
     package func grade<Subject: Cluster>(
         _ cluster: Subject.Type, _ setup: Subject.Setup, isUnreliable: Bool = false, points: Int,
         timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
@@ -94,7 +93,7 @@ open class LabTestCase: XCTestCase {
         }
     }
 
-    /// Decides about a test that the profile or the course does not have: it runs only if it was picked by name.
+    /// Whether to run a test that the profile or the course leaves out. It runs only if it was picked by name.
     private func runsWithoutPoints(_ test: String, excludedBy excluder: String) -> Bool {
         let environment = LabEnvironment.current
         guard environment.share == nil else { return false }
@@ -105,8 +104,8 @@ open class LabTestCase: XCTestCase {
         return false
     }
 
-    /// The first seed is run twice, to see whether both runs go the same way, if the first took no more steps than
-    /// this: what differs from run to run does so in every test, and the long ones would take most of the time.
+    /// The first seed runs twice to check determinism, unless it took more steps than this. Nondeterminism also shows
+    /// in the short tests, and repeating the long ones would be slow.
     private static let stepsOfComparison = 10_000
 
     /// Runs one test over the seeds and reports.
@@ -138,7 +137,7 @@ open class LabTestCase: XCTestCase {
         let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: "\(file)") }
         logbook.testDidEnd(summary: summary)
         if let worst, var first = results.first(where: { $0.finding?.citation == worst }) {
-            // Only a failing seed pays for a record, by running again. Nobody reads the reports of `labs grade`.
+            // Recording is slow, so only a failing seed runs again with a record. `labs grade` discards the reports.
             let isExplained = first.beginning == nil && environment.order == nil
             let again = isExplained ? run(first.seed, true) : nil
             let causes = again?.finding?.citation == worst && again?.digest == first.digest ? again?.causes() : nil
@@ -151,7 +150,7 @@ open class LabTestCase: XCTestCase {
             print(Report.passed(results, test: test))
             if environment.events != nil { print(Report.events(of: results[0], among: results.count)) }
             if SelectedTests.filter == [test] { printWarnings(of: results, test: test, run: run) }
-            // Should a later test crash the process, what was printed so far must not be lost.
+            // A later test may crash the process, which would lose buffered output.
             fflush(nil)
         }
     }
@@ -173,8 +172,8 @@ open class LabTestCase: XCTestCase {
         }
     }
 
-    /// Runs one seed after the other, until so many have failed that the rest would tell nothing new.
-    /// - Parameter run: runs the seed at a place.
+    /// Runs the seeds in order, until the `FailureBudget` is spent.
+    /// - Parameter run: runs the seed at an index.
     private func runSeeds(noting logbook: inout Logbook, _ run: (_ place: Int) -> RunResult) -> [RunResult] {
         let environment = LabEnvironment.current
         let test = testName
@@ -182,7 +181,7 @@ open class LabTestCase: XCTestCase {
         var failures = FailureBudget()
         for (place, seed) in environment.seeds.enumerated() {
             logbook.runWillBegin(seed)
-            // A worker doesn't hand over the events that `LAB_EVENTS` shows of the first seed.
+            // A worker does not return the events that `LAB_EVENTS` shows, so the first seed must run here.
             let mayBeElsewhere = isShared && (place > 0 || environment.events == nil)
             var result = (mayBeElsewhere ? Workers.current.pass(of: test, at: place) : nil) ?? run(place)
             logbook.note(result)
@@ -191,7 +190,7 @@ open class LabTestCase: XCTestCase {
             if place == 0, isShared, !result.wasEnded { Workers.current.start(after: test, steps: result.steps) }
             if failures.isSpent(after: result) { break }
         }
-        // They may still be busy with the seeds that were left out.
+        // Workers may still be running the seeds that were skipped.
         if results.count < environment.seeds.count { Workers.current.end() }
         return results
     }
@@ -204,6 +203,6 @@ open class LabTestCase: XCTestCase {
         return Report.failed(result, as: other, without: beginning)
     }
 
-    /// `Target.Class/method`, as `swift test --filter` wants it.
+    /// `Target.Class/method`, the form that `swift test --filter` matches.
     private var testName: String { SelectedTests.name(of: self) }
 }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The lines that another process writes, as they come.
+/// Reads another process's output line by line, as it arrives.
 struct LineReader {
     private let file: FileHandle
     private var unread = Data()
@@ -10,7 +10,7 @@ struct LineReader {
     }
 
     /// Waits for the next line.
-    /// - Returns: the line without its end; nil if there will be none.
+    /// - Returns: the line without its newline; nil at the end of the output.
     mutating func next() -> Data? {
         while true {
             if let end = unread.firstIndex(of: UInt8(ascii: "\n")) {

@@ -2,8 +2,8 @@ import Foundation
 import Simulation
 import XCTest
 
-/// What is noted of a test beside its report: how far it is, what came of each run, and what to say if lab code takes
-/// the process down. No run depends on it.
+/// A test's bookkeeping: it shows progress, stores each run's result, and prepares the report for a crash of the
+/// process. It does not affect any run.
 struct Logbook {
     private var entry: Gradebook.Entry
     private var progress: Progress
@@ -19,7 +19,7 @@ struct Logbook {
         ScoreRelay.current?.save(Gradebook.current.withLock { $0.entries }, isFinished: false)
     }
 
-    /// Makes ready what the first test of the process needs. Later calls do nothing.
+    /// Sets up the process before its first test. Later calls do nothing.
     static func prepare() { preparation }
 
     private static let preparation: Void = {
@@ -54,7 +54,7 @@ struct Logbook {
         FatalEnding.runWillBegin(seed, after: entry)
     }
 
-    /// Writes down what came of a run, if somebody wants it.
+    /// Adds a run's result to the test's entry, and to the files that the environment asks for.
     mutating func note(_ result: RunResult) {
         entry.add(result)
         let environment = LabEnvironment.current
@@ -71,7 +71,6 @@ struct Logbook {
         }
     }
 
-    /// All runs of the test are over.
     /// - Parameter summary: what the test does, if it failed.
     mutating func testDidEnd(summary: String?) {
         entry.summary = summary
@@ -83,11 +82,11 @@ struct Logbook {
 
     // MARK: - Pictures
 
-    /// How many pictures of one test are drawn.
+    /// The most timelines that are drawn for one test.
     private static let mostPictures = 10
 
-    /// Draws the runs that failed, if somebody wants it. They run again for that, the same way.
-    /// - Returns: the file of the first.
+    /// Repeats the failed runs with a record and draws their timelines, if `LAB_PICTURES` is set.
+    /// - Returns: the path of the first timeline.
     func drawPictures(of results: [RunResult], run: (_ seed: UInt64) -> RunResult) -> String? {
         guard let folder = LabEnvironment.current.pictures else { return nil }
         do {
@@ -105,8 +104,8 @@ struct Logbook {
     }
 }
 
-/// Says now and then how far a test is, if it takes real seconds. It goes to the standard error stream: on a terminal
-/// into one line that changes, else as a line every ten seconds.
+/// Shows a slow test's progress on standard error: in one changing line on a terminal, and otherwise in a new line
+/// every ten seconds.
 private struct Progress {
     private let name: String
     private let seeds: Int
@@ -116,7 +115,7 @@ private struct Progress {
     private var isShown = false
 
     private static let isOnTerminal = isatty(STDERR_FILENO) == 1
-    /// How long a test must take before anybody wants to know.
+    /// How long a test runs before its progress is shown.
     private static let patience = isOnTerminal ? Duration.seconds(2) : .seconds(10)
     private static let interval = isOnTerminal ? Duration.milliseconds(250) : .seconds(10)
 
@@ -138,7 +137,7 @@ private struct Progress {
         Self.write(Self.isOnTerminal ? "\r\(text)\u{1b}[K" : text + "\n")
     }
 
-    /// The test is over; a line that changed goes away.
+    /// Erases the progress line from the terminal.
     func end() {
         if isShown, Self.isOnTerminal { Self.write("\r\u{1b}[K") }
     }

@@ -1,18 +1,18 @@
 import Foundation
 import RunRecord
 
-/// The files that `LAB_TRACE` and `LAB_PICTURES` ask for: of each run one.
+/// Writes a run's record for `LAB_TRACE`, and its timeline for `LAB_PICTURES`.
 enum RecordFiles {
     static let kit: KitVersion = KitVersion(ofKit: LabEnvironment.kit)
 
-    /// Makes sure that there is such a folder, before the first test runs.
+    /// Creates an output folder before the first test runs.
     /// - Parameters:
-    ///   - folder: the folder; nil if nobody wants one.
+    ///   - folder: nil if the variable is not set.
     ///   - name: the variable that names it.
-    /// - Throws: `LabEnvironment.Problem` with one sentence if there can't be one.
+    /// - Throws: `LabEnvironment.Problem` if it cannot be created.
     static func prepare(_ folder: String?, as name: String) throws {
         guard let folder else { return }
-        // A process that is crashing cannot ask git any more.
+        // Read this now, because a crashing process cannot run git.
         _ = kit
         try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         guard access(folder, W_OK) == 0 else {
@@ -23,10 +23,10 @@ enum RecordFiles {
         }
     }
 
-    /// Writes down a run, if `LAB_TRACE` is set.
+    /// Writes a run's record, if `LAB_TRACE` is set.
     static func save(_ result: RunResult, of test: String) throws {
         guard let folder = LabEnvironment.current.traces, let record = result.fullRecord(of: test) else { return }
-        // `Data` would wait until the disk has it, for each of thousands of runs.
+        // `Data.write` would sync each file to the disk, which is too slow for thousands of runs.
         let file = fopen("\(folder)/\(name(of: result, test)).jsonl", "w")
         defer { if let file { fclose(file) } }
         guard let file, fwrite(record, 1, record.count, file) == record.count else {
@@ -34,8 +34,8 @@ enum RecordFiles {
         }
     }
 
-    /// Draws a run that was written down.
-    /// - Returns: the path of the picture.
+    /// Draws the timeline of a recorded run.
+    /// - Returns: its path.
     static func draw(_ result: RunResult, of test: String, in folder: String) throws -> String {
         let file = URL(fileURLWithPath: folder).appendingPathComponent(name(of: result, test) + ".html")
         try Data(RunPage(of: result.fullRecord(of: test) ?? []).html).write(to: file)
@@ -49,8 +49,8 @@ enum RecordFiles {
 }
 
 extension RunResult {
-    /// The record of the run with its first line, which says what was run, and its last, the verdict.
-    /// - Returns: lines of JSON; nil if the run was not written down.
+    /// The run's record, with the header line and the verdict line added.
+    /// - Returns: lines of JSON; nil if the run was not recorded.
     package func fullRecord(of test: String) -> [UInt8]? {
         guard let record else { return nil }
         let lines = RecordWriter()

@@ -1,4 +1,4 @@
-/// Finds what was going round in circles when a run reached its time limit.
+/// Finds the request that was being retried when a run reached its time limit.
 enum Repetitions {
     /// The copies of one request that one machine sent.
     private struct Request {

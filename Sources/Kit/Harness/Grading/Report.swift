@@ -5,7 +5,7 @@ import Simulation
 /// The text that a student reads about a test. A pass is one line. A failure gives the problem, the requirement and
 /// what to check, followed by the evidence and the commands that replay the run.
 enum Report {
-    /// The line for a test that passed; figures are of an average run.
+    /// The line for a test that passed, with the figures of an average run.
     package static func passed(_ results: [RunResult], test: String) -> String {
         let method = test.split(separator: "/").last.map(String.init) ?? test
         func average(_ value: (RunResult) -> Double) -> Double {
@@ -37,7 +37,7 @@ enum Report {
             .joined(separator: "\n")
     }
 
-    /// The line for a test that failed as another did: nothing is written yet.
+    /// The line for a test that failed for the same reason as an earlier one: a part has not been started.
     package static func failed(_ result: RunResult, as other: String, without beginning: Beginning) -> String {
         let kind = result.failure?.kind.rawValue ?? ""
         let method = other.split(separator: "/").last ?? other[...]
@@ -78,7 +78,7 @@ enum Report {
         }
         if let term = failure.term { facts.append(("Term", "\(term)")) }
         if let index = failure.index { facts.append(("Index", "\(index)")) }
-        // A process that was only seen from outside, in real time, has no virtual time.
+        // A crash or block that was seen only from outside the run has no virtual time.
         if ![.blocked, .crashed].contains(failure.kind) || failure.virtualTime > 0 {
             let beginning = failure.since.map { "; the problem began at \($0)" } ?? ""
             facts.append(("Time", decimal(failure.virtualTime, 6) + " s of virtual time" + beginning))
@@ -103,7 +103,7 @@ enum Report {
             lines += ["", "  The last events\(whose):"] + first.events.flatMap { folded("    " + $0.plain) }
         }
         if let picture = first.picture { lines += ["", "  The timeline of this run:", picture] }
-        // Where nothing is written yet, nothing has happened that one could look at.
+        // If the part has not been started, the run has nothing to show.
         if first.beginning == nil, first.isOfCourse {
             lines += ["", "  Show the whole run:", TestCommand.show(test, seed: first.seed).line]
             if !failure.isOfConduct, results.contains(where: { $0.failure != nil }),
@@ -144,7 +144,7 @@ enum Report {
 
     // MARK: - Layout
 
-    /// A text that is wrapped to the width of a report. Its later lines are indented a little more.
+    /// Wraps a text to the width of a report, with a hanging indent.
     static func wrapped(_ text: String, indent: Int) -> [String] {
         ColumnText.wrapped(text.plain, to: LineWidth.ofText - indent - 2).enumerated().map {
             String(repeating: " ", count: indent + ($0.offset == 0 ? 0 : 2)) + $0.element
@@ -190,18 +190,16 @@ enum Report {
     }
 }
 
-/// How wide the lines of a report are.
 private enum LineWidth {
-    /// Few people like to read longer lines.
+    /// Longer lines are hard to read.
     private static let widest = 101
-    /// Below this a report is columns of single words.
+    /// Narrower paragraphs would have about one word on each line.
     private static let narrowest = 40
 
-    /// That of a text.
     static let ofText = max(narrowest, min(widest, ofTerminal ?? widest))
 
-    /// The columns of the terminal on which the tests were started; nil if there is none. What tests print comes there
-    /// by way of SwiftPM, so their own output is no terminal.
+    /// The width of the terminal on which the tests were started; nil if there is none. SwiftPM pipes the tests'
+    /// output, so their own standard output is not that terminal.
     static let ofTerminal: Int? = {
         if let chosen = ProcessInfo.processInfo.environment["COLUMNS"].flatMap({ Int($0) }), chosen > 0 {
             return chosen

@@ -1,10 +1,10 @@
 import Foundation
 import RunRecord
 
-/// The file named by `LAB_RESULTS`: one `ResultLine` a line for every (test, seed), appended as runs end.
+/// The file that `LAB_RESULTS` names. Each run appends one `ResultLine`.
 enum ResultsFile {
-    /// Makes sure that the file can be written, before the first test runs.
-    /// - Throws: `LabEnvironment.Problem` with one sentence if it can't.
+    /// Checks that the file can be written, before the first test runs.
+    /// - Throws: `LabEnvironment.Problem` if it cannot.
     static func prepare(_ path: String?) throws {
         guard let path else { return }
         let file = fopen(path, "a")
@@ -18,8 +18,7 @@ enum ResultsFile {
         fclose(file)
     }
 
-    /// Appends one result, in a single write at the end of the file: processes that test in parallel may share it.
-    /// - Throws: what the file system says.
+    /// Appends one result in a single write, because parallel test processes may share the file.
     package static func append(_ result: RunResult, test: String, points: Int, to path: String) throws {
         try append(line(for: result, test: test, points: points), to: path)
     }
@@ -31,7 +30,7 @@ enum ResultsFile {
         try FileHandle(fileDescriptor: descriptor, closeOnDealloc: true).write(contentsOf: text)
     }
 
-    /// One result as a line of JSON, with its line end.
+    /// One result as a line of JSON, with its newline.
     package static func line(for result: RunResult, test: String, points: Int) throws -> Data {
         var line = ResultLine(
             test: test, seed: result.seed, passed: result.failure == nil, points: points,

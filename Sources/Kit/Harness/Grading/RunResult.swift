@@ -2,35 +2,29 @@ import Simulation
 
 /// The result of one run of a test.
 package struct RunResult: Sendable {
-    /// The seed from which the run follows.
     package var seed: UInt64
-    /// What was wrong; nil if the run passed.
+    /// Nil if the run passed.
     package var failure: LabFailure?
-    /// Virtual seconds that the run took.
     package var virtualSeconds: Double
-    /// Servers in the cluster.
     package let servers: Int
-    /// Calls made.
     package var rpcs: Int
-    /// Bytes that crossed the network.
     package var bytes: Int
     /// The highest index that was applied.
     package var commits: Int
-    /// The fingerprint of all that happened.
+    /// A hash of the whole trace.
     package let digest: String
-    /// Steps that the simulation took: what the run cost, the same on every machine.
+    /// The simulator's steps: a measure of cost that is the same on every machine.
     package var steps: Int
     /// Real milliseconds that the run took; for information only.
     package var wallMilliseconds: Double
     /// The seed's choices, in words.
     package let options: String
-    /// The names of the machines.
     package let names: MachineNames
-    /// Oddities that may explain the failure.
+    /// Observations that may explain the failure.
     package let hints: [String]
     /// The paper whose sections failures cite.
     package let paper: String
-    /// The part in which nothing is written yet, if that is why the run failed.
+    /// The part that the student has not started, if that is why the run failed.
     package var beginning: Beginning?
     /// The last events of the failure's machines, for a report without a record; for a pass, only with `LAB_EVENTS`.
     package var events: [String]
@@ -60,7 +54,7 @@ package struct RunResult: Sendable {
 }
 
 extension RunResult {
-    /// What came of a run that is over.
+    /// Collects the result of a finished run.
     package init(
         seed: UInt64, failure: LabFailure?, world: World, _ figures: Figures, wall: Duration
     ) {
@@ -84,7 +78,7 @@ extension RunResult {
             record: world.recorder?.finish(), isOfCourse: figures.isOfCourse, marks: world.marks)
     }
 
-    /// Adds what another run of the same search took.
+    /// Adds the costs of another run of the same search.
     mutating func addCosts(of other: RunResult) {
         (steps, rpcs, bytes) = (steps + other.steps, rpcs + other.rpcs, bytes + other.bytes)
         commits += other.commits
@@ -92,8 +86,8 @@ extension RunResult {
         wallMilliseconds += other.wallMilliseconds
     }
 
-    /// Compares this run with a second one of the same seed: runs that differ can't be trusted, replayed or graded.
-    /// - Returns: this result, or if the runs differ one that failed.
+    /// Compares this run with a second one of the same seed. If they differ, the run cannot be replayed or graded.
+    /// - Returns: this result, or a failed one if the runs differ.
     package func compared(with second: RunResult) -> RunResult {
         guard second.digest != digest else { return self }
         let outcome = (failure ?? second.failure).map { " One of the two runs failed: \($0.message)" } ?? ""

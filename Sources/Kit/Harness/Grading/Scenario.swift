@@ -1,6 +1,6 @@
 import Simulation
 
-/// One test: what it runs against, and what is done with that.
+/// A test's cluster type and setup, and the script that runs against it.
 package struct Scenario<Subject: Cluster>: Sendable {
     private let setup: Subject.Setup
     private let isUnreliable: Bool
@@ -11,14 +11,9 @@ package struct Scenario<Subject: Cluster>: Sendable {
     private let body: @Sendable (Subject) async throws -> Void
 
     /// - Parameters:
-    ///   - cluster: what it runs against.
-    ///   - setup: how that is set up.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
-    ///   - timeLimit: the virtual time in which the scenario must be over.
-    ///   - stepLimit: the most steps that it may take; more means that messages multiply. By default more than five
-    ///     times what the longest run of the reference takes.
-    ///   - judge: decides what each finding does to the run.
-    ///   - body: what is done.
+    ///   - timeLimit: the virtual time within which the scenario must end.
+    ///   - stepLimit: catches messages that multiply. The default is over five times the reference's longest run.
     package init(
         _ cluster: Subject.Type, _ setup: Subject.Setup, isUnreliable: Bool = false, timeLimit: Duration,
         stepLimit: Int = 1_000_000, judge: Judge = .strict, body: @escaping @Sendable (Subject) async throws -> Void
@@ -31,12 +26,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
         self.body = body
     }
 
-    /// Runs the scenario with one seed, in a world and with a cluster of its own.
-    /// - Parameters:
-    ///   - seed: everything random follows from it.
-    ///   - isRecorded: whether all of it is written down.
-    ///   - choices: who knows better than the seed what to choose; nil in an ordinary run.
-    /// - Returns: what came of it, pass or failure.
+    /// Runs the scenario with one seed, in a new world and cluster.
+    /// - Parameter choices: overrides the seed's choices; nil in an ordinary run.
     package func run(
         seed: UInt64, isRecorded: Bool = false, choices: ChoiceBook? = nil
     ) -> RunResult {
@@ -53,7 +44,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
         return result
     }
 
-    /// - Parameter steps: after how many steps the run is stopped, if that is before its own limit.
+    /// - Parameter steps: stops the run after this many steps, if that is below its own limit.
     func world(
         seed: UInt64, steps: Int? = nil, isRecorded: Bool = false, choices: ChoiceBook?
     ) -> World {
@@ -64,7 +55,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
     }
 
     /// Runs the scenario in a world.
-    /// - Returns: what it ran against, the finding that fails the test, and all other findings.
+    /// - Returns: the cluster, the finding that fails the test, and all other findings.
     func hold(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
         world.findings.ruling = judge.ruling
         FatalEnding.world = world

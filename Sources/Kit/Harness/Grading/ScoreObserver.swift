@@ -6,7 +6,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
     /// The profile or the course, if it has left out a test. Only the tests' thread uses it.
     nonisolated(unsafe) static var excluder: String?
 
-    /// Begins its work, once in a process.
+    /// Call this once in a process.
     static func install() { XCTestObservationCenter.shared.addTestObserver(ScoreObserver()) }
 
     func testBundleDidFinish(_ testBundle: Bundle) {

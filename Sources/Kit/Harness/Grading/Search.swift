@@ -26,7 +26,7 @@ package struct SearchTarget {
 }
 
 extension LabTestCase {
-    /// Searches for a run that is unsafe or does not recover. Each seed pays for many short runs.
+    /// Searches for a run that is unsafe or does not recover. Each seed makes many short runs.
     /// - Parameters:
     ///   - targets: each run attacks one of these. The last one's rubric applies.
     ///   - steps: the budget for each seed. Steps are the same on every machine, so the verdict is too.
@@ -39,7 +39,7 @@ extension LabTestCase {
 }
 
 extension RandomNumberGenerator {
-    /// One of some options. Repeat an option to make it more likely.
+    /// A random option. Repeat an option to make it more likely.
     package mutating func pick<Option>(_ first: Option, _ others: Option...) -> Option {
         ([first] + others).randomElement(using: &self) ?? first
     }

@@ -36,7 +36,8 @@ enum StepOrder {
         return Array(tests[..<first]) + sorted(Array(moved)) + tests[first...].filter { !moved.contains($0) }
     }
 
-    /// Whether the target is a part's, such as `Lab2ATests`. Hidden tests keep their places, for their classes' `setUp`.
+    /// Whether the target is a part's, such as `Lab2ATests`. Hidden tests keep XCTest's order, so that their classes'
+    /// `setUp` runs first.
     private static func hasSteps(_ test: String) -> Bool {
         guard let part = TestName(test).part else { return false }
         return part.count > 1 && part.dropLast().allSatisfy(\.isNumber)

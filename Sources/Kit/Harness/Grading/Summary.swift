@@ -7,7 +7,7 @@ struct Summary {
     private typealias Group = (citation: Citation, tests: [(entry: Gradebook.Entry, runs: Gradebook.Occurrences)])
 
     let entries: [Gradebook.Entry]
-    /// How many seeds each test was to run.
+    /// The number of seeds for each test.
     let seeds: Int
     var profile: Profile = .standard
     var safetyCap: Int = Profile.defaultSafetyCap

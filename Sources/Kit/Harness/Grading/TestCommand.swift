@@ -55,7 +55,7 @@ struct TestCommand {
 
     private func setting(_ name: String) -> String? {
         guard let value = environment[name], !value.isEmpty else { return nil }
-        // If the package was limited to one lab, the command for a test of another limits it to that one.
+        // If `LAB_ONLY` left out the test's lab, the command must set it to that lab.
         let isInAnotherLab =
             filter.hasPrefix("Lab") && filter.dropFirst(3).first?.isNumber == true
             && !value.split(separator: ",").contains { filter.hasPrefix($0) }

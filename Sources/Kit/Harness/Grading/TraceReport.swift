@@ -4,27 +4,25 @@ import Simulation
 
 /// Prints the end of a trace. Reports use it where there is no record to select causes from, as after a crash.
 enum TraceReport {
-    /// How many lines a failure shows, if nobody asks for another number.
+    /// The default number of lines for a failure.
     static let usualLength = 30
-    /// How many of the events that differ in numbers only have lines of their own.
+    /// Of events that differ only in their numbers, this many get lines of their own.
     private static let alike = 3
 
     private struct Line {
         let sentence: String
-        /// The first and the last event that it stands for, as numbers of the trace, and how many there are.
+        /// The trace indices of the first and the last event that it stands for, and their count.
         var first, last, count: Int
         /// Whether the events differ in numbers.
         let isOfMany: Bool
     }
 
-    /// The last events that involve any of these servers; of all servers if none is named.
+    /// The last events that involve any of these servers, or any server if none is named.
     ///
-    /// What happened several times in the same words is shown once, at its last time: heartbeats would hide everything
-    /// else. Of what happened many times with other numbers the last ones are shown, and all before them as one, at the
-    /// time of the first.
-    /// - Parameters:
-    ///   - length: how many lines; nil for the usual number.
-    ///   - names: the names of the machines.
+    /// Identical events are shown once, at their last time, because heartbeats would hide everything else. Of events
+    /// that differ only in their numbers, the last few are shown, and the earlier ones share a line at the time of the
+    /// first.
+    /// - Parameter length: the number of lines; nil for the default.
     static func lastEvents(
         _ length: Int? = nil, in trace: Trace, names: MachineNames, about nodes: [Int]
     ) -> [String] {

@@ -5,8 +5,8 @@ import Simulation
 /// Processes that run some of the seeds, so that the tests use all cores. Each works ahead through its share of the
 /// following tests.
 ///
-/// A run is the same in any process, so only a worker's passes are used. A run that fails in a worker, or crashes it, is
-/// repeated here and reported as if there were no workers.
+/// A run is the same in any process, so only a worker's passes are used. A run that fails in a worker, or crashes it,
+/// is repeated here and reported as if there were no workers.
 struct Workers {
     private struct Worker {
         let process: Process
@@ -27,8 +27,8 @@ struct Workers {
     /// The tests that are shared, in order.
     private var tests: [String] = []
 
-    /// Starts as many workers as pay off, unless some already share this test. If one cannot be started, all runs are
-    /// made here.
+    /// Starts as many workers as will save time, unless some already share this test. If one cannot be started, all
+    /// runs are made here.
     /// - Parameters:
     ///   - test: `Target.Class/method`; its first seed has passed.
     ///   - steps: how many steps that took.

@@ -55,7 +55,8 @@ while IFS= read -r line <&3; do
         case $language in
         sh)
             printf "$ %s" "$block"
-            expect "$status" "" bash -ec "$block"
+            # `expect` needs a line of output, and an export prints none.
+            expect "$status" "" bash -ec "echo; $block"
             if [[ $block =~ export\ LAB_ONLY=([[:alnum:],]+) ]]; then export LAB_ONLY=${BASH_REMATCH[1]}; fi
             ;;
         text) holds "the output is as quoted" quoted "$block" ;;

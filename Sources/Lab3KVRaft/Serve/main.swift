@@ -4,8 +4,6 @@ import Lab3KVRaftSolution
 import LabKit
 import LiveServer
 
-extension KVServer: SnapshottingServer {}
-
 func service<Server: KeyValueServer, Clerk: KeyValueClerk>(_: Server.Type, _: Clerk.Type) -> Service {
     Service { setup in
         let server = Server(node: setup.node, peers: setup.peers, me: setup.me, maxRaftState: setup.maxRaftState)

@@ -4,8 +4,6 @@ import Lab8CurpSolution
 import LabKit
 import LiveServer
 
-extension CurpServer: SnapshottingServer {}
-
 func service<Server: CurpPeer, Clerk: CurpClerk>(_: Server.Type, _: Clerk.Type) -> Service {
     Service { setup in
         let server = Server(

@@ -148,7 +148,8 @@ final class ServerTests: XCTestCase {
     }
 
     func testInfo() throws {
-        XCTAssert(Set(try started(1).talk("INFO")).isSuperset(of: ["role:toy", "term:2", "commit_index:3"]))
+        let fields = ["role:toy", "term:2", "commit_index:3", "raft_state_bytes:6", "snapshot_bytes:0"]
+        XCTAssertEqual(Set(fields).subtracting(try started(1).talk("SET a 1\nINFO")), [])
     }
 
     func testWhatIsNotSupportedGetsAnErrorAndHasNoEffect() throws {

@@ -21,8 +21,8 @@ final class GroupCommit {
         storage = Storage(raftState: blocks[0], snapshot: blocks[1], serviceState: blocks[2])
     }
 
-    /// The bytes of the state at the last sync.
-    var savedSize: Int { journal.blocks.reduce(0) { $0 + $1.count } }
+    /// The bytes of Raft's state, the snapshot and the service's state at the last sync.
+    var savedSizes: [Int] { journal.blocks.map(\.count) }
 
     /// Saves that no output depends on yet can wait for a later sync.
     var needsCommit: Bool { !held.isEmpty }

@@ -30,7 +30,7 @@ final class LeaderGrace {
     func wait(isolation: isolated (any Actor)?) async {
         let start = uptime()
         while isFollower, !Task.isCancelled, uptime() >= silentFrom, let leader, leader.isOpen,
-            .nanoseconds(uptime() - start) < Self.timePerMebibyte * ((disk.savedSize + leader.input.count) >> 20)
+            .nanoseconds(uptime() - start) < Self.timePerMebibyte * (disk.savedSizes.reduce(leader.input.count, +) >> 20)
         {
             _ = await Waiter(on: loop).wait(until: uptime(after: .milliseconds(10)), isolation: isolation) {}
         }

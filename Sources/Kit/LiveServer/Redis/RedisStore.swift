@@ -60,6 +60,7 @@ final class RedisStore {
         return [
             "# Server", "lab:\(settings.lab)", "server_id:\(settings.id)", "process_id:\(getpid())", "",
             "# Replication", "role:\(status.role)", "term:\(status.term)", "commit_index:\(status.commitIndex)", "",
+            "# Persistence", "raft_state_bytes:\(disk.savedSizes[0])", "snapshot_bytes:\(disk.savedSizes[1])", "",
         ].joined(separator: "\r\n")
     }
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # `labs serve` with real processes, sockets and disks. Needs the launcher in .build/reference, or LABS naming another.
 # What needs redis-cli, Python's redis, node-redis, mounts or network namespaces is skipped without them. Nothing here
-# depends on how long something takes, except the long checks that `serve.sh --all` adds, which want an idle machine.
+# depends on how long something takes, except the long checks that `serve.sh --all` adds, which need an idle machine.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -69,6 +69,10 @@ send() {
 ask() { (send 127.0.0.1 "${ports[$1]}" "${@:2}"); }
 # says TEXT COMMAND...: the command prints this line.
 says() { "${@:2}" | grep -xF -- "$1" >/dev/null; }
+# set_large KEY SIZE: writes a value of this many bytes at the first server.
+set_large() { says +OK ask 0 "$(printf '%s\r\n' '*3' "\$3" SET "\$${#1}" "$1" "\$$2" "$(printf '%0*d' "$2" 0)")"; }
+# field NAME: a field of the first server's INFO.
+field() { ask 0 INFO | sed -n "s/^$1://p"; }
 find_leader() {
     for leader in "${!ports[@]}"; do
         if says role:leader ask "$leader" INFO; then return; fi
@@ -164,7 +168,7 @@ stop
 
 start Lab3 --data "$work/capped" --servers 1 --timeout 60s
 prlimit --pid "${started[0]}" --as=$((768 << 20))
-holds "a large write" says +OK ask 0 $'*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$262144\r\n'"$(printf '%0262144d' 0)"$'\r'
+holds "a large write" set_large k 262144
 has_few_sockets() { [ "$(find "/proc/${started[0]}/fd" -lname 'socket:*' | wc -l)" -lt 5 ]; }
 (
     for _ in $(seq 120); do
@@ -177,11 +181,27 @@ has_few_sockets() { [ "$(find "/proc/${started[0]}/fd" -lname 'socket:*' | wc -l
 holds "the server survives them" says +OK ask 0 "SET a 1"
 stop
 
-# --- A cluster that an earlier version wrote, with a snapshot and later entries
+# --- The snapshot threshold follows the snapshot
 
+# threshold_grows LAB: with a snapshot of 1.5 MiB, the log may exceed the initial threshold of 64 KiB.
+threshold_grows() {
+    start "$1" --data "$work/threshold-$1" --servers 1 --timeout 60s
+    for key in {1..6}; do holds "a large write" set_large "$key" 262144; done
+    holds "a smaller write" set_large 7 100000
+    holds "a last write" set_large 8 1
+    holds "$1 has taken a snapshot" test "$(field snapshot_bytes)" -gt 1000000
+    holds "its threshold has grown" test "$(field raft_state_bytes)" -gt 100000
+    stop
+}
+threshold_grows Lab3
+
+# --- Stored data
+
+# Three servers built from ebf4bff2 wrote it, with --max-raft-state 1000, for `APPEND digits N` from 1 to 40.
 tar -xzf Tests/Project/Compatibility/serve-data.tar.gz -C "$work"
 start Lab3 --data "$work/stored" --timeout 60s
 holds "stored data opens" says "$(seq -s '' 40)" ask 0 "GET digits"
+holds "it has a snapshot" test "$(field snapshot_bytes)" -gt 0
 holds "by default, APPEND answers OK" says +OK ask 1 "APPEND digits ."
 stop
 
@@ -189,11 +209,11 @@ stop
 
 # The start of a record, in place of the zeros at the end of the file.
 LC_ALL=C sed -i '$s/\x00*$/\xa5\x00\x01/' "$data/S0/journal"
-start Lab3 --data "$data" --timeout 1s --no-restart
+start Lab3 --data "$data" --no-restart
 holds "a torn tail is dropped" grep -q "S0 dropped 3 bytes" "$work/cluster.log"
 eventually "the next start has the data" says hello-world ask 0 "GET greeting"
 kill -9 "${started[1]}" "${started[2]}"
-expect 0 "-TIMEOUT no answer from a majority within 1s; the outcome is unknown" ask 0 "SET greeting lost"
+expect 0 "-TIMEOUT no answer from a majority within 2.5s; the outcome is unknown" ask 0 "SET greeting lost"
 { kill -9 "$supervisor" && wait "$supervisor"; } 2>/dev/null || true
 is_closed() { ! ask 0 PING; }
 eventually "a server does not outlive labs serve" is_closed
@@ -309,11 +329,9 @@ else
     echo "skipped: network namespaces cannot be created"
 fi
 
-# --- --check, and the other labs
+# --- --check
 
-for lab in Lab3 Lab6 Lab8; do
-    expect 0 "history.jsonl: linearizable" env -C "$work" "$labs" serve "$lab" --check --minutes 0.1
-done
+expect 0 "history.jsonl: linearizable" env -C "$work" "$labs" serve Lab3 --check --minutes 0.1
 
 # A crash ends the check, and its history is kept.
 env -C "$work" "$labs" serve Lab3 --check --minutes 10 >"$work/check.log" 2>&1 &
@@ -325,23 +343,56 @@ eventually "a crash ends the check" has_crashed
 expect 0 "history.jsonl: linearizable" cat "$work/check.log"
 expect 0 "see its message above. The history is in" cat "$work/check.log"
 
-if [ "${1:-}" = --all ]; then
-    start Lab3 --data "$work/growing"
+# The rest takes minutes, or builds other servers.
+[ "${1:-}" = --all ] || exit 0
+
+# --- The other labs
+
+for lab in Lab6 Lab8; do
+    expect 0 "history.jsonl: linearizable" env -C "$work" "$labs" serve "$lab" --check --minutes 0.1
+done
+threshold_grows Lab8
+
+# --- With its default settings, redis-py does not repeat a write that waits for a majority
+
+if python3 -c 'import redis' 2>/dev/null; then
+    start Lab3 --data "$work/retries" --restart 12s --append-length
     eventually "there is a leader" find_leader
-    term=$(ask "$leader" INFO | grep term:)
-    expect 0 '"SET"' redis-benchmark -p "${ports[leader]}" -t set -n 102400 -r 1000000000 -d 1024 --csv
-    holds "100 MiB cause no election" says "$term" ask "$leader" INFO
-    for pid in "${started[@]}"; do
-        holds "a server peaks below 600 MiB" test "$(awk '/VmHWM/ { print $2 }' "/proc/$pid/status")" -lt $((600 << 10))
-    done
+    kill -9 "${started[(leader + 1) % 3]}" "${started[(leader + 2) % 3]}"
+    expect 0 "60 timed out" python3 -c "
+import redis
+from concurrent.futures import ThreadPoolExecutor
+def times_out(number):
+    try:
+        redis.Redis(host='127.0.0.1', port=${ports[leader]}).append('once', f'{number},')
+    except redis.ResponseError as error:
+        return 'the outcome is unknown' in str(error)
+print(list(ThreadPoolExecutor(60).map(times_out, range(60))).count(True), 'timed out')"
+    eventually "the majority is back" says +OK ask "$leader" "SET a 1"
+    holds "no append was applied twice" test -z "$(ask "$leader" "GET once" | sed 1d | tr , '\n' | sort | uniq -d)"
     stop
-    for bug in Lab2Raft/leaders-do-not-save-their-entries Lab3KVRaft/table-not-in-the-snapshot; do
-        "$labs" zoo "Tests/${bug%/*}/Bugs" --only "${bug#*/}" --to "$work/${bug#*/}"
-        for _ in 1 2 3; do
-            LAB_SOLUTION=$work/${bug#*/} expect 1 "not linearizable" env -C "$work" "$labs" serve Lab3 --check
-        done
-    done
 fi
+
+# --- A store of 100 MiB
+
+start Lab3 --data "$work/growing" --timeout 60s
+eventually "there is a leader" find_leader
+term=$(ask "$leader" INFO | grep term:)
+expect 0 '"SET"' redis-benchmark -p "${ports[leader]}" -t set -n 102400 -r 1000000000 -d 1024 --csv
+holds "100 MiB cause no election" says "$term" ask "$leader" INFO
+for pid in "${started[@]}"; do
+    holds "a server peaks below 600 MiB" test "$(awk '/VmHWM/ { print $2 }' "/proc/$pid/status")" -lt $((600 << 10))
+done
+stop
+
+# --- Known bugs that only a crash reveals
+
+for bug in Lab2Raft/leaders-do-not-save-their-entries Lab3KVRaft/table-not-in-the-snapshot; do
+    "$labs" zoo "Tests/${bug%/*}/Bugs" --only "${bug#*/}" --to "$work"
+    for _ in 1 2 3; do
+        LAB_SOLUTION=$work/${bug#*/} expect 1 "not linearizable" env -C "$work" "$labs" serve Lab3 --check
+    done
+done
 
 # --- A planted bug, and an unfinished solution
 

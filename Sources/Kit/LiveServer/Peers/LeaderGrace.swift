@@ -29,8 +29,9 @@ final class LeaderGrace {
     /// connection of a leader that was killed is closed, so that one is replaced as quickly as ever.
     func wait(isolation: isolated (any Actor)?) async {
         let start = uptime()
+        var saved: Int { disk.savedSizes.reduce(0, +) }
         while isFollower, !Task.isCancelled, uptime() >= silentFrom, let leader, leader.isOpen,
-            .nanoseconds(uptime() - start) < Self.timePerMebibyte * (disk.savedSizes.reduce(leader.input.count, +) >> 20)
+            .nanoseconds(uptime() - start) < Self.timePerMebibyte * ((saved + leader.input.count) >> 20)
         {
             _ = await Waiter(on: loop).wait(until: uptime(after: .milliseconds(10)), isolation: isolation) {}
         }

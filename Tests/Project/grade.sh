@@ -227,7 +227,7 @@ graded "one owner for a class" 2 "describes one student" --class "$odd" --to "$w
 # --- The processes of a build: no Swift is known that starts any, so a script stands in for the compiler
 
 mkdir -p "$work/forks"
-version="[ \"\$1\" != --version ] || exec $(command -v swift) --version"
+version="case \"\$*\" in *--version) exec $(command -v swift) \"\$@\";; esac"
 printf '#!/bin/sh\n%s\nfor n in $(seq 200); do sleep 20 & done; wait\n' "$version" >"$work/forks/swift"
 chmod +x "$work/forks/swift"
 PATH=$PWD/$work/forks:$PATH graded "too many processes" 3 "processes at once" \

@@ -102,6 +102,17 @@ expect 1 "a seed may not replay. Set it in the scheme or in the shell" \
 # --- The commands
 
 labs() { env -C "$work" "$products/labs" "$@"; }
+# hold_lock: keeps SwiftPM's lock on the scratch path until labs says that it waits, or for five minutes.
+hold_lock() {
+    local scratch=${products%/debug}
+    : >"$work/output"
+    exec 9>"${TMPDIR:-/tmp}/${scratch//\//_}.lock"
+    flock 9
+    for _ in $(seq 1500); do if grep -q waiting "$work/output"; then break; else sleep 0.2; fi; done &
+    exec 9>&-
+}
+hold_lock
+expect 0 "waiting for another swift command" labs replay testManyElections --seed "$seed"
 run=(testManyElections --seed "$seed" --graders "$portable")
 expect 0 "LEADER" labs replay "${run[@]}"
 expect 0 "shrunk.json" labs shrink "${run[@]}" --to shrunk.json

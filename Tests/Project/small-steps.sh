@@ -80,6 +80,7 @@ step_marks() { sampled marks.sh --sample; }
 step_package() { sampled package.sh --sample; }
 step_poor() { sampled poor.sh heartbeats-only; }
 step_scores() { sampled grade.sh --sample; }
+step_swiftbuild() { if "$is_full"; then Tests/Project/swiftbuild.sh --all; else Tests/Project/swiftbuild.sh; fi; }
 step_calibration() { if "$is_full"; then "${make[@]}" calibration; else Tests/Project/calibration.sh; fi; }
 
 step_determinism() {

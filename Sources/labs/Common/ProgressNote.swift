@@ -36,10 +36,13 @@ package final class ProgressNote: @unchecked Sendable {
     ///   - subject: what is being built.
     ///   - output: what `swift build` has printed so far, or the end of that.
     package func sayBuilding(_ subject: String, output: String) {
-        if output.split(separator: "\n").last?.contains("Another instance of SwiftPM") == true,
-            !output.contains("Building for")
+        if output.contains("Another instance of SwiftPM"), !output.contains("Building for"),
+            !output.contains("Planning")
         {
-            return sayAndLog("waiting for another build to end before building \(subject)")
+            let text = "waiting for another swift command to end before building \(subject)"
+            // A log shows this at once.
+            lock.withLock { if self.text != text { lastLogged = .distantPast } }
+            return sayAndLog(text)
         }
         // A step looks like `[12/40] Compiling Wire Kept.swift`. The total grows during the build, so it is left out.
         let steps = output.split(separator: "\n").filter { $0.hasPrefix("[") && $0.contains("] ") }

@@ -112,11 +112,14 @@ hold_lock() {
     exec 9>&-
 }
 hold_lock
-expect 0 "waiting for another swift command" labs replay testManyElections --seed "$seed"
+expect 1 "waiting for another swift command" labs replay testManyElections --seed "$seed"
 run=(testManyElections --seed "$seed" --graders "$portable")
-expect 0 "LEADER" labs replay "${run[@]}"
+expect 1 "LEADER" labs replay "${run[@]}"
+PLANTED=crash SWIFT_BACKTRACE=enable=no expect 1 "crashed" labs replay "${run[@]}"
+holds "it names the command that finds a crash's line" \
+    grep -q 'the line, run: .*LAB_SEED=.* swift test' <(tr -s ' \n' ' ' <"$work/output")
 expect 0 "shrunk.json" labs shrink "${run[@]}" --to shrunk.json
-expect 0 "LEADER" labs replay shrunk.json --graders "$portable"
+expect 1 "LEADER" labs replay shrunk.json --graders "$portable"
 expect 0 "continuations" labs why "${run[@]}"
 expect 1 "testManyElections" labs soak testManyElections --seeds 20 --graders "$portable"
 expect 1 "labs replay" labs explore Lab2A --minutes 1 --graders "$portable"

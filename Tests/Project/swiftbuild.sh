@@ -22,7 +22,8 @@ case " \$* " in
 *" --build-system "*) ;;
 " build "* | " test "* | " run "*) verb=\$1; shift; set -- "\$verb" --build-system swiftbuild "\$@" ;;
 esac
-exec $(command -v swift) "\$@"
+# swiftbuild would take this folder for the toolchain.
+PATH='$PATH' exec swift "\$@"
 END
 chmod +x "$work/bin/swift"
 PATH=$work/bin:$PATH
@@ -101,7 +102,7 @@ expect 2 "would share their static variables" "$work/stripped.xctest" Lab2ATests
 # --- The student's commands. They continue the build of `swift test`, and link its test programs into one.
 
 labs=$(echo "$PWD"/.build/out/Products/Debug*/labs)
-expect 0 "noLeader" "$labs" replay testInitialElection
+expect 1 "noLeader" "$labs" replay testInitialElection
 unset IDLE
 linked=.build/debug/QuorumPackageTests.xctest
 holds "the linked program has the tests of both parts" \

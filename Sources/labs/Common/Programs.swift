@@ -5,7 +5,7 @@ package enum Programs {
     /// The Debian or Ubuntu package of each program, where it has another name.
     private static let packages: [String: String] = [
         "prlimit": "util-linux", "setpriv": "util-linux", "unshare": "util-linux", "ldd": "libc-bin",
-        "du": "coreutils", "etcd": "etcd-server",
+        "du": "coreutils", "etcd": "etcd-server", "ip": "iproute2",
     ]
 
     /// Whether a program is in PATH.

@@ -241,7 +241,7 @@ package final class SubmissionBuilder {
         let deadline = ContinuousClock.now + .seconds(seconds)
         func run(_ command: [String]) throws -> Output {
             try Tool.run(
-                sandbox.words(building: command, seconds: seconds),
+                sandbox.words(building: enablingLoopback + command, seconds: seconds),
                 environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
                 patience: deadline - .now, isGivenUp: isGivenUp, isTooMuch: { watch.isExceeded(by: $0) },
                 watch: progress)
@@ -270,6 +270,16 @@ package final class SubmissionBuilder {
                 sentence: "it has code that runs before its process is isolated.", errors: [])
         }
         return RunProgram(bundle: ownBundle, guest: product)
+    }
+
+    /// The programs that a build needs besides the toolchain.
+    package static var helpers: [String] { BuildLayout.System.chosen == .swiftbuild ? ["ip"] : [] }
+
+    /// The words to put before a command. swiftbuild hangs without a loopback interface, and in a new network namespace
+    /// that is down. It leads nowhere outside the namespace.
+    private var enablingLoopback: [String] {
+        guard layout.system == .swiftbuild, sandbox.layers.contains(.network) else { return [] }
+        return ["sh", "-c", #"ip link set lo up && exec "$@""#, "sh"]
     }
 
     private func checkFreeSpace() throws {

@@ -87,7 +87,10 @@ enum FatalEnding {
     /// - Parameters:
     ///   - machine: whose code was running; nil if that isn't known.
     ///   - world: the run, if it is safe to inspect.
-    private static func crash(by machine: Int?, in world: World? = nil) -> LabFailure {
+    ///   - advice: how to find the line.
+    private static func crash(by machine: Int?, in world: World? = nil, advice: String = whereItHappened)
+        -> LabFailure
+    {
         let whose =
             switch machine {
             case nil: "the code under test crashed the whole process"
@@ -98,7 +101,7 @@ enum FatalEnding {
             .crashed, nodes: machine.map { $0 < 0 ? [] : [$0] } ?? [],
             message: """
                 \(whose). Typical causes are an index out of range, unwrapping nil, an overflow and infinite \
-                recursion. \(whereItHappened)
+                recursion. \(advice)
                 """)
     }
 
@@ -114,6 +117,12 @@ enum FatalEnding {
             return "To see the file and the line, replay this run with SWIFT_BACKTRACE=enable=yes."
         #endif
     }()
+
+    /// `labs replay` shows a record without the backtrace, so its message holds the command.
+    private static var adviceOfARecord: String? {
+        guard LabEnvironment.current.traces != nil, let running = running.withLock({ $0 }) else { return nil }
+        return "To see the file and the line, run: \(TestCommand.replay(running.entry.test, seed: running.seed).line)"
+    }
 
     private static func block(by machine: Int?, in world: World?) -> LabFailure {
         LabFailure(
@@ -281,7 +290,7 @@ enum FatalEnding {
         // What is still buffered belongs before the report, which is written directly.
         fflush(nil)
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
-        var failure = crash(by: machine, in: world)
+        var failure = crash(by: machine, in: world, advice: adviceOfARecord ?? whereItHappened)
         // After a violation has ended the run, the code may still crash while its tasks are cancelled.
         guard case .failure(let first as LabFailure)? = world?.simulator.ending else {
             return report(failure, of: world)

@@ -13,7 +13,7 @@ extension SubmissionBuilder {
     static func opened(for options: GradeOptions, labs: [CourseLab]) throws -> (
         builder: SubmissionBuilder, notes: [String]
     ) {
-        try Programs.require(programs + (options.requiresSandbox ? ["unshare"] : []))
+        try Programs.require(programs + helpers + (options.requiresSandbox ? ["unshare"] : []))
         let compiler = try Compiler.installed()
         let untested = "Quorum was not tested with \(compiler.name)"
         guard compiler.isTested || options.allowsUntestedCompiler else {

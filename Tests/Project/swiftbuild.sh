@@ -72,13 +72,13 @@ import Foundation
 
 nonisolated(unsafe) private var starts = 0
 
-func start() -> Bool {
+func countStart() -> Bool {
     starts += 1
     precondition(starts == 1)
     return ProcessInfo.processInfo.environment["IDLE"] == nil
 }
 SWIFT
-sed -i 's/^    public func run() async throws {$/&\n        guard start() else { return }/' Solution/Lab2Raft/Raft.swift
+sed -i 's/^    public func run() async throws {$/&\n        guard countStart() else { return }/' Solution/Lab2Raft/Raft.swift
 
 LAB_RESULTS=$work/swiftbuild.jsonl expect 0 "  all: " patiently swift test --filter 'Lab2A|testBasicAgree'
 holds "there is one score" has_one_score

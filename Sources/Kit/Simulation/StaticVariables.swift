@@ -118,7 +118,9 @@ private struct Symbol {
     /// Whether it keeps its first value. The type stands at the end of a name.
     func isConstant(_ setters: Set<String>) -> Bool {
         if name.hasSuffix("_Wz") { return true }
-        let (stem, ending) = name.hasSuffix("Z") ? (name.dropLast(2), "sZ") : (name.dropLast(), "s")
-        return Self.simpleTypes.contains { stem.hasSuffix($0 + "v") } && !setters.contains(stem + ending)
+        // Only a static variable ends in Z. A global one has no setter, so it looks like a constant.
+        guard name.hasSuffix("Z") else { return false }
+        let stem = name.dropLast(2)
+        return Self.simpleTypes.contains { stem.hasSuffix($0 + "v") } && !setters.contains(stem + "sZ")
     }
 }

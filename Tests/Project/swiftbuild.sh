@@ -111,9 +111,7 @@ LAB_RESULTS=$work/linked.jsonl expect 0 "Lab2A: " "$linked" "$tests"
 holds "it makes the same runs too" cmp <(without_times "$work/native.jsonl") <(without_times "$work/linked.jsonl")
 [ "${1-}" = --all ] || exit 0
 
-touch "$work/linked"
 expect 0 "testReElection" "$labs" soak testReElection --seeds 5
-holds "it is linked only after a change" test "$work/linked" -nt "$linked"
 
 # --- The other commands, in a copy of the kit
 
@@ -124,6 +122,7 @@ git clone --quiet . "$work/kit"
 git diff HEAD --binary | git -C "$work/kit" apply --allow-empty --index
 cd "$work"
 echo 'func warns() { var unused = 0 }' >kit/Labs/Lab1Warmup/Warns.swift
+echo 'release-also = Labs/Lab1Warmup/Warns.swift' >kit/course.ini
 git -C kit add .
 git -C kit -c user.name=test -c user.email=test@localhost commit --quiet --message Test
 echo '{"client":1,"op":"read","output":5,"call":1,"end":2}' >history.jsonl

@@ -1,6 +1,6 @@
 import Foundation
 
-/// One program that runs all graders of a build. `PROGRAM --list-tests` lists them, and `PROGRAM A.B/c,D.E/f` runs some.
+/// One program with all graders of a build. `PROGRAM --list-tests` lists them, and `PROGRAM A.B/c,D.E/f` runs some.
 ///
 /// The native build system makes it on Linux. swiftbuild makes a library and a runner for each test target, so their
 /// object files are linked once more, into a file that can be copied and sandboxed. On macOS, it is a `BundleScript`.
@@ -48,7 +48,7 @@ package struct GradersProgram {
         _ = try run(linkCommand)
     }
 
-    /// Links the same tests as `make` last did, with another build of the labs. Unlike `make`, it runs none of their code.
+    /// Links the tests of the last `make` with another build of the labs. Unlike `make`, it runs none of their code.
     package var linkCommand: [String] {
         ["swiftc", "\(entry)/main.o", "@\(entry)/objects", "-Xlinker", "--gc-sections", "-o", path]
     }

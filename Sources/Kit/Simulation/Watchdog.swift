@@ -2,8 +2,8 @@ import CPlatform
 import Foundation
 import Synchronization
 
-/// Detects that the run's thread is blocked by a semaphore, a lock, a real sleep or an endless loop. The thread cannot be
-/// recovered, so the process reports the problem and exits.
+/// Detects that the run's thread is blocked by a semaphore, a lock, a real sleep or an endless loop. The thread cannot
+/// be recovered, so the process reports the problem and exits.
 ///
 /// A step is charged for the real time that it sleeps and for the processor time that it uses. Waiting for a processor
 /// or a disk is free, so a busy or suspended machine does not turn correct code into a failure.

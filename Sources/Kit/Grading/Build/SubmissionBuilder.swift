@@ -191,8 +191,8 @@ package final class SubmissionBuilder {
         return built
     }
 
-    /// The caches are off, or SwiftPM would reuse the previous submission's plan, and grade the skeleton of any lab that
-    /// only this submission has.
+    /// The caches are off, or SwiftPM would reuse the previous submission's plan, and grade the skeleton of any lab
+    /// that only this submission has.
     ///
     /// The number of jobs is the same on every machine. Memory grows with its square, and when it changes SwiftPM
     /// compiles the kit again, in a submission's time: an image is built on one machine and grades on others.

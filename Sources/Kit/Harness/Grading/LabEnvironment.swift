@@ -179,8 +179,8 @@ struct LabEnvironment: Sendable {
     }
 
     private static let remarkOnStaticVariables: String = """
-        note: on this platform the servers share their static variables. If your code changes one, a seed may not replay, \
-        and the score may differ from that on Linux. Keep all state in the server's own properties.
+        note: on this platform the servers share their static variables. If your code changes one, a seed may not \
+        replay, and the score may differ from that on Linux. Keep all state in the server's own properties.
         """
 
     private static func note(_ line: String) {

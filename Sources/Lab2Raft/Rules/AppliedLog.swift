@@ -191,7 +191,10 @@ package struct AppliedLog {
                 lastApplied during an await. Does the applier set lastApplied from the entry's index, and not add to it?
                 """
             } else {
-                "Does the server apply every entry from lastApplied + 1 to commitIndex, in order?"
+                """
+                Does the server apply every entry from lastApplied + 1 to commitIndex, in order? commitIndex can grow \
+                during an await. Does the applier set lastApplied from the index of the entry that it applied?
+                """
             }
         throw LabFailure(
             .applyOrder, nodes: [server], term: term, index: index, section: "5.3",

@@ -93,7 +93,8 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         }
         clients.questionOfValues = """
             Was a command executed twice, or not at all? When its shard moved, did all the data and the duplicate \
-            table move with it, as they were when the old owner stopped serving it?
+            table move with it, as they were when the old owner stopped serving it? Does a group ignore a shard \
+            that it has already installed, also when the second copy is in its log?
             """
         clients.questionOfOrder = """
             Did a group serve the key's shard after giving it away, or before it had arrived? Did the data and the \

@@ -51,7 +51,7 @@ final class KeyValueTests: LabTestCase {
                                 """,
                             question: """
                                 A clerk retries when a reply is lost. Does the server recognise the retry as a \
-                                duplicate?
+                                duplicate when it executes it? Both copies can be in the log.
                                 """
                         )
                     }

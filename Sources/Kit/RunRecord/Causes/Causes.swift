@@ -20,6 +20,8 @@ package struct Causes: Sendable {
     /// Oddities that the selected steps alone do not show.
     package let hints: [String]
 
+    /// The most steps that a report shows by default.
+    static let usualLimit: Int = 32
     /// Reading a line takes much longer than the simulation took to write it, so a long record is read in part.
     private static let mostLines: Int = 24_000
 
@@ -31,7 +33,7 @@ package struct Causes: Sendable {
     package init(in record: [UInt8], of failure: RecordValue, isAtStep: Bool, limit: Int? = nil) {
         let (events, isComplete) = Self.events(in: record, before: failure)
         let run = RecordedRun(events: events)
-        let selector = StepSelector(run, failure: failure, isAtStep: isAtStep, limit: limit ?? 36)
+        let selector = StepSelector(run, failure: failure, isAtStep: isAtStep, limit: limit ?? Self.usualLimit)
         let steps = selector.steps
         // Messages that arrive at one instant can be handled in another order.
         let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }

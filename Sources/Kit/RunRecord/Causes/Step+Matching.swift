@@ -11,15 +11,17 @@ extension Step {
         if isExact { hasher.combine([machine, peer]) }
         // A fault or a call is never a copy of another.
         if isExact, message == nil { hasher.combine(trigger?.line) }
-        for message in [message].compactMap(\.self) + sent.prefix(1) {
+        hasher.combine(isStillOpen)
+        let response = laterReply?.message ?? sent.first { isExact || $0.isReply || trigger == nil }
+        for message in [message, response].compactMap(\.self) {
             hasher.combine(message.rpc)
             message.body.hash(into: &hasher, isExact: isExact)
         }
-        for change in changes {
+        for change in changes where isExact || !change.isRoutine {
             if isExact || change.new.number != nil { hasher.combine(change.name) }
             change.new.hash(into: &hasher, isExact: isExact || change.name == "role")
         }
-        for effect in isExact ? effects[...] : effects.prefix(1) {
+        for effect in isExact ? effects[...] : effects.filter({ $0.kind != .apply }).prefix(1) {
             hasher.combine(effect.kind)
             if isExact { (effect["text"] ?? effect["id"])?.hash(into: &hasher, isExact: true) }
         }
@@ -54,6 +56,16 @@ extension Step {
     }
 }
 
+extension Step.Change {
+    private static let counters: Set<String> = [
+        "commitIndex", "duplicateTableEntries", "executed", "lastApplied", "nextIndex", "snapshotIndex",
+        "waitingRequests",
+    ]
+
+    /// Whether it is part of replicating and executing any entry.
+    var isRoutine: Bool { name == "log" ? old?.number ?? 0 < new.logStart : Self.counters.contains(name) }
+}
+
 extension RecordedRun.Message {
     fileprivate func mentions(_ subject: String) -> Bool {
         // The record keeps only the first 24 bytes of a long text.
@@ -73,10 +85,11 @@ extension RecordValue {
         case .number(let number): if isExact { hasher.combine(number) }
         case .text(let text): if isExact { hasher.combine(text) }
         case .list(let values):
-            hasher.combine(isExact ? values.count : min(values.count, 1))
-            if isExact { values.last?.hash(into: &hasher, isExact: true) }
+            guard isExact else { return }
+            hasher.combine(values.count)
+            values.last?.hash(into: &hasher, isExact: true)
         case .fields(let fields):
-            for (name, value) in fields {
+            for (name, value) in fields where isExact || name.first?.isNumber == false {
                 hasher.combine(name)
                 value.hash(into: &hasher, isExact: isExact)
             }

@@ -6,13 +6,46 @@ extension Step {
     /// - Parameter isDetailed: whether to show the contents of the requests that it sent.
     func words(in run: RecordedRun, isDetailed: Bool) -> (cause: String, consequences: String) {
         let isStart = trigger?.kind == .start
-        var deeds = changes.compactMap { isStart ? $0.wordsAfterStart : $0.words }
-        let reports = effects.map { words(ofEffect: $0, in: run) }
-        deeds += reports.count > 4 ? reports.prefix(2) + ["… \(reports.count - 3) more …"] + reports.suffix(1) : reports
+        var deeds = isStart ? wordsAfterStart : Self.shortened(changes.compactMap(\.words), to: 8)
+        deeds += Self.shortened(effects.map { words(ofEffect: $0, in: run) }, to: 4)
         deeds += wordsOfMessages(isDetailed: isDetailed || trigger == nil)
+        if let (reply, time) = laterReply { deeds.append("at \(secondsText(time)) s, replies \(reply.words())") }
+        if isStillOpen, let end = run.events.last?.time, end - time > Self.longDelay {
+            deeds.append("has not replied by \(secondsText(end)) s")
+        }
         if isUnanswered { deeds.append("its handler returns nil") }
         guard let trigger else { return ("\(machine): \(deeds.joined(separator: "; "))", "") }
-        return (words(ofTrigger: trigger, in: run), deeds.joined(separator: "; "))
+        let others = hasEffect ? wordsOfOtherReplies : ""
+        return (words(ofTrigger: trigger, in: run) + others, deeds.joined(separator: "; "))
+    }
+
+    private var wordsOfOtherReplies: String {
+        guard !otherReplies.isEmpty else { return "" }
+        let parts = otherReplies.map { $0.body == message?.body ? "\($0.from): the same" : "\($0.from): \($0.words())" }
+        return "; at the same instant from "
+            + Self.shortened(parts, to: 4).joined(separator: ", from ")
+            .replacing(", from …", with: ", …")
+    }
+
+    private static func shortened(_ parts: [String], to count: Int) -> [String] {
+        guard parts.count > count else { return parts }
+        return parts.prefix(count - 2) + ["… \(parts.count - count + 1) more …"] + parts.suffix(1)
+    }
+
+    /// A server can start with hundreds of variables. Those that the crash changed matter most.
+    private var wordsAfterStart: [String] {
+        let changed = changes.filter { $0.old != nil && $0.old != $0.new }
+        guard changes.count > 12 else { return changes.compactMap(\.wordsAfterStart) }
+        return Self.shortened(changed.compactMap(\.wordsAfterStart), to: 8)
+            + ["\(changes.count - changed.count) \(changed.isEmpty ? "" : "other ")variables restored"]
+    }
+
+    /// For example `S0, S1 -> S2; S2 -> S0, S1`.
+    private func words(ofLinks event: RecordEvent) -> String {
+        let links = (event["links"]?.list ?? []).map { ($0.list ?? []).compactMap(\.text) }.filter { $0.count == 2 }
+        let targets = Dictionary(grouping: links, by: \.[0]).mapValues { $0.map(\.[1]).sorted() }
+        return Dictionary(grouping: targets.keys.sorted()) { targets[$0] ?? [] }
+            .map { "\($1.joined(separator: ", ")) -> \($0.joined(separator: ", "))" }.sorted().joined(separator: "; ")
     }
 
     private func words(ofTrigger event: RecordEvent, in run: RecordedRun) -> String {
@@ -20,6 +53,7 @@ extension Step {
         switch event.kind {
         case .start: return "\(machine) \(isRepeat ? "restarts" : "starts")"
         case .crash: return "\(machine) crashes"
+        case .cut, .mend: return "the test \(event.kind == .cut ? "cuts" : "heals") the links \(words(ofLinks: event))"
         case .call:
             return "\(event.machine ?? "") calls \(event.operationWords)\(event["at"] == nil ? "" : " on \(machine)")"
         default: return (machine.isEmpty ? "" : "\(machine) ") + (EventWords(event, in: run)?.text ?? "")
@@ -79,10 +113,13 @@ extension Step {
 extension Step.Change {
     /// For example `term 4 -> 5`; nil if another part of the step says the same.
     fileprivate var words: String? {
-        if name == "lastApplied" || name == "nextIndex" && new == .none { return nil }
+        if name == "lastApplied" || old == new { return nil }
+        // A new leader's `nextIndex` says nothing new, and neither does a slot without a promise.
+        if name == "nextIndex", new == .none || old ?? .none == .none { return nil }
+        if old == nil, new["promised"] == .text("(0, 0)"), new["accepted"] == RecordValue.none { return nil }
         guard name == "log" else {
             guard case .fields(let fields) = new else {
-                return "\(name) \(old.map { "\($0.brief) -> " } ?? "")\(new.brief)"
+                return "\(name) \(old.map { "\($0.inFull) -> " } ?? "")\(new.inFull)"
             }
             let changed = fields.filter { old?[$0.0] != $0.1 }
             return "\(name): "
@@ -102,8 +139,8 @@ extension Step.Change {
     /// The value with which a server starts, and the one before its crash if that differs.
     fileprivate var wordsAfterStart: String? {
         let value = name == "log" ? .number(new.logEnd) : new
-        let before = old.flatMap { $0 == value ? nil : " (was \($0.brief))" } ?? ""
-        return name == "nextIndex" ? nil : "\(name == "log" ? "log up to" : name) \(value.brief)\(before)"
+        let before = old.flatMap { $0 == value ? nil : " (was \($0.inFull))" } ?? ""
+        return name == "nextIndex" ? nil : "\(name == "log" ? "log up to" : name) \(value.inFull)\(before)"
     }
 
     private static func entries(_ first: Int, _ last: Int) -> String {
@@ -129,6 +166,14 @@ extension RecordEvent {
 }
 
 extension RecordValue {
+    /// Like `brief`, but a list such as the owners of all shards stays whole, and an empty text is visible.
+    fileprivate var inFull: String {
+        if let list, list.count <= 12, list.allSatisfy({ $0.number != nil }) {
+            return "[\(list.map(\.brief).joined(separator: ", "))]"
+        }
+        return self == .text("") ? "\"\"" : brief
+    }
+
     /// The value much as Swift would write it, with long lists and texts shortened.
     fileprivate func literal(isShort: Bool = false) -> String {
         switch self {
@@ -144,7 +189,7 @@ extension RecordValue {
             // The record itself replaces the middle of a long list by a text such as "… 9 more …".
             let gap = values.compactMap(\.text).first { $0.hasSuffix(" more …") }
             let count = values.count + (gap.flatMap { Int($0.filter(\.isNumber)) } ?? 1) - 1
-            guard case .fields? = values.first else { return brief }
+            guard case .fields? = values.first else { return inFull }
             if isShort { return "[\(count) \(count == 1 ? "item" : "items")]" }
             guard count > 2 else { return "[\(values.map { $0.literal() }.joined(separator: ", "))]" }
             return "[\(values[0].literal()), … \(count - 2) more …, \(values[values.count - 1].literal())]"

@@ -4,7 +4,7 @@ struct Step {
     struct Change {
         let name: String
         let old: RecordValue?
-        let new: RecordValue
+        var new: RecordValue
     }
 
     /// An arrival, a loss, a call or a fault; nil if the machine acted by itself, for example on a timer.
@@ -25,6 +25,12 @@ struct Step {
     var isRepeat: Bool = false
     /// Whether the request's handler returned nil.
     var isUnanswered: Bool = false
+    /// The other replies that arrived at the same instant. The record does not say which of them had which effect.
+    var otherReplies: [RecordedRun.Message] = []
+    /// The reply to its request, if a later step sent it.
+    var laterReply: (message: RecordedRun.Message, time: UInt64)?
+    /// Whether it is a request to which the server had not replied when the record ended.
+    var isStillOpen: Bool = false
 
     var isRequest: Bool { trigger?.kind == .receive && message?.isReply == false }
     /// Whether a call of this machine ends, with or without a reply.
@@ -35,7 +41,13 @@ struct Step {
         trigger?.kind == .start && !isRepeat || time == 0 && trigger?["text"] == .text("is connected")
     }
     /// Whether it did more than pass messages.
-    var hasEffect: Bool { !changes.isEmpty || !effects.isEmpty || trigger?.kind == .call }
+    var hasEffect: Bool { !isIdleCall && (!changes.isEmpty || !effects.isEmpty || trigger?.kind == .call) }
+    /// Whether the test only offered a command to a server that does not lead.
+    var isIdleCall: Bool {
+        trigger?.kind == .call && changes.isEmpty && effects.map { $0["output"] } == [.text("not the leader")]
+    }
+    /// Whether an operation returns in it.
+    var hasReturn: Bool { effects.contains { $0.kind == .answer } }
     /// The machine at the other end of its message.
     var peer: String? { message.map { $0.from == machine ? $0.to : $0.from } }
 }
@@ -49,6 +61,8 @@ struct StepBuilder {
     /// The step that sent each message, and the last one that received it.
     private var senders: [Int: Int] = [:]
     private var receivers: [Int: Int] = [:]
+    /// The steps that received each request and have not replied yet.
+    private var unanswered: [Int: [Int]] = [:]
     /// The variables of each machine. They outlast a crash, so that a restart shows what was lost.
     private var variables: [String: [String: RecordValue]] = [:]
 
@@ -76,6 +90,13 @@ struct StepBuilder {
             let step = acting(machine, event, handling: message.request)
             steps[step].sent.append(message)
             senders[message.id] = step
+            guard
+                let handler = message.request.flatMap({
+                    unanswered[$0]?.isEmpty == false ? unanswered[$0]?.removeFirst() : nil
+                })
+            else { return }
+            steps[handler].isStillOpen = false
+            if handler != step { steps[handler].laterReply = (message, event.time) }
         case .answer:
             let call = run.operation(of: event)?.call
             steps[acting(call?["at"]?.text ?? machine, event)].effects.append(event)
@@ -87,7 +108,7 @@ struct StepBuilder {
     private mutating func add(message event: RecordEvent) {
         guard let message = run.message(of: event) else { return }
         if event["why"] == .text("unanswered"), let handler = receivers[message.id] {
-            steps[handler].isUnanswered = true
+            (steps[handler].isUnanswered, steps[handler].isStillOpen) = (true, false)
         }
         // The loss of a request is recorded at its server, but it is the caller that notices.
         let machine = event.kind == .lost && !message.isReply ? message.from : event.machine ?? ""
@@ -95,6 +116,18 @@ struct StepBuilder {
         steps[step].message = message
         steps[step].sources = [senders[message.id], message.request.flatMap { receivers[$0] }].compactMap(\.self)
         if event.kind == .receive { steps[step].isRepeat = receivers.updateValue(step, forKey: message.id) != nil }
+        if event.kind == .receive, message.isReply {
+            for other in steps(of: machine, at: event.time) where other != step {
+                guard steps[other].trigger?.kind == .receive, let reply = steps[other].message, reply.isReply,
+                    reply.rpc == message.rpc
+                else { continue }
+                steps[other].otherReplies.append(message)
+                steps[step].otherReplies.append(reply)
+            }
+        }
+        guard steps[step].isRequest else { return }
+        steps[step].isStillOpen = true
+        unanswered[message.id, default: []].append(step)
     }
 
     private mutating func add(state event: RecordEvent, on machine: String) {
@@ -106,7 +139,12 @@ struct StepBuilder {
             let kept = name == "log" ? .number(value.logEnd) : value
             let old = variables[machine, default: [:]].updateValue(kept, forKey: name)
             guard old != value || steps[step].trigger?.kind == .start else { continue }
-            steps[step].changes.append(Step.Change(name: name, old: old, new: value))
+            // A variable can change several times in one step.
+            if name != "log", let earlier = steps[step].changes.firstIndex(where: { $0.name == name }) {
+                steps[step].changes[earlier].new = value
+            } else {
+                steps[step].changes.append(Step.Change(name: name, old: old, new: value))
+            }
         }
     }
 

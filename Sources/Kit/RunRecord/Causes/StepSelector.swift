@@ -14,6 +14,12 @@ struct StepSelector {
     /// See `Step.signature`.
     private let exact: [Int]
     private let shapes: [Int]
+    /// How many steps have each shape.
+    private let frequencies: [Int: Int]
+    /// The replica group of each server.
+    private let groups: [String: String]
+    /// Whether the failure names a client. Ordinary replication then explains little, and would hide the rest.
+    private let isOfClient: Bool
     /// The machines that the failure names, and those that the violating step depends on.
     private var machines: Set<String>
 
@@ -27,15 +33,35 @@ struct StepSelector {
         steps = StepBuilder(run).steps
         (exact, shapes) = (steps.map { $0.signature(isExact: true) }, steps.map { $0.signature(isExact: false) })
         machines = Set(failure["on"]?.list?.compactMap(\.text) ?? [])
+        frequencies = Dictionary(shapes.map { ($0, 1) }, uniquingKeysWith: +)
+        let groups = Dictionary(run.servers.map { ($0.name, $0.group) }) { first, _ in first }
+        (self.groups, isOfClient) = (groups, machines.contains { groups[$0] == nil })
         if machines.isEmpty { machines = Set(steps.map(\.machine)) }
         if isAtStep { findViolation() }
         if violation.isEmpty { addStall() } else { addMessageChain() }
         addSubjects()
         addRecentHistory()
+        addFaults()
+        addRareSteps()
+        // `LAB_EVENTS` can ask for more than the usual number.
+        add(newestFirst.filter { !steps[$0].isSetUp && isInvolved($0) }, atMost: limit - Causes.usualLimit)
         countCopies()
     }
 
-    private var newestFirst: [Int] { steps.indices.reversed() }
+    /// The steps up to the violation.
+    private var newestFirst: [Int] { (0..<(violation.max().map { $0 + 1 } ?? steps.count)).reversed() }
+
+    /// Whether a step only replicates entries within a group, as many others do.
+    private func isRoutine(_ index: Int) -> Bool {
+        let step = steps[index]
+        guard let group = groups[step.machine], frequencies[shapes[index], default: 0] >= 6 else { return false }
+        guard step.changes.allSatisfy(\.isRoutine), step.trigger == nil || step.message != nil else { return false }
+        let peers = [step.peer].compactMap(\.self) + step.sent.filter { !$0.isReply }.map(\.to)
+        let rpcs = Set(([step.message].compactMap(\.self) + step.sent.filter { !$0.isReply }).map(\.rpc))
+        return peers.allSatisfy { groups[$0] == group } && rpcs.allSatisfy { $0.hasPrefix("Append") }
+    }
+
+    private func isRelevant(_ step: Int) -> Bool { !steps[step].isIdleCall && !(isOfClient && isRoutine(step)) }
 
     private func isInvolved(_ step: Int) -> Bool {
         machines.contains(steps[step].machine) || steps[step].peer.map(machines.contains) == true
@@ -61,8 +87,12 @@ struct StepSelector {
         let last = newestFirst.prefix { steps[$0].time >= time }.filter {
             !steps[$0].isFault && steps[$0].trigger?.kind != .held || steps[$0].trigger?.kind == .start
         }
-        let named = last.filter { machines.contains(steps[$0].machine) }
-        let candidates = named.isEmpty ? last : named
+        var candidates = last.filter { !steps[$0].isIdleCall }
+        let named = candidates.filter { machines.contains(steps[$0].machine) }
+        if !named.isEmpty { candidates = named }
+        // A client learns of a violation when its operation returns, and may begin the next one at once.
+        let returns = candidates.filter { isOfClient && steps[$0].hasReturn }
+        if !returns.isEmpty { candidates = returns }
         guard let step = candidates.max(by: { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }) else { return }
         violation = candidates.filter {
             $0 == step || steps[step].endsCall && steps[$0].endsCall && steps[$0].machine == steps[step].machine
@@ -77,7 +107,7 @@ struct StepSelector {
             for source in steps[chain[index]].sources where !chain.contains(source) { chain.append(source) }
         }
         machines.formUnion(chain.prefix(violation.count + 2).map { steps[$0].machine })
-        add(chain, atMost: 5)
+        add(chain.prefix(violation.count + 2) + chain.filter(isRelevant), atMost: 5)
     }
 
     // MARK: - A stall
@@ -101,25 +131,37 @@ struct StepSelector {
             return steps[step].message != nil && trigger?["why"] != .text("unanswered")
                 && (steps[step].isRequest || steps[step].hasEffect || trigger?.kind != .receive)
         }
-        let groups = Dictionary(grouping: exchanges) { step in
+        let copies = Dictionary(grouping: exchanges) { step in
             [steps[step].machine, steps[step].isRequest ? steps[step].peer : nil, "\(shapes[step])"]
         }
-        let servers = Set(run.servers.map(\.name))
         func rank(_ group: [Int]) -> (Int, Int, Int, Int) {
             let step = steps[group[0]]
             let ends = [step.machine, step.peer ?? ""].filter(machines.contains)
-            let isOfClient = ends.contains { !servers.contains($0) }
-            return ((isOfClient ? 2 : 0) + (step.isRequest ? 1 : 0), ends.count, group.count, group[0])
+            let weight = (ends.contains { groups[$0] == nil } ? 4 : 0) + (isRoutine(group[0]) ? 0 : 2)
+            return (weight + (step.isRequest ? 1 : 0), ends.count, group.count, group[0])
         }
-        let repeating = groups.values.filter { $0.count >= 3 }.sorted { rank($0) > rank($1) }
-        add(repeating.compactMap(\.last), atMost: 10, alike: 2)
+        let repeating = copies.values.filter { $0.count >= 3 }.sorted { rank($0) > rank($1) }
+        let latest = repeating.compactMap(\.last)
+        add(latest.filter { !isRoutine($0) }, atMost: 9, alike: 3)
+        add(latest.filter(isRoutine), atMost: isOfClient || since == 0 ? 2 : 4, alike: 2)
         for group in repeating {
             let isExact = group.allSatisfy { exact[$0] == exact[group[0]] }
             repeats[group[group.count - 1]] = (group.count, steps[group[0]].time, isExact)
             machines.formUnion(chosen.contains(group[group.count - 1]) ? [steps[group[0]].machine] : [])
         }
         add(pendingCalls, atMost: 2)
-        if since > 0 { add(during.filter { steps[$0].hasEffect || steps[$0].isUnanswered }, atMost: 5, alike: 1) }
+        if let call { addLastRequests(after: call) }
+        add(during.filter { steps[$0].isUnanswered || steps[$0].isStillOpen && !isRoutine($0) }, atMost: 2, alike: 1)
+        if since > 0 { add(during.filter { steps[$0].hasEffect && isRelevant($0) }, atMost: 4, alike: 1) }
+    }
+
+    /// Adds what became of the last requests for a call that never returned.
+    private mutating func addLastRequests(after call: Int) {
+        let requests = newestFirst.prefix { $0 > call }.filter {
+            steps[$0].message.map { !$0.isReply && $0.from == steps[call].machine } == true && !isRoutine($0)
+        }
+        add(Array(requests.prefix(2)), atMost: 2)
+        machines.formUnion(requests.prefix(1).map { steps[$0].machine })
     }
 
     // MARK: - What the failure names
@@ -128,28 +170,22 @@ struct StepSelector {
     private mutating func addSubjects() {
         let subjects = Subjects(
             of: failure, steps: (violation.isEmpty ? pendingCalls : violation).map { steps[$0] }, in: run)
+        let relevant = newestFirst.reversed().filter(isRelevant)
         // A rare subject says more than a common one.
-        let matches = subjects.texts.map { text in steps.indices.filter { steps[$0].mentions(text, in: run) } }
+        let matches = subjects.texts.map { text in relevant.filter { steps[$0].mentions(text, in: run) } }
             .filter { !$0.isEmpty }.sorted { $0.count < $1.count }.prefix(4)
-        var indices = subjects.index.map { [$0] } ?? []
         for match in matches {
             let share = max(4, 14 / matches.count)
-            let operations = match.filter { step in
-                steps[step].trigger?.kind == .call || steps[step].effects.contains { $0.kind == .answer }
-            }
+            let operations = match.filter { steps[$0].trigger?.kind == .call || steps[$0].hasReturn }
             let deeds = match.filter { steps[$0].hasEffect }
             add(operations.reversed(), atMost: 2)
-            add(Self.fromBothEnds(deeds) + match.reversed(), atMost: share - 2, alike: matches.count > 2 ? 2 : 3)
-            // The entry that a leader appends for a client's request is what becomes of that request.
-            let entries = deeds.filter { step in
-                steps[step].isRequest && !run.servers.contains { $0.name == steps[step].peer }
-            }
-            indices += entries.suffix(2).compactMap { steps[$0].changes.first { $0.name == "log" }?.new.logEnd }
+            // The oldest use of a common subject, such as a key, is rarely a cause.
+            let order = match.count > 40 ? deeds.reversed() : Self.fromBothEnds(deeds)
+            add(order + match.reversed(), atMost: share - 1, alike: matches.count > 2 ? 2 : 3)
         }
-        for (rank, index) in indices.prefix(3).enumerated() {
+        if let index = subjects.index {
             let passing = newestFirst.filter { steps[$0].passes(index) }
-            let isNamed = rank == 0 && subjects.index != nil
-            add(passing.filter(isInvolved) + passing, atMost: isNamed ? 7 : 2, alike: 2)
+            add(passing.filter(isInvolved) + passing, atMost: 7, alike: 3)
         }
         if let configuration = subjects.configuration {
             add(changes(of: "configuration", to: configuration), atMost: 4)
@@ -158,14 +194,17 @@ struct StepSelector {
             let entering = changes(of: "term", to: term)
             let start = entering.last ?? steps.count
             let votes = newestFirst.filter {
-                $0 >= start && steps[$0].changes.contains { ["role", "votedFor"].contains($0.name) }
+                $0 >= start
+                    && steps[$0].changes.contains { ["role", "votedFor"].contains($0.name) && $0.old != $0.new }
             }
             add(votes.filter(isInvolved) + entering, atMost: 4)
         }
     }
 
     private func changes(of variable: String, to number: Int) -> [Int] {
-        newestFirst.filter { steps[$0].changes.contains { $0.name == variable && $0.new == .number(number) } }
+        newestFirst.filter {
+            steps[$0].changes.contains { $0.name == variable && $0.new == .number(number) && $0.old != $0.new }
+        }
     }
 
     /// The last, the first, the last but one, and so on.
@@ -175,25 +214,47 @@ struct StepSelector {
 
     // MARK: - Context
 
-    /// Adds the latest faults, and how the machines concerned came to be in their state.
+    /// Adds how the machines concerned came to be in their state.
     private mutating func addRecentHistory() {
-        let all = newestFirst.filter { !steps[$0].isSetUp }
-        let own = all.filter { machines.contains(steps[$0].machine) }
-        if let culprit = violation.first.map({ steps[$0].machine }) {
-            add(own.filter { steps[$0].machine == culprit && steps[$0].hasEffect }, atMost: 3, alike: 2)
+        let own = newestFirst.filter { !steps[$0].isSetUp && machines.contains(steps[$0].machine) }
+        // For a wrong result, the culprit is the server that replied.
+        if let step = violation.first.map({ steps[$0] }) {
+            let culprit = groups[step.machine] == nil ? step.peer : step.machine
+            let history = own.filter { steps[$0].machine == culprit }
+            add(history.filter { steps[$0].hasEffect && isRelevant($0) }, atMost: isOfClient ? 2 : 4)
+            add(history.filter { steps[$0].endsCall }, atMost: 2, alike: 1)
         }
-        add(own.filter { steps[$0].trigger?.kind == .start || steps[$0].trigger?.kind == .crash }, atMost: 3)
-        add(all.filter { steps[$0].isFault }, atMost: 3)
-        add(own.filter { steps[$0].trigger?["at"] != nil }, atMost: 2, alike: 1)
+        add(own.filter { steps[$0].trigger?["at"] != nil && !steps[$0].isIdleCall }, atMost: 3, alike: 2)
         // The last change of each variable.
         var seen: Set<[String]> = []
-        let lastChanges = own.filter { step in
+        let lastChanges = own.filter(isRelevant).filter { step in
             steps[step].changes.count { seen.insert([steps[step].machine, $0.name]).inserted } > 0
         }
-        add(lastChanges, atMost: 6, alike: 2)
-        // A reply that changes nothing is already shown with its request.
-        let rest = all.filter { isInvolved($0) && (steps[$0].hasEffect || steps[$0].message?.isReply == false) }
-        add(rest, atMost: limit * 2 / 3 - chosen.count, alike: limit / 12)
+        add(lastChanges, atMost: 4, alike: 2)
+        add(own.filter { steps[$0].changes.contains { $0.name == "role" } }, atMost: 1)
+    }
+
+    /// Adds the latest step of each kind that is not shown yet, such as an election or a refusal.
+    private mutating func addRareSteps() {
+        let candidates = newestFirst.filter { index in
+            let step = steps[index]
+            // A reply that changes nothing is already shown with its request.
+            return !step.isFault && !step.isIdleCall && !isRoutine(index) && (step.hasEffect || step.isRequest)
+        }
+        var shown = Set(chosen.map { shapes[$0] })
+        let unseen = candidates.filter { shown.insert(shapes[$0]).inserted }
+        add(unseen.filter(isInvolved), atMost: 6)
+        add(unseen.filter { steps[$0].hasEffect }, atMost: 2)
+        add(candidates.filter(isInvolved), atMost: limit / 3 - chosen.count)
+    }
+
+    /// Adds the latest faults, and the restarts of the machines concerned.
+    private mutating func addFaults() {
+        let faults = newestFirst.filter { steps[$0].isFault && !steps[$0].isSetUp }
+        let own = faults.filter { machines.contains(steps[$0].machine) }
+        add(own.filter { steps[$0].trigger?.kind == .start }, atMost: 2)
+        add(faults, atMost: 3, alike: 2)
+        add(own, atMost: 2)
     }
 
     /// Notes how often each chosen step had happened before.

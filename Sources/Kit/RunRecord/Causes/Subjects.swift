@@ -26,6 +26,8 @@ struct Subjects {
         let quoted = message.matches(of: /(?:^|[\s(])(?:'([^']+)'|"([^"]+)")/).compactMap { $0.1 ?? $0.2 }
         // The name of an instance quotes its key.
         texts += quoted.map(String.init).filter { text in !texts.contains { $0.contains("'\(text)'") } }
+        // A result that is the whole value of one write names that write.
+        texts += steps.prefix(1).flatMap(\.effects).compactMap { $0["output"]?.text }.filter { $0.count <= 48 }
         for event in steps.prefix(2).flatMap({ $0.effects + [$0.trigger].compactMap(\.self) }) {
             guard let call = run.operation(of: event)?.call, let key = call["key"]?.text else { continue }
             texts += Self.suspects(in: event["output"]?.text, at: key, before: call, in: run)

@@ -34,8 +34,8 @@ extension CurpCluster {
             .notRecovered, nodes: servers.runningServers, section: "3.4",
             message: "within 5 s, no leader opened a view that all running members entered. \(situation)",
             question: """
-                Does a new leader append its marker without waiting for servers that are down? Does every server \
-                enter the view when it executes the marker?
+                Does a new leader append its marker without waiting for servers that are down? Does it ask a \
+                witness again if it gets no reply? Does every server enter the view when it executes the marker?
                 """)
     }
 

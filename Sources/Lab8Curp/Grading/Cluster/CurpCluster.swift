@@ -57,6 +57,10 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
         clients = KVClients(world: world) { node in
             RecordedClerk(Clerk(node: node, servers: Self.peers(of: node, setup.servers, in: world)))
         }
+        clients.questionOfValues = """
+            Does a get wait for the pending writes to its key, and for a quorum to confirm the leader's term? Does a \
+            new leader recover every command that completed on the fast path? Can a command be executed twice?
+            """
         clients.questionOfOrder = """
             Does recovery append exactly the commands that may be complete, before the marker? For a get that \
             bypasses the log, does the clerk confirm the leader's term? Does the leader first execute all pending \

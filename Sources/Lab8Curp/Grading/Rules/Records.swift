@@ -61,7 +61,7 @@ struct Records {
                 """,
             question: """
                 Does the witness save the record (node.disk.save) before it replies "accepted"? Does it keep the \
-                command until it is executed, and not only until it is in the log?
+                command until it is executed, and not only until it is in the log, or until a snapshot arrives?
                 """)
     }
 }

@@ -44,14 +44,17 @@ final class ReportTests: XCTestCase {
               Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift
               Seeds:       2 of 3 failed: 0x2a 0x2b
 
-              The last events of these servers:
+              The last events of these machines:
                 3.200000 s  S0 crashes
                 3.250000 s  S2 asks S0
 
               Show the whole run:
             \(TestCommand.show(test, seed: 0x2a).line)
 
-              Find the step at which it went wrong:
+              Cut the run down to what the failure needs:
+            \(TestCommand(filter: test, verb: ("shrink", "--seed 0x2a")).line)
+
+              Then, if you still need to, find the step at which it went wrong:
             \(TestCommand.explain(test, seed: 0x2a).line)
 
               Replay it with:
@@ -101,6 +104,12 @@ final class ReportTests: XCTestCase {
         let first = sampleResult(failure: LabFailure(.crashed, message: "oops", question: "Why?"))
         let labels = Report.failed([first], first: first, test: "T.C/m").split(separator: "\n").dropFirst()
         XCTAssertEqual(labels.prefix(3).map { $0.split(separator: " ")[0] }, ["Problem:", "Requirement:", "Check:"])
+    }
+
+    func testTheDescriptionFollowsTheName() {
+        let first = sampleResult(failure: sampleFailure)
+        let lines = Report.failed([first], first: first, test: "T.C/m", description: "It votes.").split(separator: "\n")
+        XCTAssertEqual(lines[1], "  Test:        It votes.")
     }
 
     func testHintsFollowTheMessage() {

@@ -25,7 +25,8 @@ final class SummaryTests: XCTestCase {
               safety, 9A.10 (votedTwice): One vote a term.
                   testNew (1 of 10)
               liveness, 9A.1 (noLeader): Somebody leads.
-                  testPlain, testOwn (2 of 10)
+                  testPlain
+                  testOwn (2 of 10)
               convention, 9A.2 (tooSoon): Nobody is early.
                   testTimers
             Warnings, which cost no points
@@ -55,7 +56,7 @@ final class SummaryTests: XCTestCase {
     func testManyFailuresOfOneRule() throws {
         for name in ["A", "B", "C", "D", "E"] { record("Lab2BTests.T/test\(name)", points: 1, failed: Array(1...10)) }
         let text = try XCTUnwrap(summary().text)
-        XCTAssert(text.contains("    testA, testB, testC and 2 more\n"), text)
+        XCTAssert(text.contains("    testA\n      testB\n      testC\n      and 2 more\n"), text)
     }
 
     func testASafetyViolationCapsItsLabAndNoOther() throws {
@@ -67,10 +68,10 @@ final class SummaryTests: XCTestCase {
         summary.isOver = false
         let score = """
             Score so far, with 10 seeds for each test (profile standard 2)
-              Lab2A: 29 of 40 points, 1 of 2 tests
-              Lab2B: 46 of 60 points, 1 of 1 test
+              Lab2A: 29 of 40 points, 1 of 2 tests (capped, because a run violated safety)
+              Lab2B: 46 of 60 points, 1 of 1 test (capped, because a run violated safety)
               Lab3A: 10 of 10 points, 1 of 1 test
-              all: 85 of 110 points, 3 of 4 tests
+              all: 85 of 110 points, 3 of 4 tests (capped, because a run violated safety)
               Lab2 is capped at 75 % because a run violated safety: 75 points, not 98.
             """
         XCTAssertEqual(summary.text?.hasSuffix(score), true, summary.text ?? "")

@@ -44,7 +44,8 @@ final class WorkersTests: XCTestCase {
 
     func testAFailureRunsAgainForItsReport() throws {
         let shared = try compareWithOneProcess("testIsLongAndFails")
-        XCTAssertEqual(shared.seedsRun, [1, 2, 3, 5])
+        // The last run makes the record from which the report selects its events.
+        XCTAssertEqual(shared.seedsRun, [1, 2, 3, 5, 3])
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 7 failed: 0x3"), shared.child.output)
         try shared.child.assertEndsWithReplay(of: "testIsLongAndFails", seed: 3)
     }
@@ -58,7 +59,7 @@ final class WorkersTests: XCTestCase {
     func testASecondScenarioIsNotTakenForTheFirst() throws {
         let shared = try compareWithOneProcess("testIsLongAndThenFails")
         XCTAssertEqual(shared.child.status, 1)
-        XCTAssertEqual(shared.seedsRun, [1, 2, 5] + (1...7))
+        XCTAssertEqual(shared.seedsRun, [1, 2, 5] + (1...7) + [3])
     }
 
     func testDifferentTestsRunAtOnce() throws {
@@ -66,7 +67,7 @@ final class WorkersTests: XCTestCase {
         let fixtures = tests.joined(separator: ",GradingRaftTests.ChildFixtures/")
         let shared = try compareWithOneProcess(fixtures)
         // Seven seeds each, dealt out to three processes. The failing seed 3 and a second scenario always run here.
-        XCTAssertEqual(shared.seedsRun, [1, 2, 5] + [1, 3, 4, 7] + [3, 6] + (1...7) + [2, 5])
+        XCTAssertEqual(shared.seedsRun, [1, 2, 5, 1, 3, 4, 7, 3, 3, 6] + (1...7) + [3, 2, 5])
     }
 
     func testWorkersFollowATestThatWasCutShort() throws {

@@ -1,0 +1,153 @@
+import XCTest
+
+@testable import RunRecord
+
+final class CausesTests: XCTestCase {
+    func testAWrongResultShowsTheWriteAndHidesReplication() {
+        let run = Script()
+        run.call(1, by: "C0", ["op": "put", "key": "x", "value": "lost"])
+        let put = run.deliver("Put", from: "C0", to: "S0", ["key": "x", "value": "lost"])
+        for _ in 0..<20 { run.heartbeat() }
+        run.reply(to: put, ["done": "yes"])
+        run.answer(1, by: "C0", .none)
+        for _ in 0..<20 { run.heartbeat() }
+        run.call(2, by: "C0", ["op": "get", "key": "x"])
+        run.reply(to: run.deliver("Get", from: "C0", to: "S0", ["key": "x"]), ["value": "old"])
+        run.answer(2, by: "C0", .text("old"))
+        run.call(3, by: "C0", ["op": "get", "key": "later"], after: 0)
+
+        let causes = run.causes(on: "C0")
+        let marked = causes.entries.filter(\.isViolation)
+        XCTAssertEqual(marked.map(\.consequences), [#"get("x") returns "old""#])
+        XCTAssertEqual(causes.entries.last?.isViolation, true)
+        let write = causes.entries.first { $0.cause.contains("S0 receives from C0: Put") }
+        XCTAssertEqual(write?.consequences, #"sends AppendEntries to S1; at 0.420000 s, replies (done: "yes")"#)
+        XCTAssertLessThanOrEqual(causes.entries.count { $0.cause.contains("AppendEntries") }, 2)
+        XCTAssert(Set(causes.violation).isSubset(of: causes.lines))
+    }
+
+    func testAnIndexIsFollowedOnEveryServer() {
+        let run = Script()
+        run.state("S2", ["log": .fields([("from", .number(1)), ("terms", .list([.number(1), .number(1)]))])])
+        for _ in 0..<50 { run.heartbeat() }
+        run.state("S0", ["commitIndex": .number(2)])
+        XCTAssert(run.text(on: "S0", ["index": .number(2)]).contains("S2: appends entries 1-2 of term 1"))
+    }
+
+    func testAStallShowsItsExchangeOnceAndSinceWhen() {
+        let run = Script()
+        run.call(1, by: "C0", ["op": "get", "key": "x"])
+        for _ in 0..<30 { run.reply(to: run.deliver("Get", from: "C0", to: "S1", ["key": "x"]), ["no": "leader"]) }
+        let causes = run.causes(on: "C0", isAtStep: false)
+        XCTAssertEqual(causes.violation, [])
+        XCTAssertEqual(
+            causes.entries.map(\.cause).filter { $0.contains("S1 receives") },
+            [#"0.600000 s  S1 receives from C0: Get(key: "x")  (30 times since 0.020000 s)"#])
+    }
+
+    func testARequestThatIsNeverAnswered() {
+        let run = Script()
+        run.call(1, by: "C0", ["op": "get", "key": "x"])
+        run.deliver("Get", from: "C0", to: "S0", ["key": "x"])
+        for _ in 0..<49 { run.heartbeat() }
+        XCTAssert(run.text(on: "C0", isAtStep: false).contains("has not replied by 1.000000 s"))
+    }
+
+    func testAHandlerThatReturnsNilGetsAHint() {
+        let run = Script()
+        for _ in 0..<3 {
+            let id = run.deliver("Get", from: "C0", to: "S1", ["key": "x"])
+            run.line(.lost, on: "C0", ["id": .number(id), "why": .text("unanswered")])
+        }
+        XCTAssert(run.text(on: "C0", isAtStep: false).contains("its handler returns nil"))
+        let hints = run.causes(on: "C0", isAtStep: false).hints
+        XCTAssertEqual(hints.map { $0.hasPrefix("a handler for Get returned nil 3 times, first on S1") }, [true])
+    }
+
+    func testAReplyIsShownWithItsRequestAndThoseThatCameWithIt() {
+        let run = Script()
+        let ids = ["S1", "S2"].map { run.deliver("Vote", from: "S0", to: $0, ["term": "old"]) }
+        run.reply(to: ids[0], ["granted": "yes"], after: 0)
+        run.reply(to: ids[1], ["granted": "no"], after: 0)
+        run.state("S0", ["role": .text("leader")], after: 0)
+        let text = run.text(on: "S0")
+        let cause = #"from S2: (granted: "no"), to Vote(term: "old"); at the same instant from S1: (granted: "yes")"#
+        XCTAssert(text.contains(cause), text)
+        XCTAssertEqual(run.causes(on: "S0").entries.count(where: \.isViolation), 2)
+    }
+
+    func testTheLimitHolds() {
+        let run = Script()
+        for term in 1...100 { run.state("S0", ["term": .number(term)]) }
+        XCTAssertEqual(run.causes(on: "S0", limit: 3).entries.count, 3)
+        XCTAssertGreaterThan(run.causes(on: "S0", limit: 90).entries.count, Causes.usualLimit)
+    }
+}
+
+/// Writes the record of three servers and a client. Most events come 10 ms after the one before.
+private final class Script {
+    private let lines = RecordWriter()
+    private var now: UInt64 = 0
+    private var messages: [(rpc: String, from: String, to: String)] = []
+
+    init() {
+        for server in ["S0", "S1", "S2"] {
+            line(.machine, on: server, ["server": .flag(true)], after: 0)
+            line(.machine, on: server, ["group": .text("S")], after: 0)
+        }
+    }
+
+    func line(_ kind: RecordKind, on machine: String, _ fields: [String: RecordValue], after: UInt64 = 10) {
+        now += after * 1_000_000
+        let names: [StaticString] = ["server", "group", "id", "why", "state", "op", "key", "value", "output"]
+        lines.line(kind, at: now, on: machine) { line in
+            for name in names { fields["\(name)"].map { line.append(name, $0) } }
+        }
+    }
+
+    func state(_ server: String, _ variable: [String: RecordValue], after: UInt64 = 10) {
+        line(.state, on: server, ["state": .fields(variable.map { ($0, $1) })], after: after)
+    }
+
+    func call(_ id: Int, by client: String, _ fields: [String: String], after: UInt64 = 10) {
+        line(.call, on: client, fields.mapValues(RecordValue.text).merging(["id": .number(id)]) { $1 }, after: after)
+    }
+
+    func answer(_ id: Int, by client: String, _ output: RecordValue) {
+        line(.answer, on: client, ["id": .number(id), "output": output], after: 0)
+    }
+
+    @discardableResult
+    func deliver(
+        _ rpc: String, from: String, to: String, _ body: [String: String], answers: Int? = nil, after: UInt64 = 10
+    ) -> Int {
+        messages.append((rpc, from, to))
+        lines.line(.send, at: now, on: from) { line in
+            line.append("id", .number(messages.count))
+            line.append("to", .text(to))
+            line.append("rpc", .text(rpc))
+            if let answers { line.append("answers", .number(answers)) }
+            line.append("body", .fields(body.sorted { $0.key < $1.key }.map { ($0, .text($1)) }))
+        }
+        line(.receive, on: to, ["id": .number(messages.count)], after: after)
+        return messages.count
+    }
+
+    func reply(to id: Int, _ body: [String: String], after: UInt64 = 10) {
+        let request = messages[id - 1]
+        deliver(request.rpc, from: request.to, to: request.from, body, answers: id, after: after)
+    }
+
+    func heartbeat() { reply(to: deliver("AppendEntries", from: "S0", to: "S1", ["key": "x"]), ["success": "yes"]) }
+
+    func causes(on machine: String, _ more: [String: RecordValue] = [:], isAtStep: Bool = true, limit: Int? = nil)
+        -> Causes
+    {
+        let failure = [("t", RecordValue.number(Int(now))), ("on", .list([.text(machine)]))] + more.map { ($0, $1) }
+        return Causes(in: lines.bytes, of: .fields(failure), isAtStep: isAtStep, limit: limit)
+    }
+
+    func text(on machine: String, _ more: [String: RecordValue] = [:], isAtStep: Bool = true) -> String {
+        causes(on: machine, more, isAtStep: isAtStep).entries.map { "\($0.cause) => \($0.consequences)\n" }.joined()
+    }
+}

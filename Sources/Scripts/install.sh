@@ -15,8 +15,13 @@ fi
 prefix=$(cd "$prefix" && pwd)
 cd "$(dirname "$0")/../.."
 
-# Linked statically, so that they start on a machine whose toolchain is somewhere else. Any build system will do.
-options=(--static-swift-stdlib --scratch-path .build/install)
+# Linked statically, so that they start on a machine whose toolchain is somewhere else. swiftbuild cannot do that.
+options=(--scratch-path .build/install)
+if swift build --build-system native --version >/dev/null 2>&1; then
+    options+=(--build-system native --static-swift-stdlib)
+else
+    echo "note: SwiftPM has no native build system, so labs will need this toolchain's libraries." >&2
+fi
 build() { LAB_ONLY='' LAB_SOLUTION='' LAB_GUEST='' LAB_TOOL=$1 swift build --product "$2" "${options[@]}" >&2; }
 build '' labs
 build all labs-all

@@ -207,8 +207,9 @@ package final class SubmissionBuilder {
 
     /// Builds the program that holds a submission's code.
     private var buildCommand: [String] {
-        // With its own Swift runtime a program starts in a third of the time.
-        isolated.map { command(["--product", "\($0)Guest", "--static-swift-stdlib"], in: layout) } ?? gradersCommand
+        // With its own Swift runtime a program starts in a third of the time, but swiftbuild cannot link that.
+        let runtime: [String] = layout.system == .native ? ["--static-swift-stdlib"] : []
+        return isolated.map { command(["--product", "\($0)Guest"] + runtime, in: layout) } ?? gradersCommand
     }
 
     /// The variables for the manifest.

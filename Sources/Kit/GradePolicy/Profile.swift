@@ -53,7 +53,7 @@ extension Profile {
     /// Reads `standard 1`, `standard-1` or `standard`. Nil if there is no such profile or version.
     /// - Parameter revision: decides the version if the text names none.
     package init?(_ text: String, at revision: Revision = .newest) {
-        let words = text.split { $0.isWhitespace || $0 == "-" }
+        let words = text.contains(" -") ? [] : text.split { $0.isWhitespace || $0 == "-" }
         if words.count == 1, let name = Name(rawValue: String(words[0])) {
             self.init(name, at: revision)
         } else if let profile = Self.all.first(where: { $0.label == words.joined(separator: " ") }) {

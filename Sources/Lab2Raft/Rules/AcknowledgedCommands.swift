@@ -57,10 +57,12 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
             .min { ($0.term, $0.index) < ($1.term, $1.index) }
         if promise == nil, command.isEmpty || ownPosition == nil {
             noOps.insert(position)
+            // An entry that a server keeps from its service arrives here as an empty command.
+            let action = command.isEmpty ? "applied or skipped an empty entry" : "applied \(oneLine(bytes: command))"
             throw LabFailure(
                 .extraEntry, nodes: [server], term: term, index: index, section: "5.3",
                 message: """
-                    \(cluster.name(server)) applied \(oneLine(bytes: command)) at index \(index) of term \(term), but \
+                    \(cluster.name(server)) \(action) at index \(index) of term \(term), but \
                     no start() ever promised that index to a command.
                     """,
                 question: """

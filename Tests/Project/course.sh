@@ -91,7 +91,7 @@ LAB_COURSE=none "$top/Tests/Project/tutorial.sh" "$PWD"
 # shellcheck disable=SC2016 # The backticks are those of Markdown.
 while read -r command; do
     status=0
-    [[ $command != "swift test"* ]] || status=1
+    [[ $command != *"swift test"* ]] || status=1
     expect "$status" "" bash -c "$command"
 done < <(sed -n '/^```sh/,/^```$/{/^```/!p}' README.md)
 expect 0 "make grade" make help

@@ -5,7 +5,7 @@
 #   test-builds   the tests that need further builds, some as samples
 #   test-all      everything, with the full sets
 # A step is a function step_NAME in small-steps.sh, or else the script NAME.sh. Most need the step `build` to have run.
-# With NO_SKIPS=1, a step fails if it skips anything but data in ../shared.
+# With NO_SKIPS=1, a step fails if it skips anything but what needs ../shared or git's history, which a checkout can lack.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 2
 . Tests/Project/expect.sh
@@ -84,7 +84,7 @@ run() {
         sed -nE "s/.*Test Case '.*' (passed|failed) \(.*/\1/p" "$log" >>"$outcomes"
     fi
     skips "$log" | sed 's/.*/skipped/' >>"$outcomes"
-    if [ -n "${NO_SKIPS:-}" ] && skips "$log" | grep -vE '/shared\b' >/dev/null; then
+    if [ -n "${NO_SKIPS:-}" ] && skips "$log" | grep -vE "/shared\b|needs git's history" >/dev/null; then
         echo "error: this step skipped something, and NO_SKIPS is set" >>"$log"
         status=1
     fi

@@ -2,7 +2,6 @@
 # The steps of run.sh that have no script of their own, or that pass options to one. Each runs in a subshell that stops
 # at the first error.
 
-
 step_lint() {
     "${make[@]}" lint
     # shellcheck disable=SC2016 # This is the planted mistake.
@@ -80,6 +79,7 @@ step_marks() { sampled marks.sh --sample; }
 step_package() { sampled package.sh --sample; }
 step_poor() { sampled poor.sh heartbeats-only; }
 step_scores() { sampled grade.sh --sample; }
+step_serve() { if "$is_full"; then Tests/Project/serve.sh --all; else Tests/Project/serve.sh; fi; }
 step_swiftbuild() { if "$is_full"; then Tests/Project/swiftbuild.sh --all; else Tests/Project/swiftbuild.sh; fi; }
 step_calibration() { if "$is_full"; then "${make[@]}" calibration; else Tests/Project/calibration.sh; fi; }
 
@@ -101,7 +101,7 @@ step_reference() {
     # shellcheck disable=SC2016 # The backticks are those of Markdown.
     mapfile -t commands < <(sed -n '/^```sh/,/^```$/{/^```/!{s/ *#.*//;p}}' README.md)
     holds "the README has three commands" test "${#commands[@]}: ${commands[2]}" = "3: make test"
-    holds "the first is that of a release" test "${commands[0]}" = "swift test --filter Lab1A"
+    holds "the first is that of a release" test "${commands[0]}" = "LAB_ONLY=Lab1 swift test --filter Lab1A"
     read -r points _ < <(worth Lab2)
     expect 0 "all: $points of $points points" env MAKEFLAGS=--no-print-directory SEEDS=1 bash -c "${commands[1]}"
     holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 20

@@ -51,6 +51,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var outcomes: [Outcome]?
     /// True if students see the command that replays each failed public test, and with it the seed.
     package var showsReplay: Bool?
+    /// What each failed public test does, by its name. Nil in older records.
+    package var descriptions: [String: String]?
     /// Whether all tests have a verdict.
     package var isComplete = false
 
@@ -71,6 +73,14 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// Adds results, and keeps those of the other tests.
     package mutating func enter(_ verdicts: [String: TestResult]) {
         lines = lines.map { Line(test: $0.test, verdict: verdicts[$0.test.name] ?? $0.verdict, scoring: $0.scoring) }
+    }
+
+    /// Adds the descriptions of the public tests that failed.
+    package mutating func describeFailures(from catalogue: @autoclosure () -> [TestCatalogue.Test]) {
+        let failed = lines.filter { !$0.test.isHidden && $0.verdict?.failure != nil }.map(\.test)
+        guard !failed.isEmpty else { return }
+        let summaries = Dictionary(catalogue().filter { !$0.isHidden }.map { ($0.key, $0.summary) }) { $1 }
+        descriptions = failed.reduce(into: [:]) { $0[$1.name] = summaries["\($1.part)/\(TestName($1.name).method)"] }
     }
 
     /// The profile and its version, such as `standard 1`.
@@ -125,8 +135,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         }
         guard let verdict = line.verdict, let failure = verdict.failure else { return "The test has not run yet." }
         var text = "\(failure.kind)\(failure.severity.map { " (\($0.rawValue))" } ?? ""): \(failure.message)"
+        if let description = descriptions?[line.test.name] { text += "\nTest: \(description)" }
         if let number = failure.requirement { text += "\nRequirement \(number): \(failure.requirementText ?? "")" }
-        if let section = failure.section { text += "\nPaper: \(section)" }
+        if let section = failure.section { text += "\n\(section.hasPrefix("step") ? "See" : "Paper"): \(section)" }
         if let question = failure.question { text += "\nCheck: \(question)" }
         if line.scoring == .byRate {
             text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."

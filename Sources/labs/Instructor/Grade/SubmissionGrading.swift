@@ -87,6 +87,7 @@ struct SubmissionGrading {
                 from: verdicts, exam: exam, seeds: options.seeds, rules: rules, isGivenUp: { Interruption.isAsked })
             sheet.withLock { sheet in
                 sheet.enter(verdicts)
+                sheet.describeFailures(from: TestCatalogue(kit: Kit.root).tests())
                 sheet.isComplete = verdicts.count == exam.tests.count
                 sheet.notes += differences
                 if usage.unknownLines > 0 {

@@ -53,13 +53,14 @@ package struct Causes: Sendable {
     }
 
     private static func hints(aboutHandlers unanswered: [Step]) -> [String] {
-        Dictionary(grouping: unanswered) { $0.message?.rpc ?? "" }.filter { $0.value.count >= 3 }
-            .sorted { $0.key < $1.key }.map { rpc, steps in
-                """
+        let groups: [String: [Step]] = Dictionary(grouping: unanswered) { $0.message?.rpc ?? "" }
+        return groups.keys.sorted().compactMap { rpc -> String? in
+            guard let steps = groups[rpc], steps.count >= 3 else { return nil }
+            return """
                 a handler for \(rpc) returned nil \(steps.count) times, first on \(steps[0].machine) at \
                 \(secondsText(steps[0].time)) s. The caller then gets no reply, as if the network had lost it.
                 """
-            }
+        }
     }
 
     /// The events up to the failure. Of a long run, these are the last ones and those around the start of a stall.

@@ -38,5 +38,3 @@ struct CrashNote {
         try? FileHandle(fileDescriptor: descriptor).write(contentsOf: Data(Self.line(value).utf8))
     }
 }
-
-typealias Journal = CrashNote

@@ -62,7 +62,7 @@ struct Gradebook: Sendable {
     }
 
     static let current: Mutex<Gradebook> = Mutex(
-        Gradebook(entries: Journal.inherited?.entries ?? ScoreRelay.current?.earlierEntries ?? []))
+        Gradebook(entries: CrashNote.inherited?.entries ?? ScoreRelay.current?.earlierEntries ?? []))
 
     /// In the order in which the tests ran.
     var entries: [Entry]

@@ -77,7 +77,7 @@ struct Logbook {
         progress.end()
         FatalEnding.runsDidEnd()
         Gradebook.current.withLock { $0.entries.append(entry) }
-        Journal.current?.append(entry)
+        CrashNote.current?.append(entry)
     }
 
     // MARK: - Pictures

@@ -13,7 +13,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
         Workers.current.end()
         if ScoreRelay.current == nil { Self.printScore(isOver: true) }
         // XCTest does not know about the test that crashed the process before this one.
-        if Journal.inherited != nil { exit(1) }
+        if CrashNote.inherited != nil { exit(1) }
     }
 
     /// - Parameter isOver: whether all tests that were asked for have run.

@@ -26,7 +26,7 @@ func cheats(_ arguments: inout Arguments) throws {
                 + (isUnscreened ? ["--allow", "all"] : []) + (isIsolated ? ["--isolate"] : []))
         return try GradeOptions(&words)
     }
-    let (workshop, notes) = try SubmissionBuilder.opened(for: options(grading: Kit.path("Labs")), labs: labs)
+    let (builder, notes) = try SubmissionBuilder.opened(for: options(grading: Kit.path("Labs")), labs: labs)
     for text in notes { note("note: \(text)") }
     let before = MachineState()
     var failures: [String] = []
@@ -34,9 +34,9 @@ func cheats(_ arguments: inout Arguments) throws {
         let solution = "\(home)/cheat/\(cheat.name)"
         try FileManager.default.createDirectory(atPath: "\(home)/cheat", withIntermediateDirectories: true)
         try cheat.make(solution)
-        let screen = isUnscreened ? nil : try workshop.screen(allowing: [])
+        let screen = isUnscreened ? nil : try builder.screen(allowing: [])
         let sheet = try SubmissionGrading(
-            workshop: workshop, options: options(grading: solution), screen: screen, notes: notes
+            builder: builder, options: options(grading: solution), screen: screen, notes: notes
         ).grade(Submission.read(solution, labs: LabFolders(grading: ["Lab2"], of: labs)), as: cheat.name, to: nil)
         try Interruption.check()
         let problem = cheat.problem(with: sheet, ignoresWords: isUnscreened) ?? MachineState().problem(since: before)

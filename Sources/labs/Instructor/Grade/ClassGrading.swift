@@ -18,7 +18,7 @@ struct ClassGrading {
         for sentence in folder.unreadable { note("note: \(sentence), so it gives no grade") }
         let assignment = Assignment(parts: grading.exam.tests.map(\.part), named: options.labs)
         try folder.retire(allBut: Set(list.entries.map(\.name.capped)), of: assignment)
-        var basis = try GradeRecord.Basis(options, kit: grading.workshop.package, compiler: Compiler.installed().name)
+        var basis = try GradeRecord.Basis(options, kit: grading.builder.package, compiler: Compiler.installed().name)
         let start = ContinuousClock.now
         var (graded, haveAllPassed) = (0, true)
         // The same source has the same score, and team members often submit the same.

@@ -68,7 +68,7 @@ private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> Sub
         throw CommandError("--require-sandbox: \(gap).", status: 2)
     }
     let screen = options.allowed.contains("all") ? nil : try builder.screen(allowing: options.allowed)
-    let grading = SubmissionGrading(workshop: builder, options: options, screen: screen, notes: notes)
+    let grading = SubmissionGrading(builder: builder, options: options, screen: screen, notes: notes)
     guard !grading.exam.tests.isEmpty else {
         let labs = options.labs.joined(separator: ", ")
         throw CommandError(

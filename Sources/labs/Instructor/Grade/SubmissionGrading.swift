@@ -5,7 +5,7 @@ import Synchronization
 
 /// Grades submissions, one after the other, in one builder.
 struct SubmissionGrading {
-    let workshop: SubmissionBuilder
+    let builder: SubmissionBuilder
     let options: GradeOptions
     /// The static check; nil if it is turned off.
     let screen: Screen?
@@ -18,7 +18,7 @@ struct SubmissionGrading {
     }
 
     var exam: Exam {
-        let exam = workshop.exam(of: options.profile, in: .current).limited(to: options.labs)
+        let exam = builder.exam(of: options.profile, in: .current).limited(to: options.labs)
         // A warm-up is graded only if it is named, or if the course gives it points.
         let graded = Set(exam.tests.filter { $0.points > 0 }.map(\.part))
         return options.labs.isEmpty ? Exam(tests: exam.tests.filter { graded.contains($0.part) }) : exam
@@ -55,17 +55,17 @@ struct SubmissionGrading {
             defer { progress.end() }
             try file?.write(start)
             let submission = try intake.get()
-            let program = try workshop.build(
+            let program = try builder.build(
                 submission, seconds: options.buildSeconds,
                 progress: { _ in progress.sayBuilding("the submission", output: "") },
                 isGivenUp: { Interruption.isAsked })
             try Interruption.check()
             if let screen {
                 progress.say("running the static check")
-                let findings = try workshop.findings(in: submission, by: screen)
+                let findings = try builder.findings(in: submission, by: screen)
                 guard findings.isEmpty else { throw Refused(findings: findings) }
             }
-            var rules = Examiner.Rules(program: program, sandbox: workshop.sandbox)
+            var rules = Examiner.Rules(program: program, sandbox: builder.sandbox)
             rules.jobs = options.jobs
             // A run takes longer then. Whether a server hangs the graders see themselves.
             if options.isolatedLab != nil { rules.patience = .seconds(600) }
@@ -108,7 +108,7 @@ struct SubmissionGrading {
         try Interruption.check()
         // The machine may have broken since grading began, and that must not become this submission's score.
         if result.status == .buildFailed || result.lines.contains(where: { $0.verdict?.failure?.kind == "noResult" }) {
-            do { try workshop.runSelfTest() } catch {
+            do { try builder.runSelfTest() } catch {
                 if let path = file?.path { unlink(path) }
                 throw error
             }

@@ -120,7 +120,7 @@ holds "it names the command that finds a crash's line" \
     grep -q 'the line, run: .*LAB_SEED=.* swift test' <(tr -s ' \n' ' ' <"$work/output")
 expect 0 "shrunk.json" labs shrink "${run[@]}" --to shrunk.json
 expect 1 "LEADER" labs replay shrunk.json --graders "$portable"
-expect 0 "LEADER" labs why "${run[@]}"
+expect 0 "The run is saved in" labs why "${run[@]}"
 expect 1 "testManyElections" labs soak testManyElections --seeds 20 --graders "$portable"
 expect 1 "labs replay" labs explore Lab2A --minutes 0.05 --graders "$portable"
 expect 0 "Submit this file" labs pack Lab2 --solution solution

@@ -22,6 +22,19 @@ graders=$PWD/.build/zoo/build/debug/QuorumPackageTests.xctest
     expect 0 "no violation" "$labs" explore Lab2B --minutes 0.01 --graders "$(dirname "$labs")/QuorumPackageTests.xctest"
 )
 
+# Each transcript of the debugging guide is what its command prints. A line with "…" marks an omission.
+expect 0 "1 of 1 bug killed" "$labs" zoo Tests/Lab2Raft/Bugs --only no-election-restriction --quick --afresh
+while IFS= read -r line <&3; do
+    if [[ $line == '$ swift run labs '* ]]; then
+        read -ra words <<<"${line#'$ swift run labs '}"
+        rest=$(COLUMNS=110 env -C "$work" "$labs" "${words[@]}" --graders "$graders" || true)
+    elif [[ $line != '```'* && $line != *…* ]]; then
+        [[ $rest == *"$line"* ]] || { echo "error: labs ${words[*]} does not print: $line" && echo "$rest" && exit 1; }
+        rest=${rest#*"$line"}
+    fi
+done 3< <(sed -n '/^```console/,/^```$/p' Sources/Docs/debugging.md)
+holds "the guide's transcripts are real" test "${#words[@]}" -gt 0
+
 # plant NAME TEST: a bug from a public report, with the graded search that must catch it.
 plant() { sed "1a Expect: $2" "$cases/$1.patch" >"$work/cases/$1.patch"; }
 if [ -d "$cases" ]; then

@@ -75,6 +75,7 @@ public struct Shrinker {
                 let before = best
                 try pass(patience: canOmit ? 60_000 : 30_000) { try $0.tryRandomChanges() }
                 try pass(patience: 40_000) { try $0.omitParts() }
+                try pass(patience: 20_000) { try $0.restoreWaits() }
                 try pass(patience: 20_000) { try $0.resetLists() }
                 try pass(patience: 20_000) { try $0.resetSpans() }
                 idleRounds = best.isGain(over: before) ? 0 : idleRounds + 1
@@ -114,13 +115,23 @@ public struct Shrinker {
                 let kept = (0..<spare.count).filter { best.script[name, $0] < spare.most }
                 guard kept.count > parts / 2 else { continue }
                 let length = (kept.count + parts - 1) / parts
-                let amounts =
-                    spare.count == 1 ? Array(1...spare.most) : length == 1 ? [spare.most, spare.most / 2] : [spare.most]
+                let amounts = length == 1 ? Array(1...spare.most) : [spare.most]
                 try apply(
-                    amounts.filter { $0 > 0 }.flatMap { amount in
+                    amounts.reversed().flatMap { amount in
                         kept.chunks(of: length).map { part in { $0.raise(part, to: amount, of: name) } }
                     })
             }
+        }
+    }
+
+    /// A test that polls does so more often if its waits are cut, which only adds calls to the run.
+    private mutating func restoreWaits() throws {
+        let name = "\(Spare.purpose) waiting"
+        var length = best.script[name].count
+        while length > 0 {
+            try apply(best.script[name].chunks(of: length).map { span in { $0.delete(span.indices, of: name) } })
+            try apply(best.script[name].chunks(of: length).map { span in { $0.clear(span.indices, of: name) } })
+            length /= 2
         }
     }
 
@@ -194,7 +205,8 @@ public struct Shrinker {
 
     /// Runs a pass until it ends, or has taken `patience` steps without a gain. It gets at least a few runs.
     private mutating func pass(patience: Int, _ body: (inout Shrinker) throws -> Void) throws {
-        allowance = patience
+        // Little is left to gain in a run that fits on a screen.
+        allowance = patience * min(max(best.outcome.eventCount, 5), 50) / 50
         renewPatience()
         do { try body(&self) } catch is Stalled {}
     }

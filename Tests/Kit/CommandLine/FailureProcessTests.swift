@@ -36,14 +36,17 @@ final class FailureProcessTests: ProcessTestCase {
         try expect([graders, test], 1, "testFails failed: planted", environment: environment, line: line)
     }
 
-    func testWhy() throws {
-        try expect(command: ["why", test, "--seed", "1"], 0, "failure")
+    func testWhyMarksNothingIfEverySeedFails() throws {
+        try expect(command: ["why", test, "--seed", "1", "--html", "why.html"], 0, "with all 12 other seeds")
+        XCTAssertFalse(try contents(of: "output").contains("\n  > "))
+        try expect(file: "why.html", contains: "</html>")
     }
 
     func testAShrunkRunFailsAgain() throws {
         try expect(command: ["shrink", test, "--seed", "1", "--to", "smallest.json"], 0, "LAB_REPLAY=smallest.json")
         try expectFailure(replaying: "smallest.json")
-        try expect(command: ["replay", "smallest.json"], 1, "planted")
+        try expect(command: ["replay", "smallest.json"], 1, "testFails, smallest.json, failed: planted")
+        try expect(command: ["shrink", "smallest.json"], 0, "No smaller run was found")
     }
 
     func testSoakKeepsAFailureAndTriesItFirst() throws {

@@ -6,6 +6,7 @@ final class StudentProcessTests: ProcessTestCase {
     func testReplay() throws {
         let run = ["testReElection", "--seed", "2", "--graders", graders]
         try write(#"{"client":1,"op":"read","output":5,"call":1,"end":2}"# + "\n", to: "history.jsonl")
+        try write(#"{"version":99,"test":"A/b","rule":"r","seed":"0x1"}"#, to: "newer.json")
         try expect(
             labs: "replay",
             [
@@ -20,11 +21,25 @@ final class StudentProcessTests: ProcessTestCase {
                 (["run.jsonl", "--levels", "words"], 2, "--levels words"),
                 (["run.jsonl", "--server", "S9"], 2, "S0, S1, S2"),
                 (["run.jsonl", "--from", "5s", "--to", "3s"], 2, "--from is later than --to"),
+                (["newer.json"], 2, "newer.json was written by another version"),
                 (["--help"], 0, "--around"),
             ])
         try expect(file: "run.html", contains: "</html>")
         try expect(file: "run.log", contains: "S0")
         try expect(file: "run.json", contains: "S0")
+    }
+
+    func testATerminalGetsOneScreenOfALongRun() throws {
+        try expect([labs, "replay", "testBackup", "--graders", graders, "--trace", "run.jsonl"], 0)
+        func lines(_ options: String, onTerminal: Bool = true) throws -> Int {
+            let command = "'\(labs)' replay run.jsonl \(options)"
+            let words = onTerminal ? ["script", "-qec", command, "/dev/null"] : ["sh", "-c", command]
+            return try expect(words, 0, environment: ["LINES": "30", "COLUMNS": "120"]).count(where: \.isNewline)
+        }
+        XCTAssertLessThanOrEqual(try lines(""), 30)
+        try expect(file: "output", contains: "--all shows everything")
+        XCTAssertGreaterThan(try lines("--all"), 150)
+        XCTAssertEqual(try lines("", onTerminal: false), try lines("--all"))
     }
 
     func testSoak() throws {
@@ -42,14 +57,18 @@ final class StudentProcessTests: ProcessTestCase {
         try expect(
             labs: "explore",
             [
-                (short, 0, "distinct states, no violation"),
+                (short, 0, "no violation"),
                 (short, 0, "Continuing from"),
                 (["Lab1", "--graders", graders], 2, "Lab1 has no adversary"),
                 (["Lab99", "--graders", graders], 2, "Lab99"),
                 (["--graders", graders], 2, "name one lab"),
                 (["Lab2", "--minutes", "nan"], 2, "--minutes nan is not a duration"),
             ])
-        try write("{", to: ".labs/explore/corpus/testSearchElections.json")
+        let corpus = ".labs/explore/corpus/testSearchElections.json"
+        try write(#"{"version":1,"corpus":{"lastSeed":7000000,"states":[18446744073709551615]}}"#, to: corpus)
+        try expect(labs: "explore", [(short, 0, "Continuing from")])
+        try expect(file: corpus, contains: #""lastSeed":700"#)
+        try write("{", to: corpus)
         try expect(labs: "explore", [(short, 2, "delete it to start a new search")])
     }
 
@@ -89,6 +108,8 @@ final class StudentProcessTests: ProcessTestCase {
             [
                 (["testInitialElection", "--seed", "1", "--graders", graders], 1, "passes with seed 0x1"),
                 (["testInitialElection", "--graders", graders], 2, "one test and its seed"),
+                (["testInitialElection", "--seed", "1", "--seconds", "0"], 2, "--seconds 0"),
+                (["missing.json"], 2, "missing.json can't be read"),
             ])
     }
 

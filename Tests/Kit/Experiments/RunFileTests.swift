@@ -21,6 +21,25 @@ final class RunFileTests: XCTestCase {
         XCTAssert(try String(contentsOfFile: path, encoding: .utf8).contains(#""network time 0 1" : "3:5 1 7:7""#))
     }
 
+    /// An older kit would check the test's expectations in such a run, so it must refuse the file.
+    func testOnlyARunWithoutExpectationsNeedsVersion3() throws {
+        for (list, version) in [("without commands", 2), (Spare.expectations, 3)] {
+            var choices = ChoiceScript()
+            choices[list] = [1]
+            try RunFile(test: "A/b", rule: "r", seed: 1, choices: choices).write(to: path)
+            XCTAssert(try String(contentsOfFile: path, encoding: .utf8).contains(#""version" : \#(version)"#))
+            XCTAssertEqual(try RunFile(contentsOf: path).choices, choices)
+        }
+    }
+
+    func testVersion1StillOpens() throws {
+        let text = #"{"version": 1, "test": "A/b", "rule": "r", "seed": "0x2a", "choices": {"without faults": "1:1"}}"#
+        try Data(text.utf8).write(to: URL(fileURLWithPath: path))
+        let choices = try XCTUnwrap(RunFile(contentsOf: path).choices)
+        XCTAssertEqual(choices.lists, ["without faults": [0, 1]])
+        XCTAssertFalse(choices.omitsExpectations)
+    }
+
     func testZeroesAtTheEndAreNothing() {
         var choices = ChoiceScript()
         choices["a"] = [0, 1, 0]
@@ -37,7 +56,8 @@ final class RunFileTests: XCTestCase {
             "backwards": head + #"{"a": "3:1 2:1"}}"#, "all memory": head + #"{"a": "99999999999:1"}}"#,
             "too large": head + #"{"a": "0:99999999999999999999999"}}"#,
             "a later profile": #"{"version": 2, "profile": "mit 99", "test": "A/b", "rule": "r", "seed": "0x1"}"#,
-            "another version": #"{"version": 3, "test": "A/b", "rule": "r", "seed": "0x1", "choices": {}}"#,
+            "another version":
+                #"{"version": 4, "profile": "mit 1", "test": "A/b", "rule": "r", "seed": "0x1", "choices": {}}"#,
             "no seed": #"{"version": 1, "test": "A/b", "rule": "r", "seed": "one", "choices": {}}"#,
         ]
         for (what, text) in files {

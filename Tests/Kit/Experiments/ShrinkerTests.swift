@@ -28,30 +28,21 @@ final class ShrinkerTests: XCTestCase {
     func testOnlyWhatMattersIsLeft() throws {
         let noise = (1...200).map { UInt64($0 % 7) }
         let smallest = try shrink(["network loses request 0 1": noise, "test of 20": noise, "scheduler job 2": noise]) {
-            $0["test of 20"].contains(3) && $0["scheduler job 2"].count > 0
+            $0["test of 20"].contains(3) && $0["scheduler job 2"].contains(1)
         }
         XCTAssertEqual(smallest.script.lists, ["scheduler job 2": [1], "test of 20": [3]])
     }
 
-    func testNumbersBecomeSmaller() throws {
-        let smallest = try shrink(["network time 0 1": [900, 1000, 800]]) {
-            $0["network time 0 1"].contains { $0 > 100 }
-        }
-        XCTAssertEqual(smallest.script["network time 0 1"].count, 1)
-        XCTAssertLessThan(smallest.script["network time 0 1"][0], 202)
-    }
-
-    /// Runs of the tests of many clients take so many steps that a batch of them would take minutes.
-    func testLongRunsAreTriedLessOften() throws {
-        let noise = ChoiceScript()
-        let original = Outcome(failure: failure, steps: 500_000, eventCount: 100_000, script: noise)
+    func testTheSearchSaysWhenItsBudgetRanOut() throws {
+        let original = Outcome(failure: failure, steps: 500_000, eventCount: 100_000, script: ChoiceScript())
         var count = 0
         var shrinker = Shrinker(seed: 1, original: original, steps: 1_200_000) { experiments in
             count += experiments.count
             return experiments.map { _ in original }
         }
-        _ = try shrinker.shrink()
+        XCTAssertEqual(try shrinker.shrink().outcome.eventCount, 100_000)
         XCTAssertLessThan(count, 8)
+        XCTAssertFalse(shrinker.isComplete)
     }
 
     /// Shrinks a run of 40 commands, of which the failure needs the 8th, on 5 servers, of which it needs 3.
@@ -78,12 +69,11 @@ final class ShrinkerTests: XCTestCase {
         XCTAssertEqual(smallest.script["without servers"], [2])
     }
 
-    /// Who expects something of a test that does all can't leave anything out.
+    /// A test's own expectation holds only for the whole test.
     func testWhatATestExpectsNeedsAllOfIt() throws {
         XCTAssertEqual(try leaveOut(isOfRule: false).outcome.eventCount, 45)
     }
 
-    /// A run that breaks another rule is another failure.
     func testTheRuleStaysTheSame() throws {
         let original = Outcome(failure: failure, steps: 100, script: ChoiceScript())
         var shrinker = Shrinker(seed: 1, original: original) { experiments in

@@ -32,7 +32,8 @@ struct ShrunkRun: Codable {
 
     var words: String {
         if let problem { return "not shrunk: \(problem)" }
-        return "\(before) events shrunk to \(after) in " + String(format: "%.1f s", seconds) + "\n    \(diagnosis ?? "")"
+        return "\(before) events shrunk to \(after) in " + String(format: "%.1f s", seconds)
+            + "\n    \(diagnosis ?? "")"
     }
 
     /// A sentence about many runs.

@@ -93,7 +93,7 @@ package struct Diagnosis {
         let arrivals = run.events.filter { $0.kind == .receive && $0.time == step.time && $0.machine == step.machine }
         let messages = arrivals.compactMap(run.message).map { "\($0.from)'s \($0.rpc)\($0.isReply ? " reply" : "")" }
         let cause =
-            messages.isEmpty ? "which no message started" : "in which it handles \(messages.joined(separator: ", "))"
+            messages.isEmpty ? "in which no message arrives" : "in which it handles \(messages.joined(separator: ", "))"
         self.step = step
         text = "Look at \(step.machine)'s step at \(VirtualTime(nanoseconds: step.time)), \(cause). \(reason)"
     }

@@ -35,6 +35,8 @@ package final class FailedRun {
     private let note: ProgressNote
     private let start: clock_t = clock()
     private var totals: (runs: Int, steps: Int)
+    /// The steps of the shortest failing run so far. Time is set aside to repeat it before it is saved.
+    private var fewestSteps: Int
 
     /// Takes `TEST --seed S` or `FILE`, with `--seconds` and `--graders`, and makes that run.
     /// - Returns: nil, after printing a note, if the run passes.
@@ -77,7 +79,7 @@ package final class FailedRun {
         (first.wantsScript, first.isSeries) = (true, experiment.plan == ChoicePlan())
         original = try pool.run([first])[0]
         seed = original.seed ?? experiment.seed
-        (timeOfRuns, totals) = (original.processorTime ?? 0, (1, original.steps))
+        (timeOfRuns, totals, fewestSteps) = (original.processorTime ?? 0, (1, original.steps), original.steps)
         guard let failure = original.failure else {
             print("\(test) passes with \(origin): there is no failure to analyze.")
             return nil
@@ -109,13 +111,15 @@ package final class FailedRun {
     package var spent: Double { timeOfRuns + Double(clock() - start) / Double(CLOCKS_PER_SEC) }
 
     /// Estimates the processor seconds for some steps.
-    private func time(for steps: Int) -> Double { Double(steps) * timeOfRuns / Double(totals.steps + 500 * totals.runs) }
+    private func time(for steps: Int) -> Double {
+        Double(steps) * timeOfRuns / Double(totals.steps + 500 * totals.runs)
+    }
 
     /// Runs experiments, and shows their count on a terminal.
     /// - Parameter share: the fraction of the limit that may have been spent afterwards.
     /// - Throws: `OutOfBudget` if they would take too long.
     func run(_ experiments: [Experiment], share: Double = 1) throws -> [Outcome] {
-        let steps = experiments.reduce(0) { $0 + ($1.steps ?? original.steps) }
+        let steps = experiments.reduce(fewestSteps) { $0 + ($1.steps ?? original.steps) }
         guard spent + time(for: steps) <= seconds * share else { throw OutOfBudget() }
         note.say("\(totals.runs) runs with different random choices")
         return try count(pool.run(experiments))
@@ -126,6 +130,9 @@ package final class FailedRun {
             // A process that has died reports no time, and another must be started.
             timeOfRuns += outcome.processorTime ?? 0.2
             totals = (totals.runs + 1, totals.steps + outcome.steps)
+            if outcome.script != nil, outcome.failure?.isUnsafe == true {
+                fewestSteps = min(fewestSteps, outcome.steps)
+            }
         }
         return outcomes
     }
@@ -134,7 +141,7 @@ package final class FailedRun {
 
     /// Searches for a smaller run that fails in the same way.
     /// - Parameter share: the fraction of the limit that the search may use.
-    package func shrink(share: Double) throws -> Shrunk {
+    package func shrink(share: Double = 1) throws -> Shrunk {
         var shrinker = Shrinker(seed: seed, original: original, steps: .max) { try self.run($0, share: share) }
         return Shrunk(run: try shrinker.shrink(), isComplete: shrinker.isComplete)
     }

@@ -8,7 +8,7 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     let file = try arguments.option("--to")
     guard let failed = try FailedRun(&arguments) else { return 1 }
     defer { failed.end() }
-    let shrunk = try failed.shrink(share: 0.9)
+    let shrunk = try failed.shrink()
     let (path, events) = try failed.save(shrunk.run, to: file)
     failed.end()
     print(failed.summary(of: shrunk).joined(separator: "\n"))
@@ -35,11 +35,12 @@ extension FailedRun {
         let scope =
             script.omitsExpectations
             ? Self.omissions(in: script)
-            : "The failure is a check of the test itself, so no part of the test can be left out."
-        let timeOut = "The search gave up at its time limit. Raise the limit with --seconds \(Int(seconds) * 4)."
+            : "This failure may depend on the whole test, so no part of the test was left out."
+        let limit = "The search gave up at its time limit. Raise the limit with --seconds \(Int(seconds) * 4)."
         var lines = ["\(name): \(failure.rule) at \(VirtualTime(nanoseconds: original.end))"]
         lines += Terminal.paragraph(failure.message) + [""]
-        lines += Terminal.paragraph([size, scope, shrunk.isComplete ? nil : timeOut].compactMap(\.self).joined(separator: " "))
+        let sentences = [size, scope, shrunk.isComplete ? nil : limit].compactMap(\.self)
+        lines += Terminal.paragraph(sentences.joined(separator: " "))
         guard found.message != failure.message || outcome.end != original.end else { return lines }
         return lines + ["", "  It fails with \(found.rule) at \(VirtualTime(nanoseconds: outcome.end)):"]
             + Terminal.paragraph(found.message)
@@ -48,8 +49,8 @@ extension FailedRun {
     private static func omissions(in script: ChoiceScript) -> String? {
         func list(_ name: String) -> [UInt64] { script["\(Spare.purpose) \(name)"] }
         let servers = list("servers").first.map { [counted(Int($0), "server")] } ?? []
-        let counts = ["client": "clients", "key": "keys"].sorted { $0.key < $1.key }.compactMap { noun, name in
-            list(name).isEmpty ? nil : counted(list(name).count { $0 > 0 }, noun)
+        let counts = ["client", "key"].filter { !list("\($0)s").isEmpty }.map { noun in
+            counted(list("\(noun)s").count { $0 > 0 }, noun)
         }
         let others = [
             ("commands", ["agreements", "commands"]), ("operations", ["operations"]),

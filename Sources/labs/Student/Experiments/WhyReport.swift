@@ -3,8 +3,8 @@ import Simulation
 
 /// The text and the timeline of `labs why`.
 struct WhyReport {
-    /// How many events are shown before a marked step, and after it.
-    private static let context: (before: Int, after: Int) = (12, 4)
+    /// The most events that are shown of a step, and before it.
+    private static let eventsShown: Int = 14
     private static let barWidth: Double = 40
 
     private let evidence: Evidence
@@ -16,48 +16,47 @@ struct WhyReport {
         Array([Terminal.paragraph(diagnosis.text), events, bars].filter { !$0.isEmpty }.joined(separator: [""]))
     }
 
-    /// The events around the marked step, or else the last ones before the harm.
+    /// The marked step, or else the moment of the harm, with what led to it. Earlier messages are left out, because
+    /// most are heartbeats.
     private var events: [String] {
         guard let run = evidence.run else { return [] }
         let text = ColumnText(run, width: Terminal.width - 4, isColoured: Terminal.isColoured)
-        func lines(from start: UInt64, to end: UInt64, last: Int, of machine: String? = nil) -> [String] {
-            var filter = RecordFilter()
-            (filter.times, filter.last, filter.machines) = (start...end, last, machine.map { [$0] } ?? [])
-            return text.lines(filter)
-        }
-        let (harm, context) = (evidence.harm, Self.context)
-        guard let step = diagnosis.step else {
-            return lines(from: 0, to: harm, last: context.before).map { "    \($0)" }
-        }
-        let heading = lines(from: 0, to: 0, last: 0)
-        let before = step.time > 0 ? lines(from: 0, to: step.time - 1, last: context.before) : heading
-        let marked = lines(from: step.time, to: step.time, last: context.before, of: step.machine)
-        let after = step.time < harm ? lines(from: step.time + 1, to: harm, last: context.after) : heading
-        return before.map { "    \($0)" } + marked.dropFirst(heading.count).map { "  > \($0)" }
-            + (after.count > heading.count ? ["    …"] : []) + after.dropFirst(heading.count).map { "    \($0)" }
+        let time =
+            diagnosis.step?.time ?? run.events.last { $0.time <= evidence.harm && $0.kind != .verdict }?.time ?? 0
+        var filter = RecordFilter()
+        filter.last = 0
+        let heading = text.lines(filter)
+        (filter.times, filter.last) = (time...time, Self.eventsShown)
+        filter.machines = diagnosis.step.map { [$0.machine] } ?? []
+        let step = text.lines(filter).dropFirst(heading.count).map { diagnosis.isMarked ? "  > \($0)" : "    \($0)" }
+        (filter.times, filter.machines) = (0...max(time, 1) - 1, [])
+        filter.levels.remove(.messages)
+        return (time > 0 ? text.lines(filter) : heading).map { "    \($0)" } + step
     }
 
+    /// A curve without a turning point would only suggest one.
     private var bars: [String] {
-        guard !evidence.curve.isEmpty else { return [] }
-        let bars = evidence.curve.map { time, share in
+        guard let point = evidence.turningPoint else { return [] }
+        let bars = curve.map { time, share in
             let bar = String(repeating: "#", count: Int((share * Self.barWidth).rounded()))
             return "    \(column("\(VirtualTime(nanoseconds: time))", 12))  \(column("\(percent(share)) %", 5))  \(bar)"
         }
-        let sentence = evidence.turningPoint.map { point in
-            "At \(VirtualTime(nanoseconds: point.time)) the share rises from \(percent(point.before)) % to "
-                + "\(percent(point.after)) %."
-                + (point.choices.isEmpty ? "" : " That step chooses \(point.choices.joined(separator: "; ")).")
-        }
+        let rise = "from \(percent(point.before)) % to \(percent(point.after)) %"
+        let choices = point.choices.isEmpty ? "" : " That step chooses \(point.choices.joined(separator: "; "))."
         return ["  The share of runs that still fail, if the random choices change from some moment on:"] + bars
-            + Terminal.paragraph(sentence ?? "No single choice decides the run.")
+            + Terminal.paragraph("At \(VirtualTime(nanoseconds: point.time)) the share rises \(rise).\(choices)")
+    }
+
+    /// The measured curve, with both sides of the turning point.
+    private var curve: [(time: UInt64, share: Double)] {
+        let jump = evidence.turningPoint.map { [($0.time, $0.before), ($0.time, $0.after)] } ?? []
+        return (evidence.curve.filter { $0.time != jump.first?.0 } + jump).sorted { $0 < $1 }
     }
 
     /// The record of the run with the curve in its first line. The timeline draws the curve above the lanes.
     var recordWithCurve: [UInt8]? {
         guard let record = evidence.record, !evidence.curve.isEmpty else { return evidence.record.map(Array.init) }
-        let jump = evidence.turningPoint.map { [($0.time, $0.before), ($0.time, $0.after)] } ?? []
-        let points = (evidence.curve.map { ($0.time, $0.share) } + jump).sorted { $0 < $1 }
-            .map { "[\($0),\(percent($1))]" }.joined(separator: ",")
+        let points = curve.map { "[\($0),\(percent($1))]" }.joined(separator: ",")
         let sealed = evidence.turningPoint.flatMap { $0.after == 1 ? ",\"sealed\":\($0.time)" : nil } ?? ""
         // The first line ends with a brace.
         let end = (record.firstIndex(of: UInt8(ascii: "\n")) ?? record.endIndex) - 1

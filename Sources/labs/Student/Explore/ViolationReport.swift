@@ -46,7 +46,7 @@ struct ViolationReport {
                 profile: profile, kit: .current)
             return (file, "")
         }
-        let shrunk = try failed.shrink(share: 1)
+        let shrunk = try failed.shrink()
         let (before, after) = (failed.original.eventCount, shrunk.run.outcome.eventCount)
         let size = after < before ? "shrunk from \(before) to \(after) events" : "with \(after) events"
         return (failed.file(of: shrunk.run), ", \(size)\(shrunk.isComplete ? "" : " (labs shrink may remove more)"),")

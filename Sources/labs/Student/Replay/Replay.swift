@@ -1,3 +1,4 @@
+import Experiments
 import Foundation
 import RunRecord
 
@@ -10,6 +11,8 @@ func replay(_ arguments: inout Arguments) throws -> Int32 {
     do {
         run = try RecordedRun(reading: Array(bytes))
     } catch let error as RecordedRun.Malformed {
+        // It was probably meant as a run file, whose own error is more useful.
+        if let file = options.file, file.hasSuffix(".json") { _ = try RunFile(named: file) }
         throw CommandError("\(options.file ?? "the record"): \(error)", status: 2)
     }
     try options.expectMachines(in: run)
@@ -20,7 +23,7 @@ func replay(_ arguments: inout Arguments) throws -> Int32 {
     if options.outputs.isEmpty || options.filter != nil || options.showsAll {
         print(text(of: run, options), terminator: "")
     } else {
-        print(headline(of: run))
+        print(headline(of: run, options))
         for (output, path) in options.outputs.sorted(by: { $0.value < $1.value }) { print("\(output.what): \(path)") }
     }
     return run.failure == nil ? 0 : 1
@@ -39,7 +42,7 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
         let time = (run.failure ?? warnings.first)?["t"]?.number.map(UInt64.init(clamping:))
         events = screenful(of: text, filter, until: time, height: max(15, Terminal.height - findings.count - 6))
     }
-    return ([headline(of: run)] + events + findings).joined(separator: "\n") + "\n"
+    return ([headline(of: run, options)] + events + findings).joined(separator: "\n") + "\n"
 }
 
 /// The last events up to a time that fit into some lines.
@@ -59,11 +62,13 @@ private func screenful(of text: ColumnText, _ filter: RecordFilter, until time: 
 
 private func seconds(_ nanoseconds: UInt64) -> String { String(format: "%.6f s", Double(nanoseconds) / 1e9) }
 
-private func headline(of run: RecordedRun) -> String {
-    let (test, seed) = (run.header["test"]?.text ?? "a run", run.header["seed"]?.text ?? "?")
+private func headline(of run: RecordedRun, _ options: ReplayOptions) -> String {
+    let test = run.header["test"]?.text ?? "a run"
+    // The seed of a shrunk run does not reproduce it.
+    let origin = options.shrunk ?? "seed \(run.header["seed"]?.text ?? "?")"
     let end =
         run.failure.map { "failed: \($0["kind"]?.text ?? "")" } ?? (run.verdict == nil ? "not finished" : "passed")
-    return "\(test), seed \(seed), \(end)\n\(run.header["options"]?.text ?? "")\n"
+    return "\(test), \(origin), \(end)\n\(run.header["options"]?.text ?? "")\n"
 }
 
 /// A failure or a warning, as the report describes it.

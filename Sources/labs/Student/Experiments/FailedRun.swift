@@ -112,7 +112,7 @@ package final class FailedRun {
 
     /// Estimates the processor seconds for some steps.
     private func time(for steps: Int) -> Double {
-        Double(steps) * timeOfRuns / Double(totals.steps + 500 * totals.runs)
+        Double(steps) * spent / Double(totals.steps + 500 * totals.runs)
     }
 
     /// Runs experiments, and shows their count on a terminal.
@@ -142,6 +142,8 @@ package final class FailedRun {
     /// Searches for a smaller run that fails in the same way.
     /// - Parameter share: the fraction of the limit that the search may use.
     package func shrink(share: Double = 1) throws -> Shrunk {
+        // Little can be gained if no part of the test may be omitted.
+        let share = failure.isOfRule || failure.isUnsafe ? share : share / 4
         var shrinker = Shrinker(seed: seed, original: original, steps: .max) { try self.run($0, share: share) }
         return Shrunk(run: try shrinker.shrink(), isComplete: shrinker.isComplete)
     }

@@ -32,7 +32,7 @@ while IFS= read -r line <&3; do
         [[ $rest == *"$line"* ]] || { echo "error: labs ${words[*]} does not print: $line" && echo "$rest" && exit 1; }
         rest=${rest#*"$line"}
     fi
-done 3< <(sed -n '/^```console/,/^```$/p' Sources/Docs/debugging.md)
+done 3< <(sed -n '/^...console$/,/^```/p' Sources/Docs/debugging.md)
 holds "the guide's transcripts are real" test "${#words[@]}" -gt 0
 
 # plant NAME TEST: a bug from a public report, with the graded search that must catch it.

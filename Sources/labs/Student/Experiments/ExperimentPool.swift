@@ -76,8 +76,9 @@ private final class Worker: @unchecked Sendable {
         let outcomes: FileHandle
     }
 
-    /// How many milliseconds one run may take. The process itself notices a blocked thread sooner.
-    private static let patience: Int32 = 60_000
+    /// How many milliseconds one run may take. It is generous, because a long run on a busy machine must not count as
+    /// blocked. The process itself notices a blocked thread much sooner.
+    private static let patience: Int32 = 900_000
     /// The exit status that a run's watchdog uses.
     private static let statusOfBlocked: Int32 = 70
 

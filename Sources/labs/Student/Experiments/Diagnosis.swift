@@ -35,7 +35,7 @@ package struct Diagnosis {
                 Step(machine: machine, time: point.time), in: run,
                 because: "The order of its tasks here decides the run. Check what can change during each await.")
         } else if evidence.outcome.failure?.rule == "notLinearizable" {
-            self.init(ofReadEndingAt: evidence.harm, in: run)
+            self.init(unknown: "the bad read may only reveal an earlier mistake. Follow the writes to its key.")
         } else if isInvariant {
             self.init(ofViolationAt: evidence.harm, in: run)
         } else if evidence.turningPoint != nil {
@@ -66,27 +66,6 @@ package struct Diagnosis {
         }
     }
 
-    /// A server that answers a read without asking anybody is responsible for the result. Otherwise it may just have
-    /// reported a state that was wrong already.
-    private init(ofReadEndingAt time: UInt64, in run: RecordedRun) {
-        let past = run.events.prefix { $0.time <= time }
-        let client = past.last { $0.kind == .answer }?.machine
-        if let arrival = past.last(where: { $0.kind == .receive && $0.machine == client }),
-            let reply = run.message(of: arrival), reply.isReply, run.hasPeers(reply.from),
-            case let sending = run.events[reply.sending],
-            past.contains(where: { $0.kind == .receive && $0.time == sending.time && $0["id"] == sending["answers"] })
-        {
-            self.init(
-                Step(machine: reply.from, time: sending.time), in: run,
-                because: "It answers the bad read at once from its own state, which is not up to date.")
-        } else {
-            self.init(
-                unknown: """
-                    the bad read may only reveal an earlier mistake. Follow the writes to its key in the shrunk run.
-                    """)
-        }
-    }
-
     private init(unknown reason: String) { (step, text) = (nil, "No step is marked: \(reason)") }
 
     private init(_ step: Step, in run: RecordedRun, because reason: String) {
@@ -101,10 +80,4 @@ package struct Diagnosis {
 
 extension RecordedRun {
     fileprivate func isServer(_ machine: String) -> Bool { servers.contains { $0.name == machine } }
-
-    /// Whether a machine is one of several replicas.
-    fileprivate func hasPeers(_ machine: String) -> Bool {
-        let group = servers.first { $0.name == machine }?.group
-        return servers.count { $0.group == group } > 1
-    }
 }

@@ -37,15 +37,11 @@ struct Logbook {
     /// Servers that share static variables could pass without messages or a disk, so no test may run then.
     private static func checkStaticVariables() throws {
         guard !Simulator.separatesStaticVariables else { return }
-        #if os(Linux)
-            throw LabEnvironment.Problem(
-                description: """
-                    the test program has no readable symbol table, so the servers would share their static variables. \
-                    Build it again without stripping it.
-                    """)
-        #else
-            print("note: on this platform the servers share their static variables. Only a score on Linux counts.")
-        #endif
+        throw LabEnvironment.Problem(
+            description: """
+                the test program has no readable symbol table, so the servers would share their static variables. \
+                Build it again without stripping it.
+                """)
     }
 
     /// The run of a seed is about to begin.

@@ -85,6 +85,8 @@ extension ReadCluster {
     /// - Parameter isAnswered: whether one follower answers, and another's reply from the earlier term arrives late.
     /// - Throws: `staleRead`.
     public func readAtALeaderThatIsBackAtOnce(isAnswered: Bool) async throws {
+        // In a shrunk run with fewer servers, one reply would be a majority, and give the leader a lease.
+        guard world.serversLeftOut == 0 else { return }
         let roundTrip = world.mark("leadership is transferred away and straight back")
         defer { messages.endAll() }
         let writer = makeClient()

@@ -84,7 +84,7 @@ package final class SubmissionBuilder {
     /// The tests and points of a profile.
     package func exam(of profile: Profile) -> Exam { exams[profile.label] ?? Exam(tests: []) }
 
-    /// The same in a course, which can change points, switch tests off, and add tests of other profiles.
+    /// The exam in a course, which can change points, switch tests off, and add tests of other profiles.
     package func exam(of profile: Profile, in course: Course) -> Exam {
         let others = Profile.Name.allCases.flatMap { exam(of: Profile($0, at: profile.revision)).tests }
         return exam(of: profile).following(course, others: others)

@@ -95,8 +95,8 @@ extension PaxosCluster {
         let machine = world.addMachine("P\(scripts)", isServer: false)
         scripts += 1
         world.hint(
-            "a machine such as P0 is a proposer that the test scripts. Its ballots have proposer numbers that no server uses."
-        )
+            "a machine such as P0 is a proposer that the test scripts. "
+                + "Its ballots have proposer numbers that no server uses.")
         world.enforces(ScriptedProposer.patience, .wrongReply)
         let platform = world.boot(machine, disk: SimulatedDisk())
         let node = Node(platform: platform)

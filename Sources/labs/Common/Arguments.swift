@@ -73,7 +73,7 @@ package struct Arguments {
     /// - Throws: if one of them looks like an option.
     package mutating func rest() throws -> [String] {
         if let word = words.first(where: { $0.hasPrefix("--") }) {
-            throw CommandError("'\(word)' is not expected here. Run labs help COMMAND.", status: 2)
+            throw CommandError("'\(word)' is not expected here. Add --help to see the usage.", status: 2)
         }
         defer { words = [] }
         return words
@@ -83,7 +83,7 @@ package struct Arguments {
     /// - Throws: if a word is left.
     package func finish() throws {
         if let word = words.first {
-            throw CommandError("'\(word)' is not expected here. Run labs help COMMAND.", status: 2)
+            throw CommandError("'\(word)' is not expected here. Add --help to see the usage.", status: 2)
         }
     }
 }

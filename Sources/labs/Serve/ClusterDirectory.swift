@@ -9,6 +9,10 @@ final class ClusterDirectory {
 
     /// Opens the directory, or creates it.
     init(_ path: String, servers: Int) throws {
+        var isDirectory: ObjCBool = false
+        if FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory), !isDirectory.boolValue {
+            throw CommandError("\(path) is a file; name a directory with --data.", status: 2)
+        }
         guard (try? Self.makeDirectory(path)) != nil, case let descriptor = open(path, O_RDONLY | O_CLOEXEC),
             descriptor >= 0
         else { throw Self.unwritable(path) }
@@ -49,7 +53,11 @@ final class ClusterDirectory {
     private static func readName(_ path: String, servers: Int) throws -> String {
         let file = "\(path)/cluster"
         guard FileManager.default.fileExists(atPath: file) else {
-            throw CommandError("\(path) holds other files and no cluster; choose another with --data.", status: 2)
+            let hasServers = FileManager.default.fileExists(atPath: "\(path)/S0")
+            throw CommandError(
+                hasServers
+                    ? "\(file) is missing; restore it, or start a new cluster with another --data."
+                    : "\(path) holds other files and no cluster; choose another with --data.", status: 2)
         }
         guard let (size, name) = parse(file) else {
             throw CommandError("\(file) cannot be read; restore it, or start a new cluster with another --data.")

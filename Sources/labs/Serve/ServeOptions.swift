@@ -12,6 +12,11 @@ struct ServeOptions {
     }
 
     private static let mostServers: Int = 15
+    /// The options that only one mode takes, each with what selects that mode.
+    private static let modeOptions: [String: String] = [
+        "--minutes": "--check", "--cluster": "--id and --peers", "--secret-file": "--id and --peers",
+        "--password-file": "--id and --peers",
+    ]
 
     let lab: ServedLab
     let mode: Mode
@@ -35,11 +40,20 @@ struct ServeOptions {
         } else {
             let servers = try Self.servers(&arguments)
             let port = try arguments.number("--port", in: 0...65536 - servers) ?? 7400
-            let restart = try arguments.duration("--restart", in: .zero ... .seconds(3600)) ?? .seconds(10)
-            mode = .local(servers: servers, port: port, restart: arguments.flag("--no-restart") ? nil : restart)
+            mode = .local(servers: servers, port: port, restart: try Self.restart(&arguments))
             settings.dataDirectory = absolute(try arguments.option("--data") ?? home)
         }
+        if let word = arguments.words.first, let needed = Self.modeOptions[word] {
+            throw CommandError("\(word) applies only together with \(needed).", status: 2)
+        }
         try arguments.finish()
+    }
+
+    private static func restart(_ arguments: inout Arguments) throws -> Duration? {
+        let delay = try arguments.duration("--restart", in: .zero ... .seconds(3600))
+        guard arguments.flag("--no-restart") else { return delay ?? .seconds(10) }
+        guard delay == nil else { throw CommandError("give either --restart or --no-restart.", status: 2) }
+        return nil
     }
 
     private static func servers(_ arguments: inout Arguments) throws -> Int {

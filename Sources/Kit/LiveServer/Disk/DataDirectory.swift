@@ -17,7 +17,8 @@ final class DataDirectory: FileLayer {
         if mustExist, Journal.fileNames.allSatisfy({ access("\(path)/\($0)", F_OK) != 0 && errno == ENOENT }) {
             throw LiveError(
                 "\(path) is missing or empty, and a server that forgets its votes and entries can lose acknowledged "
-                    + "writes. Put it back, leave this server stopped, or start a new cluster with another --data.")
+                    + "writes. If it was moved, move it back, but never restore an older copy. Otherwise leave this "
+                    + "server stopped, or start a new cluster with another --data.")
         }
         try Self.create(path)
         directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
@@ -96,7 +97,9 @@ final class DataDirectory: FileLayer {
     func syncDirectory() throws { try require(retrying { fsync(directory) } == 0, "sync", "") }
 
     private func require(_ succeeded: Bool, _ action: String, _ name: String) throws {
-        if !succeeded { throw LiveError.system("\(action) \(path)/\(name)", remedy: Self.remedy) }
+        guard !succeeded else { return }
+        let deleted = "Its data was deleted. Leave this server stopped, or start a new cluster with another --data."
+        throw LiveError.system("\(action) \(path)/\(name)", remedy: errno == ENOENT ? deleted : Self.remedy)
     }
 }
 

@@ -55,6 +55,8 @@ struct TestCommand {
 
     private func setting(_ name: String) -> String? {
         guard let value = environment[name], !value.isEmpty else { return nil }
+        // A run file keeps the profile that it was made with.
+        if name == "LAB_PROFILE", LabEnvironment.current.replay != nil { return LabEnvironment.current.profile.label }
         // If `LAB_ONLY` left out the test's lab, the command must set it to that lab.
         let isInAnotherLab =
             filter.hasPrefix("Lab") && filter.dropFirst(3).first?.isNumber == true

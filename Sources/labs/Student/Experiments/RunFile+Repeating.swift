@@ -1,4 +1,5 @@
 import Experiments
+import Foundation
 import GradePolicy
 
 extension RunFile {
@@ -6,6 +7,10 @@ extension RunFile {
     init(named path: String) throws {
         do { try self.init(contentsOf: path) } catch let problem as Problem {
             throw CommandError(problem.description, status: 2)
+        }
+        let own = profile(insteadOf: .chosen)
+        if ProcessInfo.processInfo.environment["LAB_PROFILE", default: ""] != "", own != .chosen {
+            note("\(path) was made with \(own.label), so that applies instead of \(Profile.chosen.label).")
         }
     }
 

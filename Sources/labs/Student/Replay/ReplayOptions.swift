@@ -47,7 +47,7 @@ struct ReplayOptions {
                 "name one test, such as testReElection, or a record file. Run labs help replay.", status: 2)
         }
         let isFile = FileManager.default.fileExists(atPath: words[0])
-        let run = isFile ? try? RunFile(contentsOf: words[0]) : nil
+        let run = isFile ? try? RunFile(named: words[0]) : nil
         shrunk = run.map { _ in words[0] }
         (test, file) = isFile && run == nil ? (nil, words[0]) : (run?.test ?? words[0], nil)
         self.seed = seed ?? "1"

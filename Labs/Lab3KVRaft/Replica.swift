@@ -9,7 +9,7 @@ public actor Replica<Machine: StateMachine>: LabActor {
     public nonisolated let raft: Raft
     private let committed: AsyncStream<ApplyMessage>
     private var coder: Coder = Coder()
-    private let maxRaftState: Int?
+    private var maxRaftState: Int?
 
     /// The state of the service after the commands that this server has executed. Other servers may be ahead.
     public private(set) var machine: Machine
@@ -34,6 +34,9 @@ public actor Replica<Machine: StateMachine>: LabActor {
 
     /// The number of commands that are waiting for a result.
     public var waitingRequests: Int { waiting.count }
+
+    /// Changes the size of Raft's state at which to take a snapshot.
+    func setMaxRaftState(_ bytes: Int) { maxRaftState = bytes }
 
     /// Runs Raft and executes the committed commands until the machine crashes.
     public func run() async throws {

@@ -41,7 +41,7 @@ package struct Diagnosis {
         } else if evidence.turningPoint != nil {
             self.init(unknown: "one moment triggers the failure, but the mistake can be in any step that reacts to it.")
         } else {
-            self.init(unknown: "the test noticed the failure in a later check, and no earlier step stands out.")
+            self.init(unknown: "the test noticed the failure in a later check, and nothing points at an earlier step.")
         }
     }
 

@@ -58,7 +58,8 @@ package struct Causes: Sendable {
             guard let steps = groups[rpc], steps.count >= 3 else { return nil }
             return """
                 a handler for \(rpc) returned nil \(steps.count) times, first on \(steps[0].machine) at \
-                \(secondsText(steps[0].time)) s. The caller then gets no reply, as if the network had lost it.
+                \(secondsText(steps[0].time)) s. The caller then gets no reply, as if the network had lost it. \
+                That is fine for a one-way message.
                 """
         }
     }

@@ -36,8 +36,8 @@ function showHead() {
 /** What was wrong, and what to ask; then what else there is to say of it. */
 function aboutFailure(failure) {
   const { section, paper, term, index, question, hints = [], picture = [] } = failure;
-  // Some messages go on with what all servers were doing.
-  const [, first, rest] = (failure.message ?? '').match(/^(.*?\.)\s+(?=[A-Z])(.*)$/s) ?? ['', failure.message];
+  // Long messages go on with what all servers were doing. A short first sentence may not name the problem yet.
+  const [, first, rest] = (failure.message ?? '').match(/^(.{60,}?\.)\s+(?=[A-Z])(.*)$/s) ?? ['', failure.message];
   const facts = [
     section && `${/^\d/.test(section) ? 'section ' : ''}${section} of ${paper}`, term && `term ${term}`, index && `index ${index}`,
     isTime(failure.since) ? `began at ${seconds(failure.since)}, detected at ${seconds(failure.t)}` : `at ${seconds(failure.t)}`,

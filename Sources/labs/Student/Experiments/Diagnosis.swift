@@ -61,6 +61,8 @@ package struct Diagnosis {
                     \(machine) violates the invariant at \(VirtualTime(nanoseconds: time)), but the failure needs a \
                     crash of \(name). The mistake can be in that step, or in what \(name) saved or restored.
                     """)
+        } else if run.failure?["kind"]?.text == "notDurable", let unsaved = involved.first, unsaved != machine {
+            self.init(unknown: "\(machine) only relies on what \(unsaved) did not save. Read \(unsaved)'s last steps.")
         } else {
             self.init(Step(machine: machine, time: time), in: run, because: "The invariant held until this step.")
         }

@@ -43,6 +43,8 @@ has_started() { grep -q '^Try' "$work/cluster.log" || is_gone "$supervisor"; }
 
 # start LAB OPTION...: starts a local cluster on free ports, and sets `ports` and `started`.
 start() {
+    # The job opens the file later, so the last cluster's log could still be read.
+    : >"$work/cluster.log"
     "$labs" serve "$@" --port 0 >"$work/cluster.log" 2>&1 &
     supervisor=$!
     patience=900 eventually "labs serve $* starts" has_started

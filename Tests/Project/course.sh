@@ -149,6 +149,7 @@ expect 2 "Lab4 is not in this course" "$labs" grade Lab4 --solution ../alice
 shown 0 "2 graded" "${grade[@]}" --to ../Grades
 shown 0 '"Adams, Alice",101,s1,alice,A,30' cat ../Grades/gradebook.csv
 holds "Bob has earned nothing" grep -q '^"Brown, Bob",102,s2,bob,A,0' "$work/output"
+holds "his sheet describes the tests that failed" grep -q '^ *Test: ' ../Grades/reports/brownbob*
 holds "Bob's course file is ignored" grep -q ': 0 of 30 points, with 2 seeds' ../Grades/reports/brownbob*
 holds "the hidden test counts as the course says" grep -q 'testLeaderSurvivesOthersComingAndGoing (5)' ../Grades/reports/brownbob*
 holds "the test that is off does not run" test -z "$(grep -l testManyElections ../Grades/records/*)"

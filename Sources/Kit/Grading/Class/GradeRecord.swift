@@ -74,7 +74,7 @@ extension ScoreSheet {
         let verdicts = other.lines.compactMap { line in line.verdict.map { (line.test.name, $0) } }
         sheet.enter(Dictionary(verdicts) { first, _ in first })
         (sheet.obstacle, sheet.notes, sheet.isComplete) = (other.obstacle, other.notes, other.isComplete)
-        sheet.kit = other.kit
+        (sheet.kit, sheet.descriptions) = (other.kit, other.descriptions)
         return sheet
     }
 

@@ -93,7 +93,6 @@ expect 2 "--servers 0 is not understood" "$labs" serve Lab3 --servers 0
 expect 2 "write a time with its unit" "$labs" serve Lab3 --delay 25
 expect 2 "write one of log, readIndex" "$labs" serve Lab6 --reads fast
 expect 2 "applies only together with --check" "$labs" serve Lab3 --minutes 2
-expect 2 "either --restart or --no-restart" "$labs" serve Lab3 --restart 1s --no-restart
 expect 2 "'--reads' is not expected" "$labs" serve Lab3 --reads log
 expect 2 "--id and --peers go together" "$labs" serve Lab3 --id 0
 expect 2 "--id 3 is not understood" "$labs" serve Lab3 --id 3 --peers "$peers"

@@ -52,7 +52,7 @@ struct ServeOptions {
     private static func restart(_ arguments: inout Arguments) throws -> Duration? {
         let delay = try arguments.duration("--restart", in: .zero ... .seconds(3600))
         guard arguments.flag("--no-restart") else { return delay ?? .seconds(10) }
-        guard delay == nil else { throw CommandError("give either --restart or --no-restart.", status: 2) }
+        if delay != nil { note("warning: --no-restart overrides --restart.") }
         return nil
     }
 

@@ -30,7 +30,8 @@ final class MaintainerProcessTests: ProcessTestCase {
         try copyKit()
         let command = [labs, "requirements", "--graders", graders, "--kit", "kit", "--publish"]
         try expect(command + ["standard", "1"], 2, "standard 1 is already published")
-        try "".write(toFile: "\(folder)/kit/Tests/Project/Profiles/mit-2.txt", atomically: false, encoding: .utf8)
+        // Deleting the record does not reopen a version.
+        try FileManager.default.removeItem(atPath: "\(folder)/kit/Tests/Project/Profiles/mit-2.txt")
         try expect(command + ["mit"], 2, "mit 2 is already published")
     }
 

@@ -74,15 +74,10 @@ final class LabPageTests: XCTestCase {
     }
 
     func testTheTableOfLabsIsRight() throws {
-        let profile = try Document(reading: "Tests/Project/Profiles/standard-1.txt").text
+        let profile = try Document(reading: "Tests/Project/Profiles/standard-2.txt").text
         var counts: [String: [Int]] = [:]
         for (number, labs) in Dictionary(grouping: Document.labs, by: { matches(#"(?:MIT)?\d+"#, in: $0)[0][0] }) {
-            var points = matches(#"^Lab\#(number)[A-Z]\S* (\d+)"#, in: profile).compactMap { Int($0[1]) }
-            if number.hasPrefix("MIT") {
-                // Version 1 has no tests of the 6.5840 track, so its points come from the page's generated tables.
-                let page = try Document(reading: "Sources/\(labs[0])/HANDOUT.md").text
-                points = matches(#"^\| `test\w+` \| (\d+) \|"#, in: page).compactMap { Int($0[1]) }
-            }
+            let points = matches(#"^(?:Lab)?\#(number)[A-Z]\S* (\d+)"#, in: profile).compactMap { Int($0[1]) }
             let variants = ["Bugs", "Alternatives"].map { kind -> Int in
                 labs.flatMap { Document.names(in: "Tests/\($0)/\(kind)") }.filter { $0.hasSuffix(".edit") }.count
             }

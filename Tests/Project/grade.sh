@@ -272,7 +272,7 @@ sed -i 's/disk.load(RaftCore.PersistentState.self) ??//; s/, snapshot: disk.snap
     "$work/forgets/Lab2Raft/DurableCore.swift"
 graded "hidden tests, before 2C" 0 "Lab2A: $with_hidden" Lab2A --solution "$work/forgets" --seeds 10 \
     --hidden "$work/Lab2AHiddenExample"
-graded "a hidden test that tells its points alone" 0 "test1 (10): failed: The details of this test are hidden." Lab2A \
+graded "a hidden test that tells its points alone" 0 "test1 (10): failed (liveness): The details of this test are hidden." Lab2A \
     --solution Labs --seeds 1 --hidden "$work/Lab2AHiddenExample" --hidden-tells points
 
 # --- Points by rate: one of eight servers dies, and its process with it

@@ -470,8 +470,8 @@ let hiddenTargets: [Target] = hiddenTests.map {
     return .testTarget(
         name: $0.name,
         dependencies: dependencies(["CTestRunner", "LabHarness"] + solutionTargets.map(\.name) + play),
-        path: "Tests/Hidden", exclude: isFolder ? [] : hiddenFolders, sources: isFolder ? [$0.name] : nil,
-        swiftSettings: strictly + play.map { .define($0) })
+        path: "Tests/Hidden", exclude: isFolder ? everything(in: "Tests/Hidden", but: [$0.name]) : hiddenFolders,
+        sources: isFolder ? [$0.name] : nil, swiftSettings: strictly + play.map { .define($0) })
 }
 
 /// Tests of each lab's checks and of its reference's internals. Their names don't begin with the lab's,

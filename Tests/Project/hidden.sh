@@ -34,6 +34,7 @@ add() {
 
 add --manifest-cache none
 holds "without the cache, it is a target of its own" carries_points "$target"
+holds "SwiftPM does not warn of the files beside it" lacks unhandled
 add
 holds "with the cached manifest, its class's name selects it" carries_points HiddenTests
 

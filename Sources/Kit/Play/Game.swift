@@ -10,6 +10,7 @@ package struct Game {
     package private(set) var start: PlayStart
     private let name: String
     private let series: Series
+    private var outlook: String?
 
     /// - Throws: `Misfit` if the start names a lab that cannot be played.
     package init(_ start: PlayStart, in test: Test? = nil) throws(Misfit) {
@@ -52,6 +53,7 @@ package struct Game {
         var (request, misfit): (PlayRequest?, String?) = (first, misfit)
         let player = Player(MovesFile(start: start, moves: first.game.moves))
         (player.willMove, player.reply.views) = (willMove, first.wantsEveryView ? [] : nil)
+        player.reply.outlook = outlook
         var isAnswered = false
         player.didRunOut = { player in
             guard player.reply.misfit == nil, let board = player.board, let cluster = player.cluster else {
@@ -130,17 +132,32 @@ package struct Game {
             choices.map { series.scenario(seed).run(seed: seed, isRecorded: false, choices: $0) }
             ?? series.decisiveRun(of: seed)
         start.seed = "0x" + String(result.seed, radix: 16)
-        guard start.at == nil else { return }
         guard let failure = result.failure else {
+            if start.at != nil { return }
             throw Misfit("\(name) passes with this seed. Choose a moment with --at, such as --at 1.5s.")
         }
         let time = (failure.lastEvent ?? failure.since)?.nanoseconds ?? UInt64(failure.virtualTime * 1e9)
-        let moments = [50_000_000, 10_000_000, 1_000_000, 1000].map { time - min(time, $0) }
-        for moment in moments where failure.severity == .safety {
-            start.at = moment
-            let player = Player(MovesFile(start: start, moves: ["run 60"]))
-            if run(player, isRecorded: false).failure?.kind == failure.kind { return }
-        }
-        start.at = moments[0]
+        let moments = start.at.map { [$0] } ?? [50_000_000, 10_000_000, 1_000_000, 1000].map { time - min(time, $0) }
+        let isSafety = failure.severity == .safety
+        let moment = isSafety ? moments.first { recurs(failure.kind, from: $0, at: time) } : nil
+        start.at = moment ?? moments[0]
+        let advice =
+            if moment != nil {
+                "It happens again if you press Run."
+            } else if isSafety {
+                "Run alone may not repeat it, so make the test's remaining moves yourself. labs replay lists them."
+            } else {
+                "It will not be reported here, because a game checks only safety."
+            }
+        outlook = "The test fails with \(failure.kind.rawValue). \(advice)"
+    }
+
+    /// Whether a failure happens at about its old time if the player takes over at `moment` and only lets time pass.
+    private func recurs(_ kind: LabFailure.Kind, from moment: UInt64, at time: UInt64) -> Bool {
+        var start = start
+        start.at = moment
+        let milliseconds = min((max(time, moment) - moment) / 1_000_000 + 60, 120_000)
+        let player = Player(MovesFile(start: start, moves: ["run \(milliseconds)"]))
+        return run(player, isRecorded: false).failure?.kind == kind
     }
 }

@@ -1,15 +1,17 @@
 /// Lets a task of the test wait without a timer, which a player would discard.
 ///
 /// A game and the hidden test that is saved from it must wait in the same way, or their runs would differ.
-final class Gate: @unchecked Sendable {
+package final class Gate: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     private var waiting: AsyncStream<Void>.Continuation?
 
+    package init() {}
+
     /// Returns when the gate opens, or when the end of the run cancels the task.
-    func wait() async {
+    package func wait() async {
         for await _ in AsyncStream(Void.self, { waiting = $0 }) {}
     }
 
-    func open() { waiting?.finish() }
+    package func open() { waiting?.finish() }
 }

@@ -266,7 +266,7 @@ struct Moves {
         }
         for (word, parameter) in zip(arguments, parameters)
         where !parameter.choices.isEmpty && !parameter.choices.contains(word) {
-            throw Misfit("the \(parameter.name) must be \(parameter.choices.joined(separator: " or ")).")
+            throw Misfit("at \(name), the \(parameter.name) must be \(parameter.choices.joined(separator: " or ")).")
         }
         guard
             world.names.isServer(number)

@@ -66,6 +66,8 @@ package struct PlayReply: Codable, Sendable {
     package var start: PlayStart
     /// Why the game cannot start, if it cannot.
     package var problem: String?
+    /// With `findsMoment`, how the test fails, and whether that happens again if the player only lets time pass.
+    package var outlook: String?
     package var startDigest: String = ""
     package var steps: [Step] = []
     /// Why the move after the last step does not fit. No later move was made.

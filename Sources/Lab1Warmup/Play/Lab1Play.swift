@@ -14,7 +14,7 @@ final class Lab1Play: PlayableLab {
 
 extension WarmupCluster: Playable {
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
-        // The checks tell appends apart by their letters. The tests use no capitals.
+        // The checks tell appends apart by their letters. A test that the player takes over may use A to F.
         var letters: [String: Substring] = [:]
         let key = PlayOperation.Parameter("key", "x", choices: ["x", "y", "z"])
         var rules = PlayRules()
@@ -23,7 +23,7 @@ extension WarmupCluster: Playable {
             rules.operations += [
                 PlayOperation("get", on: machine, key) { try await client.get($0[0]).debugDescription },
                 PlayOperation("append", on: machine, key) { arguments in
-                    guard let letter = letters[arguments[0], default: "ABCDEFGHIJKLMNOPQRSTUVWXYZ"].popFirst() else {
+                    guard let letter = letters[arguments[0], default: "GHIJKLMNOPQRSTUVWXYZABCDEF"].popFirst() else {
                         throw Misfit("a key takes at most 26 appends.")
                     }
                     try await client.append(eachOf: String(letter), to: arguments[0])

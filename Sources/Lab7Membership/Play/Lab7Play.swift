@@ -32,8 +32,14 @@ extension MemberCluster: Playable {
                     "\(propose(try membership(in: $0, hasHierarchies: hasHierarchies), at: server))"
                 },
                 PlayOperation("read", on: server) { [self] _ in
-                    checkRead(at: server)
-                    return PlayOperation.resultInTimeline
+                    let gate = Gate()
+                    nonisolated(unsafe) var index: Int?
+                    checkRead(at: server) {
+                        index = $0
+                        gate.open()
+                    }
+                    await gate.wait()
+                    return index.map { "index \($0)" } ?? "nil"
                 },
             ]
         }
@@ -45,7 +51,9 @@ extension MemberCluster: Playable {
         func list(_ text: Substring) throws -> [Int] {
             let names = text.split(separator: ",", omittingEmptySubsequences: false)
             let numbers = Set(names.compactMap { servers.group.names.firstIndex(of: String($0)) })
-            guard numbers.count == names.count else { throw Misfit("name different servers, as in S0,S1,S2.") }
+            guard numbers.count == names.count else {
+                throw Misfit("name different servers from S0 to S\(size - 1), as in S0,S1,S2 or, jointly, S0,S1+S1,S2.")
+            }
             return numbers.sorted()
         }
         let joint = try words[0].split(separator: "+", omittingEmptySubsequences: false).map { text -> Voters in

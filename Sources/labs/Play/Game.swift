@@ -13,6 +13,8 @@ final class Game {
         /// The number of moves that lead to `reply`.
         var position: Int = 0
         var reply: PlayReply
+        /// How the test that the game continues fails, until the code changes.
+        var outlook: String?
         var isBuilding: Bool = false
         var buildErrors: String?
         /// What the last rebuild changed, until the next move.
@@ -34,6 +36,7 @@ final class Game {
         let moves = engine.game.moves
         let reply = try engine.play(moves, wantsRecord: false)
         (self.engine, target, state) = (engine, moves.count, State(moves: moves, steps: reply.steps, reply: reply))
+        state.outlook = engine.outlook
         show(reply)
     }
 
@@ -55,7 +58,10 @@ final class Game {
         if continuesRun, durations.count == 2 { moves = moves.dropLast(2) + ["run \(durations[0] + durations[1])"] }
         try MovesFile.check(moves)
         let reply = try play(moves[...])
-        if let misfit = reply.misfit { throw CommandError(misfit) }
+        if let misfit = reply.misfit {
+            let culprit = moves[min(reply.steps.count, moves.count - 1)]
+            throw CommandError(added.count > 1 ? "no move was made, because of '\(culprit)': \(misfit)" : misfit)
+        }
         (state.moves, state.steps, target) = (moves, [], moves.count)
         (state.comparison, state.firstDifference) = (nil, nil)
         show(reply)
@@ -78,6 +84,7 @@ final class Game {
         state.revision += 1
         do {
             try outcome.get()
+            state.outlook = nil
             try compare(with: play(state.moves[...]))
             try go(to: target)
         } catch {

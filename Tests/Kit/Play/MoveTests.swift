@@ -52,6 +52,12 @@ final class MoveTests: XCTestCase {
         XCTAssertEqual(versioned.filter { $0.target.hasPrefix("C0>") }.map(\.kind), ["deliver", "drop", "hold"])
     }
 
+    func testAReadInLab7ShowsItsResult() throws {
+        let reads = moves("elect S0; run 200; ask S0 read; ask S1 read")
+        XCTAssertEqual(try play(reads, in: "Lab7").view.operations.map(\.result), [nil, "nil"])
+        XCTAssertEqual(try play(reads + ["run 100"], in: "Lab7").view.operations[0].result?.prefix(6), "index ")
+    }
+
     func testTwoRunsEqualOneLongRun() throws {
         let digest = try play(["run 900"]).steps.last?.digest
         XCTAssertEqual(try play(["run 400", "run 500"]).steps.last?.digest, digest)

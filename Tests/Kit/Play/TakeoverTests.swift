@@ -64,6 +64,7 @@ final class TakeoverTests: XCTestCase {
         let start = try takeOver([])
         XCTAssertEqual(Double(start.view.time), 2.05e9, accuracy: 1e6)
         XCTAssertEqual(start.view.messages.map(\.id), ["C0>S0:Add#1"])
+        XCTAssertEqual(start.outlook, "The test fails with countedTwice. It happens again if you press Run.")
         XCTAssertEqual(try takeOver(["run 20"]).failure?.kind, "countedTwice")
         XCTAssertNil(try takeOver(["drop C0", "run 20000"]).failure)
     }
@@ -72,6 +73,7 @@ final class TakeoverTests: XCTestCase {
         let reply = try takeOver(at: 500_000_000, ["run 20000"])
         XCTAssertNil(reply.failure)
         XCTAssertEqual(reply.view.time, 20_500_000_000)
+        XCTAssertEqual(reply.outlook?.contains("Run alone may not repeat it"), true)
     }
 
     func testAViolationEndsTheGameWithItsReport() throws {

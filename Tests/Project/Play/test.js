@@ -97,8 +97,8 @@ const checks = {
     assert.equal(await browser.evaluate('getComputedStyle(document.activeElement).outlineStyle'), 'solid');
     await browser.press('Escape', '?');
     await browser.until('document.getElementById("help").open');
-    await browser.press('Escape', ':', ...'crash S9', 'Enter');
-    await browser.shows('#notices .bad', 'S9');
+    await browser.press('Escape', ':', ...'run 5; crash S9; run 6', 'Enter');
+    await browser.shows('#notices .bad', "No move was made, because of 'crash S9'");
     assert.equal(await position(), 12);
     await browser.evaluate('document.forms.typed.reset()');
   },

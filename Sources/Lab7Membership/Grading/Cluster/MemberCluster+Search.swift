@@ -74,13 +74,14 @@ extension MemberCluster {
     }
 
     /// A read index must cover everything that any server had applied before the read began.
-    package func checkRead(at server: Int) {
+    package func checkRead(at server: Int, didEnd: @escaping @Sendable (_ index: Int?) -> Void = { _ in }) {
         guard let whole = servers.group.running[server]?.replica.whole as? Server else { return }
         let last = servers.lastApplied
         let didReturn = world.recordCall("readIndex()", on: server)
         world.spawn { [self] in
             let index = await whole.readIndex()
             didReturn?(index.map(String.init) ?? "nil")
+            didEnd(index)
             guard let index, servers.group.running[server]?.replica.whole === whole else {
                 return
             }

@@ -28,7 +28,7 @@ function showMachines({ machines, operations, time }) {
       commitIndex !== undefined && `commitIndex ${commitIndex}`, machine.snapshotIndex && `snapshot ${machine.snapshotIndex}`,
       machine.log && lastIndexOf(machine) < indexes[0] - 1
         && `the log ends at ${lastIndexOf(machine)}${machine.log.at(-1) ? `, in term ${machine.log.at(-1)}` : ''}`,
-      ...variables.map((each) => `${each.name} ${each.value}`), operation && `${operation.text} → ${operation.result ?? 'pending'}`,
+      operation && `${operation.text} → ${operation.result ?? 'pending'}`, ...variables.map((each) => `${each.name} ${each.value}`),
     ].filter(Boolean).join(' · ');
     const due = timers.map((at) => (at <= time ? 'due' : `${Math.ceil((at - time) / 1e6)} ms`));
     return element('tbody', { 'data-key': name, class: `${statusOf(machine)} ${ui.selected === name ? 'selected' : ''}` },
@@ -57,7 +57,7 @@ function offerControl({ move, kind, sentence, parameters }, label, key) {
   if (!parameters.length) return element('button', { 'data-key': move, 'data-move': move, title: sentence }, label, keyHint(key));
   const fields = parameters.map(({ name, suggestion, choices }) => (choices.length
     ? element('select', { 'aria-label': name, title: name }, choices.map((choice) => element('option', { selected: choice === suggestion }, choice)))
-    : element('input', { 'aria-label': name, title: name, value: suggestion, required: true, pattern: '\\S+' })));
+    : element('input', { 'aria-label': name, title: name, value: suggestion, size: Math.max(suggestion.length, 3), required: true, pattern: '\\S+' })));
   return element('form', { 'data-key': move, 'data-offer': move, 'data-kind': kind }, element('button', {}, label, keyHint(key)), fields);
 }
 
@@ -92,7 +92,7 @@ function showMessages(reply) {
         id === ui.selected && text.includes('…') && element('code', {}, json)),
       offersFor(reply, id).filter(({ kind }) => ['deliver', 'drop'].includes(kind)).map((offer) => offerControl(offer, capitalised(offer.kind))))));
   const hint = messages.length > shownMessages ? `${messages.length - shownMessages} more are not listed.`
-    : !messages.length && reply.offers.length && 'Nothing is in flight. Select a machine and let it time out, or press Run.';
+    : !messages.length && reply.offers.length && 'Nothing is in flight. Select a machine to see its moves, or press Run.';
   patch(by('messages'), reply.failure ? [] : [rows, hint && element('li', { class: 'facts' }, hint)]);
   patch(by('failure'), reply.failure ? [
     element('h2', {}, `✗ ${reply.failure.kind}`), element('pre', { tabindex: 0 }, reportLines(reply.failure.report))] : []);
@@ -120,12 +120,11 @@ function showMoves({ moves, steps, position, firstDifference }) {
   if (!ui.isRunning) patch(by('spoken'), [element('span', {}, steps[position - 1]?.sentence)]);
 }
 
-function showNotices({ isBuilding, buildErrors, comparison, firstDifference, reply, moves, position }) {
+function showNotices({ isBuilding, buildErrors, comparison, firstDifference, outlook, reply, moves, position }) {
   const notice = (key, style, ...children) => element('div', { 'data-key': key, class: style }, ...children);
   patch(by('notices'), [
     ui.problem && notice('problem', 'bad', ui.problem),
-    reply.start.test && !moves.length && !reply.failure && notice('start', '', 'The test has stopped here. If it fails and you gave no --at, '
-      + 'its failure is just ahead: press Run, or deliver the messages one by one.'),
+    reply.start.test && !moves.length && !reply.failure && notice('start', '', `The test's script stops here, and you take over. ${outlook ?? ''}`),
     isBuilding && notice('building', '', 'Your code has changed. Rebuilding…'),
     !isBuilding && buildErrors && notice('errors', 'bad', 'The build failed, so the previous code is still running.', element('pre', { tabindex: 0 }, buildErrors)),
     !isBuilding && comparison && notice('comparison', '', `${comparison} `,

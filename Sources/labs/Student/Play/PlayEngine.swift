@@ -17,9 +17,15 @@ package final class PlayEngine: @unchecked Sendable {
     private var process: PlayProcess?
     /// Whether the start still lacks its moment, or the run of its seed that fails.
     private var findsMoment: Bool = false
+    /// The value of `--servers`.
+    private var askedServers: Int?
+    private var firstOutlook: String?
 
     /// The start, which the first build completes, and the moves of the file that was named.
     package var game: MovesFile { lock.withLock { file } }
+
+    /// What the first build has found out about the test's failure.
+    package var outlook: String? { lock.withLock { firstOutlook } }
 
     init(_ game: MovesFile, graders: String?) { (file, self.graders) = (game, graders) }
 
@@ -51,6 +57,7 @@ package final class PlayEngine: @unchecked Sendable {
                 throw CommandError("\(name) cannot be played. Run 'labs help play' to see which labs can.", status: 2)
             }
             self.init(MovesFile(start: start), graders: graders)
+            askedServers = servers
             return
         }
         if MovesFile.isMeant(at: name) {
@@ -93,7 +100,11 @@ package final class PlayEngine: @unchecked Sendable {
             var request = PlayRequest(MovesFile(start: start))
             request.findsMoment = findsMoment
             do {
-                start = try send(request).start
+                let reply = try send(request)
+                (start, firstOutlook) = (reply.start, reply.outlook)
+                if let askedServers, askedServers > 1, reply.view.machines.count(where: \.isServer) == 1 {
+                    throw CommandError("\(start.lab) always has one server. Leave out --servers.", status: 2)
+                }
             } catch is PlayProcess.Death where start.test != nil && start.at == nil {
                 start.at = try momentOfDeath(of: test, seed: start.seed, in: bundle, note)
             } catch is PlayProcess.Death {

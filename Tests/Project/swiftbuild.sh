@@ -130,7 +130,7 @@ echo '{"client":1,"op":"read","output":5,"call":1,"end":2}' >history.jsonl
 QUORUM_TOOLS='' expect 1 "not linearizable" "$labs" --kit kit check history.jsonl
 LAB_COURSE='' expect 0 "is ready" "$labs" --kit kit release --through Lab1 --to release
 holds "a compiler's warning is shown, and does not stop a release" grep -q 'Warns.swift:1:.* warning' output
-LAB_SOLUTION=reference expect 0 "linearizable" "$labs" --kit kit serve Lab3 --check --minutes 0.1 --port 0
+LAB_SOLUTION=reference expect 0 "linearizable" "$labs" --kit kit serve Lab3 --check --minutes 0.1
 expect 0 "Lab2A: $points of $points points" "${grade[@]}" Lab2A --home "$home" --isolate
 expect 0 "1 of 1" "$labs" --kit kit zoo kit/Tests/Lab2Raft/Bugs --only half-is-a-majority --quick
 expect 0 "Installed labs" patiently kit/Sources/Scripts/install.sh "$work/prefix"

@@ -66,8 +66,7 @@ extension World {
 
     /// Reports what a test's check has found. The test goes on if the profile tolerates the finding.
     /// - Throws: the failure otherwise. Only a lab's own tests tolerate findings of their own checks.
-    package func report(_ failure: LabFailure) throws {
-        // Not `throws(LabFailure)`, with which Swift 6.3 crashes on an async caller in a release build.
+    package func report(_ failure: LabFailure) throws(LabFailure) {
         guard tolerates(failure) else { throw failure }
     }
 

@@ -17,7 +17,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
 
     /// - Parameter divisions: the number of assignments to try.
     /// - Throws: `shardWithoutOwner`, `unbalanced`, `needlessMoves` or `configurationsDiffer`.
-    mutating func run(divisions: Int) throws {
+    mutating func run(divisions: Int) throws(LabFailure) {
         for _ in 0..<divisions {
             let groups = Array(Set((0..<random.next(below: 16)).map { _ in 1 + Int(random.next(below: 40)) })).sorted()
             // Some owners have left, and some shards have no owner.
@@ -29,7 +29,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
         }
     }
 
-    private mutating func check(_ shards: [Int], among groups: [Int]) throws {
+    private mutating func check(_ shards: [Int], among groups: [Int]) throws(LabFailure) {
         let result = Master.rebalanced(shards, among: dictionary(of: groups, capacity: 0))
         let words = "rebalanced(\(shards), among: \(groups))"
         try checkOwners(result, of: shards, among: groups, words)
@@ -52,7 +52,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
 
     private func checkOwners(
         _ result: [Int], of shards: [Int], among groups: [Int], _ words: String
-    ) throws {
+    ) throws(LabFailure) {
         let counts = groups.map { group in result.count { $0 == group } }
         let isOwned =
             groups.isEmpty ? result.allSatisfy { $0 == ShardConfig.nobody } : counts.reduce(0, +) == shards.count

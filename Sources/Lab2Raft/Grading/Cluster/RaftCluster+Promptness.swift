@@ -47,7 +47,7 @@ extension RaftCluster {
             guard let last = submissions.last ?? nil, last.isLeader else { return }
             while inspect(leader)?.commitIndex ?? 0 < last.index {
                 guard world.now - start <= limit else {
-                    return try world.report(notSentAtOnce(leader, round, of: count, within: limit, while: fault))
+                    return try reportNotSentAtOnce(leader, round, of: count, within: limit, while: fault)
                 }
                 try await sleep(for: .milliseconds(1))
             }
@@ -86,9 +86,11 @@ extension RaftCluster {
         }
     }
 
-    private func notSentAtOnce(
+    // Swift 6.3 crashes in a release build if the typed throw of `report` is inlined into the caller's loop.
+    @inline(never)
+    private func reportNotSentAtOnce(
         _ leader: Int, _ round: Int, of count: Int, within limit: Duration, while fault: String?
-    ) -> LabFailure {
+    ) throws {
         let question =
             if fault == nil {
                 """
@@ -103,7 +105,7 @@ extension RaftCluster {
                 """
             }
         let circumstance = fault.map { "Meanwhile \($0), but the leader and the other follower are a majority. " } ?? ""
-        return LabFailure(
+        let failure = LabFailure(
             .tooSlow, nodes: [leader], term: status(of: leader)?.term, section: "5.3",
             message: """
                 S\(leader) was given rounds of one to three commands, each after the previous round was committed. It \
@@ -111,5 +113,6 @@ extension RaftCluster {
                 few milliseconds. \(circumstance)\(situation)
                 """,
             question: question)
+        try world.report(failure)
     }
 }

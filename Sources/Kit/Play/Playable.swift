@@ -31,9 +31,6 @@ package struct PlayOperation: @unchecked Sendable {
 
     package typealias Parameter = PlayReply.Parameter
 
-    /// The result of an operation that returns before its server has answered.
-    package static let resultInTimeline: String = "started; the timeline shows the result"
-
     let name: String
     let machine: Int
     let parameters: [Parameter]
@@ -46,6 +43,14 @@ package struct PlayOperation: @unchecked Sendable {
         perform: @escaping ([String]) async throws -> String
     ) {
         (self.name, self.machine, self.parameters, self.perform) = (name, machine, parameters, perform)
+    }
+
+    /// Waits for a call that passes its result to a closure.
+    package static func result(of start: (_ finish: @escaping @Sendable (String) -> Void) -> Void) async -> String {
+        let (results, continuation) = AsyncStream.makeStream(of: String.self)
+        start { continuation.yield($0) }
+        for await result in results { return result }
+        return "cancelled"
     }
 
     /// The get, put and append of a client of a key/value store.

@@ -26,15 +26,23 @@ extension PaxosCluster: Playable {
         for server in 0..<size {
             rules.operations += [
                 PlayOperation("propose", on: server, slot, .init("value", "a")) { [self] in
-                    _ = propose($0[1], at: instance($0[0]), by: server)
-                    return PlayOperation.resultInTimeline
+                    await propose($0[1], at: instance($0[0]), by: server).result
                 },
                 PlayOperation("read", on: server, slot) { [self] in
-                    _ = read(instance($0[0]), by: server)
-                    return PlayOperation.resultInTimeline
+                    await read(instance($0[0]), by: server).result
                 },
             ]
         }
         return rules
+    }
+}
+
+extension Proposal {
+    fileprivate var result: String {
+        get async {
+            await PlayOperation.result { finish in
+                didEnd = { [unowned self] in finish(isOver ? value?.content.debugDescription ?? "nil" : "crashed") }
+            }
+        }
     }
 }

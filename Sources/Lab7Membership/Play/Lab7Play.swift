@@ -32,14 +32,9 @@ extension MemberCluster: Playable {
                     "\(propose(try membership(in: $0, hasHierarchies: hasHierarchies), at: server))"
                 },
                 PlayOperation("read", on: server) { [self] _ in
-                    let gate = Gate()
-                    nonisolated(unsafe) var index: Int?
-                    checkRead(at: server) {
-                        index = $0
-                        gate.open()
+                    await PlayOperation.result { finish in
+                        checkRead(at: server) { finish($0.map { "index \($0)" } ?? "nil") }
                     }
-                    await gate.wait()
-                    return index.map { "index \($0)" } ?? "nil"
                 },
             ]
         }

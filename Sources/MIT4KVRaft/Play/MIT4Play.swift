@@ -19,8 +19,10 @@ extension RSMCluster: Playable {
         var rules = servers.rulesOfRaft
         rules.operations = world.names.numbers.filter(world.names.isServer).map { server in
             PlayOperation("increment", on: server) { [self] _ in
-                submit(.increment, to: server)
-                return PlayOperation.resultInTimeline
+                guard let call = submit(.increment, to: server) else { return "not submitted" }
+                return await PlayOperation.result { finish in
+                    call.didEnd = { [unowned call] in finish(call.value.map(String.init) ?? "wrongLeader") }
+                }
             }
         }
         return rules

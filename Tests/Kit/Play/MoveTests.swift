@@ -52,10 +52,16 @@ final class MoveTests: XCTestCase {
         XCTAssertEqual(versioned.filter { $0.target.hasPrefix("C0>") }.map(\.kind), ["deliver", "drop", "hold"])
     }
 
-    func testAReadInLab7ShowsItsResult() throws {
+    func testAnOperationOfAServerShowsItsResult() throws {
         let reads = moves("elect S0; run 200; ask S0 read; ask S1 read")
         XCTAssertEqual(try play(reads, in: "Lab7").view.operations.map(\.result), [nil, "nil"])
         XCTAssertEqual(try play(reads + ["run 100"], in: "Lab7").view.operations[0].result?.prefix(6), "index ")
+        let proposals = moves(
+            "ask S0 read 1; run 500; ask S0 propose 1 a; run 500; ask S1 propose 1 b; run 500; ask S2 read 2; crash S2")
+        XCTAssertEqual(
+            try play(proposals, in: "Lab5A").view.operations.map(\.result), ["nil", #""a""#, #""a""#, "crashed"])
+        let increments = moves("elect S0; ask S0 increment; ask S1 increment; run 300; ask S0 increment")
+        XCTAssertEqual(try play(increments, in: "MIT4A").view.operations.map(\.result), ["1", "wrongLeader", nil])
     }
 
     func testTwoRunsEqualOneLongRun() throws {

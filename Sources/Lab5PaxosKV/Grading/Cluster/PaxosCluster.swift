@@ -145,6 +145,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
         guard let running = servers.running[server] else { return proposal }
         let earlier = rules.chosen.value(at: instance)
         running.platform.machine.spawn(on: running.replica) {
+            defer { proposal.didEnd() }
             guard let value = try? await body(running.replica) else {
                 // Nothing was returned, or the machine has crashed.
                 if running.platform.machine.isRunning, !Task.isCancelled { self.didReturn(nil, proposal, earlier) }

@@ -17,6 +17,8 @@ public final class Proposal: @unchecked Sendable {
     public private(set) var time = VirtualTime.zero
     /// The number of the operation in the run's record.
     var number: Int?
+    /// Called when the call has returned, or a crash has ended it.
+    package var didEnd: () -> Void = {}
 
     init(at instance: Instance, by server: Int) {
         self.instance = instance

@@ -68,6 +68,7 @@ where Machine.Service == ReplicatedCounter {
             if platform.machine.isRunning, case .done(let response) = result { check(response, to: call) }
             call.hasReturned = true
             pending.removeAll { $0 === call }
+            call.didEnd()
             guard let recorded else { return }
             let output = call.value.map(RecordValue.number) ?? .text("wrongLeader")
             world.recorder?.operationDidEnd(recorded, on: MachineNames.tester, output: output)
@@ -103,6 +104,8 @@ package final class SubmitCall: @unchecked Sendable {
     package fileprivate(set) var hasReturned: Bool = false
     /// The counter's value in the response; nil while the call waits, after `wrongLeader`, and after a crash.
     package fileprivate(set) var value: Int?
+    /// Called when `submit` has returned.
+    package var didEnd: () -> Void = {}
 
     init(request: ReplicatedCounter.Request, server: Int, since: VirtualTime) {
         (self.request, self.server, self.since) = (request, server, since)

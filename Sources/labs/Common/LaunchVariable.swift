@@ -2,6 +2,8 @@
 package enum LaunchVariable: String {
     /// The kit's top folder, as an absolute path.
     case kit = "QUORUM_KIT"
+    /// `1` if that folder is the user's cached copy of the installed kit, which may be deleted at any time.
+    case kitIsCached = "QUORUM_KIT_IS_CACHED"
     /// The scratch path of the launcher, if it was built in that kit. The graders are then built
     /// there too, where `swift test` has compiled most of them.
     case scratch = "QUORUM_SCRATCH"

@@ -15,7 +15,12 @@ exit {
         let isGrading = command.name == "grade"
         let kit = try KitSearch(option: option, avoiding: isGrading ? submissions(arguments) : []).kit()
         if isGrading, option == nil, !KitSearch.isOwn(kit) { note("grading with the kit in \(kit)") }
-        try command.tool.run([command.name] + arguments.words, in: try KitSearch.writable(kit))
+        let writable = try KitSearch.writable(kit)
+        if command.name == "play", writable != kit {
+            note("using the installed kit, which has only the skeleton. To play your own code, add --kit DIR.")
+        }
+        setenv(LaunchVariable.kitIsCached.rawValue, writable == kit ? "" : "1", 1)
+        try command.tool.run([command.name] + arguments.words, in: writable)
     }
     return 0
 }

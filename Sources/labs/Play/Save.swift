@@ -26,6 +26,11 @@ struct Save: Decodable {
             let html = page.html(showing: try JSONEncoder().encode(Recording(name, game)))
             return "Saved \(try write(html, to: "\(name).html")). It opens in a browser without a server."
         case .test:
+            guard LaunchVariable.kitIsCached.value == nil else {
+                throw CommandError(
+                    "this game uses a cached copy of the installed kit, where a test could be lost. Save the moves, "
+                        + "play that file in your own kit, and save the test there.")
+            }
             guard (0...1000).contains(points) else { throw CommandError("write a number of points from 0 to 1000.") }
             let test = try game.file.hiddenTest(named: name, points: points)
             let path = try write(Data(test.source.utf8), to: Kit.path(test.path))

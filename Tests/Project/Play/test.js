@@ -3,10 +3,13 @@
 const assert = require('node:assert/strict');
 const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
+const os = require('node:os');
+const path = require('node:path');
 const { Browser, startPlay, stopPlay } = require('./browser');
 const checkGuards = require('./guards');
 
 const [labs, program] = process.argv.slice(2);
+const graders = ['--graders', labs.replace(/labs$/, 'QuorumPackageTests.xctest')];
 const browser = new Browser(program, 'profile');
 const core = 'solution/Lab2Raft/RaftCore.swift';
 const correct = fs.readFileSync(core, 'utf8');
@@ -222,7 +225,6 @@ const checks = {
   },
 
   async 'a game starts from saved moves, and from a moment of a test'() {
-    const graders = ['--graders', labs.replace(/labs$/, 'QuorumPackageTests.xctest')];
     const saved = await startPlay(labs, ['Figure8.moves.json', ...graders]);
     await browser.open(saved.address);
     await browser.shows('#failure', 'committedOldTerm');
@@ -234,6 +236,25 @@ const checks = {
     await isAt(2);
     assert.deepEqual(await texts('#clock'), ['1.500 s']);
     await stopPlay(moment);
+  },
+
+  async 'an installed labs saves moves outside a kit, but no hidden test'() {
+    const prefix = fs.mkdtempSync(`${os.tmpdir()}/quorum-`);
+    process.once('exit', () => fs.rmSync(prefix, { recursive: true }));
+    fs.cpSync(labs, `${prefix}/bin/labs`);
+    for (const part of ['Package.swift', 'Labs', 'Sources/labs', 'Sources/Kit/RunRecord']) {
+      fs.cpSync(path.join(__dirname, '../../..', part), `${prefix}/share/quorum/${part}`, { recursive: true });
+    }
+    fs.writeFileSync(`${prefix}/share/quorum/.checksum`, 'kit');
+    const env = { ...process.env, XDG_CACHE_HOME: `${prefix}/cache`, QUORUM_TOOLS: `${labs}-all`, LAB_SOLUTION: '' };
+    const installed = await startPlay(`${prefix}/bin/labs`, ['Lab2', ...graders], { cwd: prefix, env });
+    await browser.open(installed.address);
+    await makeMove('1', 'o');
+    await save('test', 'Outside', 'cached copy of the installed kit');
+    await browser.press('Escape');
+    await save('moves', 'Outside', 'Saved');
+    assert.deepEqual(['cache/quorum/kit/Tests', 'Outside.moves.json'].map((each) => fs.existsSync(`${prefix}/${each}`)), [false, true]);
+    await stopPlay(installed);
   },
 };
 

@@ -10,6 +10,8 @@ package struct Faults: Sendable {
     package var isUnreliable = false
     /// How much faster or slower than true time a server's clock may run.
     let clockDrift: Double
+    /// The range of the rates, other than 1, that a test, an adversary or a player has given to clocks.
+    private var chosenClockRates: ClosedRange<Double>?
     /// The longest time that the harness's service takes to apply one entry in four. The server's other tasks run
     /// meanwhile. Nil if the service takes no time, or is the solution's own.
     package var applyPause: Duration?
@@ -37,6 +39,12 @@ package struct Faults: Sendable {
         guard clockDrift > 0 else { return 1 }
         return 1 + Double.random(in: -clockDrift...clockDrift, using: &choices)
     }
+
+    mutating func noteClock(rate: Double) {
+        guard rate != 1 else { return }
+        let range = chosenClockRates ?? rate...rate
+        chosenClockRates = min(range.lowerBound, rate)...max(range.upperBound, rate)
+    }
 }
 
 extension Faults: CustomStringConvertible {
@@ -45,10 +53,22 @@ extension Faults: CustomStringConvertible {
         return [
             isUnreliable ? "unreliable network" : "reliable network",
             "messages take \(fastest == slowest ? "\(fastest)" : "\(fastest) to \(slowest)") ms",
-            clockDrift == 0 ? "no clock drift" : "clock drift up to ±\(clockDrift * 100) %",
+            clocks,
             applyPause.map { "a service that takes up to \(Int($0.milliseconds)) ms for an entry" },
             profile?.name,
         ].compactMap(\.self).joined(separator: ", ")
+    }
+
+    private var clocks: String {
+        let drift = clockDrift == 0 ? nil : "clock drift up to ±\(clockDrift * 100) %"
+        guard let rates = chosenClockRates else { return drift ?? "no clock drift" }
+        func percent(_ rate: Double) -> String {
+            let text = "\((rate * 10_000).rounded() / 100)"
+            return text.hasSuffix(".0") ? String(text.dropLast(2)) : text
+        }
+        let (slowest, fastest) = (percent(rates.lowerBound), percent(rates.upperBound))
+        let range = slowest == fastest ? slowest : "between \(slowest) and \(fastest)"
+        return (drift.map { "\($0), " } ?? "") + "some clocks set to \(range) % of the true speed"
     }
 }
 

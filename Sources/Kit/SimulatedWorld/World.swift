@@ -240,6 +240,7 @@ public final class World: @unchecked Sendable {
     package func setClockRate(_ rate: Double, of machine: Int) {
         simulator.trace.record(.clockChanged, subject: machine, text: "\(rate) times the true speed")
         chosenClockRates[machine] = rate
+        faults.noteClock(rate: rate)
         platforms[machine]?.machine.setClockRate(rate)
     }
 

@@ -50,6 +50,21 @@ final class FaultsTests: XCTestCase {
             """)
     }
 
+    func testTheReportNamesTheClockRatesThatWereSet() {
+        let world = world(seed: 1)
+        func clocks(after rate: Double) -> [Substring] {
+            world.setClockRate(rate, of: 0)
+            return "\(world.faults)".split(separator: ", ").filter { $0.contains("clock") }
+        }
+        XCTAssertEqual(clocks(after: 1), ["no clock drift"])
+        XCTAssertEqual(clocks(after: 0.02), ["some clocks set to 2 % of the true speed"])
+        XCTAssertEqual(clocks(after: 1.1), ["some clocks set to between 2 and 110 % of the true speed"])
+        XCTAssertEqual(clocks(after: 1), ["some clocks set to between 2 and 110 % of the true speed"])
+        var drifting = (1...).lazy.map { Faults(seed: $0) }.first { $0.clockDrift == 0.01 }!
+        drifting.noteClock(rate: 0.995)
+        XCTAssert("\(drifting)".contains("drift up to ±1.0 %, some clocks set to 99.5 % of"), "\(drifting)")
+    }
+
     func testAllEnds() {
         let world = world(seed: 5)
         world.network.setLink(from: 0, to: 1, isUp: false)

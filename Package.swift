@@ -605,11 +605,13 @@ let wanted: [Target] =
         [launcher] + testTargets + guestTargets + (isProject ? [allTools] : [])
     }
 
+func directImports(of target: Target) -> [String] {
+    target.dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
+}
+
 /// The given targets with everything that they import.
 @MainActor func withImports(_ targets: [Target]) -> [Target] {
-    let imported = targets.flatMap(\.dependencies).compactMap { dependency -> String? in
-        if case .byNameItem(let name, _) = dependency { name } else { nil }
-    }
+    let imported = targets.flatMap(directImports)
     let labTargets = gradingTargets + solutionTargets + extendedTargets + playTargets
     let available = kitTargets + labTargets + settingsTargets + commandTargets + [benchTarget, deprecatedTarget]
     let missing = available.filter { target in
@@ -621,6 +623,27 @@ let wanted: [Target] =
 /// A complaint becomes the path of the only target: SwiftPM stops at a path that does not exist and shows it, whereas
 /// it shows what a manifest prints only once.
 let targets: [Target] = complaint.map { [.target(name: "Quorum", path: $0)] } ?? withImports(wanted)
+
+/// SwiftPM recompiles a module only when a direct dependency changes. After an update of the kit, a module that sees a
+/// type through a re-export would keep its old layout, and crash or read the wrong field. Solutions are not added, so
+/// that an edit rebuilds as little as possible.
+@MainActor func dependDirectlyOnTheKit(_ targets: [Target]) {
+    let kitModules = Set((kitTargets + gradingTargets).filter { $0.swiftSettings != nil }.map(\.name))
+    let graph = Dictionary(targets.map { ($0.name, Set(directImports(of: $0))) }) { first, _ in first }
+    var closures: [String: Set<String>] = [:]
+    func reachable(from name: String) -> Set<String> {
+        if let known = closures[name] { return known }
+        let direct = graph[name] ?? []
+        let all = direct.reduce(direct) { $0.union(reachable(from: $1)) }
+        closures[name] = all
+        return all
+    }
+    for target in targets {
+        let indirect = reachable(from: target.name).subtracting(graph[target.name] ?? [])
+        target.dependencies += dependencies(indirect.intersection(kitModules).sorted())
+    }
+}
+dependDirectlyOnTheKit(targets)
 
 let package = Package(
     name: "Quorum",

@@ -15,6 +15,10 @@ cp -R Tests/Project/HiddenExample Tests/Hidden/MITExtras
 expect 0 '"name" : "MITExtras"' env -u LAB_SOLUTION -u LAB_ONLY swift package --manifest-cache none \
     --scratch-path "$work/manifest" dump-package
 rm -r Tests/Hidden/MITExtras
+# The graders see the world only through a re-export, which SwiftPM does not follow.
+holds "an update of the kit compiles the graders again" \
+    grep -qE '"SimulatedWorld",null]}(,\{"byName":\["\w+",null]})*],"exclude":\[],"name":"Lab2RaftGrading"' \
+    <(tr -d ' \n' <"$work/output")
 
 export LAB_SOLUTION=reference LAB_ONLY=Lab2A,HiddenTests LAB_SEEDS=1 LAB_RESULTS=$work/results.jsonl
 # A new cache, because the user's may hold the manifest of an earlier run.

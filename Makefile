@@ -49,7 +49,7 @@ DOCS_SCRATCH = .build
 .PHONY: docs
 docs:
 	$(DOCS_VARIABLES) swift build --build-system native --target Harness --scratch-path $(DOCS_SCRATCH)
-	$(if $(wildcard Sources/Kit/MITKit),$(DOCS_VARIABLES) \
+	$(if $(wildcard Sources/Kit/Interface/MITKit),$(DOCS_VARIABLES) \
 	    swift build --build-system native --target MITKit --scratch-path $(DOCS_SCRATCH))
 	Sources/Scripts/docs.sh $(DOCS_SCRATCH)/debug .build/docs
 
@@ -61,7 +61,7 @@ format:
 install:
 	@Sources/Scripts/install.sh '$(DESTDIR)$(PREFIX)'
 
-VERSION = $(shell sed -n 's/.* let number.*"\(.*\)"/\1/p' Sources/Kit/GradePolicy/KitVersion.swift)
+VERSION = $(shell sed -n 's/.* let number.*"\(.*\)"/\1/p' Sources/Kit/Testing/GradePolicy/KitVersion.swift)
 DIST = quorum-$(VERSION)-linux-$(shell uname -m)
 
 .PHONY: dist

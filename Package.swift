@@ -43,11 +43,10 @@ func descendants(of directory: String) -> [String] {
 
 /// Everything in a directory except `kept`. SwiftPM warns about files that a target neither compiles nor excludes.
 func everything(in directory: String, but kept: [String]) -> [String] {
-    contents(of: directory).flatMap { name in
-        kept.contains { $0.hasPrefix(name + "/") }
-            ? contents(of: "\(directory)/\(name)").map { "\(name)/\($0)" } : [name]
+    contents(of: directory).filter { !kept.contains($0) }.flatMap { name -> [String] in
+        let below = kept.filter { $0.hasPrefix(name + "/") }.map { String($0.dropFirst(name.count + 1)) }
+        return below.isEmpty ? [name] : everything(in: "\(directory)/\(name)", but: below).map { "\(name)/\($0)" }
     }
-    .filter { !kept.contains($0) }
 }
 
 /// The identifiers and keywords of those files that are Swift sources, in order.
@@ -296,34 +295,44 @@ func dependencies(_ names: [String]) -> [Target.Dependency] { names.map { .byNam
 let leftOut: [String] =
     isPortable ? ["CLive", "Isolation", "LiveClients", "LiveServer", "LiveSupport", "ServeCommands"] : []
 
+/// The folder of a module, relative to Sources. Sources/Kit groups its modules by job.
+func folder(ofModule name: String) -> String { moduleFolders[name] ?? "Kit/\(name)" }
+let moduleFolders: [String: String] = (subdirectories(of: "Sources/Kit").map { "Kit/\($0)" } + ["labs"])
+    .reduce(into: [:]) { folders, group in
+        for name in subdirectories(of: "Sources/\(group)") where folders[name] == nil {
+            folders[name] = "\(group)/\(name)"
+        }
+    }
+
 /// Only C sees `QUORUM_PORTABLE`, so that changing it compiles no Swift again.
 func cTarget(_ name: String, imports: [String] = [], _ settings: [CSetting] = []) -> Target {
     .target(
-        name: name, dependencies: dependencies(imports), path: "Sources/Kit/\(name)",
+        name: name, dependencies: dependencies(imports), path: "Sources/\(folder(ofModule: name))",
         cSettings: settings + (isPortable ? [.define("QUORUM_PORTABLE")] : []))
 }
 
 /// A module of the kit.
-/// - Parameter folder: each lab's folder of this name is part of the module too.
-func kitTarget(_ name: String, imports: [String] = [], and folder: String? = nil, settings: [SwiftSetting] = kit)
+/// - Parameter labFolder: each lab's folder of this name is part of the module too.
+func kitTarget(_ name: String, imports: [String] = [], and labFolder: String? = nil, settings: [SwiftSetting] = kit)
     -> Target
 {
+    let own = folder(ofModule: name)
     let settings = settings + (hotModules.contains(name) ? optimised : [])
-    guard let folder else {
+    guard let labFolder else {
         // Documents, and the parts of web pages, which CPages embeds.
-        let pages = descendants(of: "Sources/Kit/\(name)").filter { file in
-            ["Pictures", "Examples", ".docc", ".md", ".js", ".css", ".html"].contains { file.hasSuffix($0) }
+        let pages = descendants(of: "Sources/\(own)").filter { file in
+            ["Pictures", ".docc", ".md", ".js", ".css", ".html"].contains { file.hasSuffix($0) }
         }
         return .target(
-            name: name, dependencies: dependencies(imports), path: "Sources/Kit/\(name)", exclude: pages,
+            name: name, dependencies: dependencies(imports), path: "Sources/\(own)", exclude: pages,
             swiftSettings: settings)
     }
     // A release can hold a lab's folder without the rest of that lab.
     let folders = subdirectories(of: "Sources")
         .filter { !["Kit", "labs"].contains($0) && isOnTrack($0) == (name == "MITKit") }
-        .map { "\($0)/\(folder)" }
-    let sources = folders.filter { isDirectory("Sources/\($0)") } + ["Kit/\(name)"]
-    let catalogs = contents(of: "Sources/Kit/\(name)").filter { $0.hasSuffix(".docc") }.map { "Kit/\(name)/\($0)" }
+        .map { "\($0)/\(labFolder)" }
+    let sources = folders.filter { isDirectory("Sources/\($0)") } + [own]
+    let catalogs = contents(of: "Sources/\(own)").filter { $0.hasSuffix(".docc") }.map { "\(own)/\($0)" }
     return .target(
         name: name, dependencies: dependencies(imports), path: "Sources",
         exclude: everything(in: "Sources", but: sources) + catalogs, sources: sources, swiftSettings: settings)
@@ -439,7 +448,8 @@ let serverTarget: Target = .executableTarget(
     path: "Sources/\(servedLab)/Serve", exclude: ["options.json"], swiftSettings: strictly)
 
 /// The engine of `labs play`, and one module with the Play folders of the labs that are built.
-let playFolders: [String] = ["Kit/LabPlay"] + labs.map { "\($0)/Play" }.filter { isDirectory("Sources/\($0)") }
+let playFolders: [String] =
+    [folder(ofModule: "LabPlay")] + labs.map { "\($0)/Play" }.filter { isDirectory("Sources/\($0)") }
 let playTargets: [Target] = [
     kitTarget("Play", imports: ["Harness", "PlayProtocol", "RunRecord", "Wire"]),
     .target(
@@ -568,7 +578,7 @@ let kitTests: [Target] = kitTestFolders.filter { isProject || only.contains($0) 
 
 /// A target without tests, which links the engine into the graders' program.
 let playLink: [Target] =
-    variable("LAB_PLAY") == "1" ? [tests("PlayLink", path: "Sources/Kit/PlayLink", imports: ["LabPlay"])] : []
+    variable("LAB_PLAY") == "1" ? [tests("PlayLink", path: "Sources/Kit/Playing/PlayLink", imports: ["LabPlay"])] : []
 
 let testTargets: [Target] = graderTargets + hiddenTargets + kitTests + playLink + (isProject ? projectTests : [])
 

@@ -22,11 +22,11 @@ catalogue() {
     "$tools/swift-symbolgraph-extract" -module-name "$1" -target "$target" -I "$build/Modules" "${module_maps[@]}" \
         -module-cache-path "$build/ModuleCache" -experimental-allowed-reexported-modules="$2" \
         -skip-synthesized-members -skip-inherited-docs -output-dir "$symbols"
-    "$tools/docc" convert "Sources/Kit/$1/$1.docc" --additional-symbol-graph-dir "$symbols" \
+    "$tools/docc" convert Sources/Kit/*/"$1/$1.docc" --additional-symbol-graph-dir "$symbols" \
         --fallback-bundle-identifier "quorum.$1" --warnings-as-errors --output-path "$out/$1"
     echo "$1: run 'python3 -m http.server -d $out/$1' and open http://localhost:8000/documentation/${1,,}"
 }
 catalogue LabKit Wire
-[ ! -d Sources/Kit/MITKit ] || catalogue MITKit ""
+[ ! -d Sources/Kit/Interface/MITKit ] || catalogue MITKit ""
 # A student release has no catalogue for hidden tests.
-[ ! -d Sources/Kit/Harness/Harness.docc ] || catalogue Harness GradePolicy,LabRPC,SimulatedWorld,Simulation
+[ ! -d Sources/Kit/Testing/Harness/Harness.docc ] || catalogue Harness GradePolicy,LabRPC,SimulatedWorld,Simulation

@@ -11,7 +11,7 @@ work=.build/pictures
 # Where the zoo builds its bugs, so that only the solution is compiled.
 solution=.build/zoo/solution
 scratch=.build/zoo/build
-out=Sources/Kit/RunRecord/Pictures
+out=Sources/Kit/Analysis/RunRecord/Pictures
 rm -rf "$solution"
 mkdir -p .build/zoo "$work" "$out"
 swift run labs zoo Tests/Lab2Raft/Bugs --only no-election-restriction --to .build/zoo

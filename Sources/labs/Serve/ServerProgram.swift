@@ -58,7 +58,7 @@ enum ServerProgram {
                     + "directory of that shape inside the package.", status: 2)
         }
         let folders =
-            ["CLive", "LabKit", "LiveServer", "LiveSupport", "Wire"].map { Kit.path("Sources/Kit/\($0)") }
+            ["Interface", "Servers"].map { Kit.path("Sources/Kit/\($0)") }
             + ["\(lab.lab.folder)/Serve", "\(lab.lab.folder)/Solution"]
             + lab.needed.flatMap { ["\($0.folder)/Contract", folder(of: $0)] }
         var fingerprint = Fingerprint()

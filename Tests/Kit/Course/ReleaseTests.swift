@@ -17,7 +17,7 @@ final class ReleaseTests: XCTestCase {
     private func list(extraFiles: [String] = []) throws -> AllowList {
         AllowList(
             scope: try scope(["Lab2", "Lab3"], through: "Lab3A"), manifest: #"kitTarget("Harness")"#,
-            folders: ["Sources/Kit/Harness", "Sources/Kit/Submissions"], extraFiles: extraFiles)
+            folders: ["Sources/Kit/Testing/Harness", "Sources/Kit/Submissions"], extraFiles: extraFiles)
     }
 
     func testAReleaseFollowsTheOrderOfTheCourse() throws {
@@ -55,14 +55,15 @@ final class ReleaseTests: XCTestCase {
     func testOnlyListedFilesShip() throws {
         let list = try list()
         let shipped = [
-            "Labs/Lab3KVRaft/Clerk.swift", "Sources/Kit/Harness/Grading/Report.swift", "Tests/Lab3KVRaft/3A/A.swift",
+            "Labs/Lab3KVRaft/Clerk.swift", "Sources/Kit/Testing/Harness/Grading/Report.swift",
+            "Tests/Lab3KVRaft/3A/A.swift",
             "Sources/Lab2Raft/Grading/Cluster/A.swift", "Sources/Docs/debugging.md", "Tests/Hidden/NewFolders.swift",
         ]
         let leftOut = [
             "Submissions/alice/Lab2Raft/Raft.swift", "Grades/scores.csv", "exam.seeds", "Tests/Hidden/Exam/A.swift",
             "Tests/Hidden/Loose.swift", "Tests/Exam/A.swift", "Tests/Lab2Raft/Exam/A.swift", "Tests/Lab2Raft/2A/seeds",
             "Tests/Lab2Raft/2A/Exam/A.swift", "Labs/Lab2Raft/marks.csv", "Labs/Lab2Raft/alice/Raft.swift",
-            "Labs/alice/Raft.swift", "Sources/Kit/Submissions/Raft.swift", "Sources/Kit/Harness/notes.md",
+            "Labs/alice/Raft.swift", "Sources/Kit/Submissions/Raft.swift", "Sources/Kit/Testing/Harness/notes.md",
             "Sources/Docs/teaching.md", "Sources/Docs/answers.md", "Sources/Lab2Raft/Reference/Raft.swift",
             "Sources/Lab2Raft/Answers/Raft.swift", "Tests/Lab3KVRaft/3B/A.swift", "Labs/Lab4ShardKV/Clerk.swift",
             "Sources/Lab4ShardKV/HANDOUT.md", ".github/workflows/grade.yml", "course.ini",

@@ -86,7 +86,8 @@ final class TrackTests: XCTestCase {
     func testAReleaseHasTheTrackOnlyIfItsCourseDoes() throws {
         let files = [
             "Labs/Lab2Raft/A.swift", "Tests/Lab2Raft/2A/A.swift", "Tests/MIT3Raft/3A/A.swift", "Sources/Docs/mit.md",
-            "Sources/Kit/MITKit/A.swift", "Labs/MIT2KVServer/A.swift", "Sources/MIT2KVServer/Contract/A.swift",
+            "Sources/Kit/Interface/MITKit/A.swift", "Labs/MIT2KVServer/A.swift",
+            "Sources/MIT2KVServer/Contract/A.swift",
         ]
         func shipped(_ labs: [String]?) throws -> [String] {
             var course = Course()
@@ -94,7 +95,8 @@ final class TrackTests: XCTestCase {
             let scope = try ReleaseScope(
                 course: course, through: nil, catalogue: TestCatalogue(kit: repository),
                 labs: CourseLab.all(in: repository))
-            let list = AllowList(scope: scope, manifest: #""MITKit""#, folders: ["Sources/Kit/MITKit"], extraFiles: [])
+            let list = AllowList(
+                scope: scope, manifest: #""MITKit""#, folders: ["Sources/Kit/Interface/MITKit"], extraFiles: [])
             return files.filter(list.allows)
         }
         XCTAssertEqual(try shipped(nil), Array(files[...1]))

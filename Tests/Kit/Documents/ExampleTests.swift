@@ -6,7 +6,7 @@ import XCTest
 /// The concurrency examples that the labs' pages link to compile, and work in the simulator.
 final class ExampleTests: XCTestCase {
     func testThePageShowsTheCodeThatIsTested() throws {
-        let page = try Document(reading: "Sources/Kit/LabKit/LabKit.docc/ConcurrencyExamples.md")
+        let page = try Document(reading: "Sources/Kit/Interface/LabKit/LabKit.docc/ConcurrencyExamples.md")
         let code = try Document(reading: "Tests/Kit/Documents/ExampleServer.swift").text
             .replacingOccurrences(of: "\n    ", with: "\n")
         let examples = Pattern(#"^```swift\n([\s\S]*?)^```"#).matches(in: page.text).map { $0[1] }

@@ -33,7 +33,9 @@ final class SourceTests: XCTestCase {
     }
 
     func testTheHarnessKnowsNoLab() {
-        let harness = Document.all.filter { $0.isIn("Sources/Kit/Harness/", "Sources/Kit/SimulatedWorld/") }
+        let harness = Document.all.filter {
+            $0.isIn("Sources/Kit/Testing/Harness/", "Sources/Kit/Simulator/SimulatedWorld/")
+        }
         XCTAssertFalse(harness.isEmpty)
         assertNone(occurrences(of: labName, in: harness))
     }

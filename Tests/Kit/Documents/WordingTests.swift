@@ -13,8 +13,8 @@ final class WordingTests: XCTestCase {
         ("Tests/Lab3KVRaft/", "in vain"), ("Tests/Lab3KVRaft/", "never heard of"),
         ("Tests/Lab7Membership/", "in vain"),
         ("Sources/Lab2Raft/Grading/", "is to stand in vain"), ("Sources/Lab2Raft/Grading/", ", hears "),
-        ("Sources/Kit/SimulatedWorld/TraceKinds.swift", "stands still for"),
-        ("Sources/Kit/RunRecord/Text/Rewording.swift", "\""),
+        ("Sources/Kit/Simulator/SimulatedWorld/TraceKinds.swift", "stands still for"),
+        ("Sources/Kit/Analysis/RunRecord/Text/Rewording.swift", "\""),
     ]
 
     private static let interpolation = #"\\\((?:[^()\n]|\((?:[^()\n]|\([^()\n]*\))*\))*\)"#

@@ -26,7 +26,7 @@ final class LabSearchTests: FolderTestCase {
     func testLabsWinsInACheckout() throws {
         let others = [
             ".build/grade/package/Labs/Lab2Raft/Raft", "Sources/Lab2Raft/Reference/Raft", "Tests/Lab2Raft/2A/Tests",
-            "Sources/Kit/Harness/World", "Package",
+            "Sources/Kit/Testing/Harness/World", "Package",
         ]
         for path in others { try put("a/lab2-raft/\(path).swift", "// not the student's") }
         assertRefused("a", "holds no Swift file of Lab2Raft")

@@ -16,8 +16,9 @@ struct AllowList {
             "Package.swift", "Makefile", "HANDOUT.md", "LICENSE", ".editorconfig", ".gitattributes", ".gitignore",
             ".swift-format", ".devcontainer/Dockerfile", ".devcontainer/devcontainer.json",
             ".github/workflows/labs.yml", "Tests/Hidden/NewFolders.swift", "Sources/Scripts/install.sh",
-            "Sources/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/RunRecord/Pictures/*.png",
-            "Sources/Kit/RunRecord/README.md", "Sources/Kit/Experiments/README.md", "Sources/Kit/LabKit/*.docc/*.md",
+            "Sources/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/Analysis/RunRecord/Pictures/*.png",
+            "Sources/Kit/Analysis/RunRecord/README.md", "Sources/Kit/Testing/Experiments/README.md",
+            "Sources/Kit/Interface/LabKit/*.docc/*.md",
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
@@ -30,7 +31,7 @@ struct AllowList {
 
     /// - Parameters:
     ///   - manifest: the text of Package.swift, which names every module.
-    ///   - folders: the folders of Sources/Kit and Sources/labs, as paths.
+    ///   - folders: the folders of the kit's modules and those of Sources/labs, as paths.
     ///   - extraFiles: files and folders that the course adds.
     init(scope: ReleaseScope, manifest: String, folders: [String], extraFiles: [String]) {
         let needsMITKit = scope.labs.contains { $0.isOnTrack && $0.hasCode }
@@ -50,7 +51,7 @@ struct AllowList {
         let pages =
             scope.labs.flatMap(\.pages).map { "Sources/\($0)/HANDOUT.md" }
             + (scope.labs.contains(where: \.isOnTrack) ? ["Sources/Docs/mit.md"] : [])
-            + (needsMITKit ? ["Sources/Kit/MITKit/*.docc/*.md"] : [])
+            + (needsMITKit ? ["Sources/Kit/Interface/MITKit/*.docc/*.md"] : [])
         patterns =
             Self.always + code + labs + pages + scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
             + scope.parts.map { "\(scope.graders(of: $0))/*.swift" }

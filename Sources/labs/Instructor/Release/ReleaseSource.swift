@@ -42,8 +42,11 @@ struct ReleaseSource {
         let tar = try Shell.run(["tar", "--extract", "--file", archive, "--directory", folder])
         guard tar.status == 0 else { throw CommandError("the course's files cannot be unpacked: \(tar.output)") }
 
-        let modules = tracked.filter { $0.hasPrefix("Sources/Kit/") || $0.hasPrefix("Sources/labs/") }
-            .compactMap { Self.folders(above: $0).dropFirst(2).first }.map { String($0.dropLast()) }
+        let modules = tracked.compactMap { file -> String? in
+            // The kit's modules are one level deeper, in a folder for each job.
+            let depth = file.hasPrefix("Sources/Kit/") ? 3 : file.hasPrefix("Sources/labs/") ? 2 : nil
+            return depth.flatMap { Self.folders(above: file).dropFirst($0).first }.map { String($0.dropLast()) }
+        }
         let list = AllowList(
             scope: scope, manifest: try String(contentsOfFile: "\(folder)/Package.swift", encoding: .utf8),
             folders: Set(modules).sorted(), extraFiles: course.extraFiles)

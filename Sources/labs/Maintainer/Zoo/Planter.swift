@@ -66,7 +66,7 @@ struct Planter {
             return try job.tree.texts().filter { path, _ in labs.contains { path.hasPrefix("\($0.name)/") } }
         }
         let visible = all.filter { !$0.isOnTrack || labs.contains(where: \.isOnTrack) }
-        let interfaces = [Kit.path("Sources/Kit/LabKit")] + visible.map { "\($0.folder)/Contract" }
+        let interfaces = [Kit.path("Sources/Kit/Interface/LabKit")] + visible.map { "\($0.folder)/Contract" }
         let base = WeavingBase(commonTo: solutions, interfaces: interfaces.flatMap(Kit.swiftSources))
         var bugs = zip(jobs, solutions).compactMap { try? WovenBug(number: $0.number, texts: $1, base: base) }
         while bugs.count > 1 {

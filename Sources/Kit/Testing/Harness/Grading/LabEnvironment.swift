@@ -155,7 +155,7 @@ struct LabEnvironment: Sendable {
     }()
 
     /// The top folder of the kit that this program was built from.
-    static let kit: String = "/" + #filePath.split(separator: "/").dropLast(5).joined(separator: "/")
+    static let kit: String = "/" + #filePath.split(separator: "/").dropLast(6).joined(separator: "/")
 
     /// Runs a step of the set-up. If it throws, the process prints one line and exits with status 2, before any test
     /// can pass or fail for the wrong reason.

@@ -9,12 +9,12 @@ struct quorum_text {
     size_t count;
 };
 
-// The picture of a run: Sources/Kit/RunRecord/Page.
+// The picture of a run: Sources/Kit/Analysis/RunRecord/Page.
 struct quorum_text quorum_run_page_style(void);
 struct quorum_text quorum_run_page_body(void);
 struct quorum_text quorum_run_page_script(void);
 
-// A history and its verdict: Sources/Kit/Linearizability/Explanation/Page.
+// A history and its verdict: Sources/Kit/Analysis/Linearizability/Explanation/Page.
 struct quorum_text quorum_history_page_style(void);
 struct quorum_text quorum_history_page_controls(void);
 struct quorum_text quorum_history_page_script(void);

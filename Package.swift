@@ -379,6 +379,7 @@ let kitTargets: [Target] = [
         "LabHarness", imports: ["Adversary"] + gradings.map { "\($0)Grading" } + deprecated,
         settings: kit + (gradings + deprecated).map { .define($0) }),
     kitTarget("Grading", imports: ["BuildLayout", "CSpawn", "GradePolicy"], settings: everywhere),
+    kitTarget("Bookkeeping", imports: ["GradePolicy", "Grading"], settings: everywhere),
     kitTarget("IsolationGuest", imports: ["LabKit", "Simulation"], and: "Isolation"),
     kitTarget("IsolationHost", imports: ["CSpawn", "Harness", "IsolationGuest"]),
     kitTarget("LiveSupport", imports: ["Wire"]),
@@ -523,7 +524,7 @@ let commandTargets: [Target] = [
     commandTarget(
         "ServeCommands", of: ["Serve"],
         imports: commandBase + ["CheckCommands", "CSpawn", "Linearizability", "LiveClients", "LiveSupport"]),
-    commandTarget("InstructorCommands", of: ["Instructor"], imports: commandBase + ["Grading"]),
+    commandTarget("InstructorCommands", of: ["Instructor"], imports: commandBase + ["Bookkeeping", "Grading"]),
     commandTarget(
         "MaintainerCommands", of: ["Maintainer"],
         imports: graderBase + ["Experiments", "Simulation", "StudentCommands"]),

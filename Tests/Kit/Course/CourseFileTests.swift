@@ -2,6 +2,7 @@ import Foundation
 import GradePolicy
 import XCTest
 
+@testable import Bookkeeping
 @testable import Grading
 @testable import InstructorCommands
 

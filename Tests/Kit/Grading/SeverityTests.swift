@@ -51,8 +51,6 @@ final class SeverityTests: XCTestCase {
         let text = String(decoding: try SheetFormat.autolab.render(sheet()), as: UTF8.self)
         XCTAssert(text.contains("MIT's tests: 95 of 95 points") && text.contains("Warning in 2 runs"), text)
         XCTAssert(text.hasSuffix(#"{"scoreboard":[75],"scores":{"Lab2A":75,"Lab2B":0}}"# + "\n"), text)
-        XCTAssert(
-            try ClassTable([GradeRecord(sheet: sheet())]).csv.hasSuffix("not 95.\",standard 2,safety,graded,\r\n"))
     }
 
     func testAHiddenTestCapsHoweverLittleItTells() throws {

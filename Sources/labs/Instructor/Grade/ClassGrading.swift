@@ -1,3 +1,4 @@
+import Bookkeeping
 import Foundation
 import GradePolicy
 import Grading
@@ -25,10 +26,9 @@ struct ClassGrading {
         var twins: [[Data]: ScoreSheet] = [:]
         for (number, (entry, intake)) in entries.enumerated() {
             basis.submission = GradeRecord.Basis.digest(of: intake)
-            var blank = grading.blankSheet(entry.name, of: intake)
-            blank.author = entry.author
+            let blank = grading.blankSheet(entry.name, of: intake)
             let (sheet, wasRun) = try folder.update(
-                blank, of: assignment, on: basis, format: options.format, isForced: options.regrades
+                blank, by: entry.author, of: assignment, on: basis, format: options.format, isForced: options.regrades
             ) {
                 try twins[intake.contents] ?? grading.grade(intake, as: entry.name, to: nil)
             }

@@ -1,5 +1,5 @@
+import Bookkeeping
 import GradePolicy
-import Grading
 
 extension ClassOptions {
     /// Takes the options that `labs grade --class` and `labs merge` share.

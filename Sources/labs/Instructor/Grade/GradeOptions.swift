@@ -1,5 +1,6 @@
-import GradePolicy
+import Bookkeeping
 import Foundation
+import GradePolicy
 import Grading
 
 /// How `labs grade` was called.

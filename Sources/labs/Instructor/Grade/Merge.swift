@@ -1,5 +1,5 @@
+import Bookkeeping
 import Foundation
-import Grading
 
 /// `labs merge`: combines what several machines graded, and applies a roster and adjustments to it.
 func merge(_ arguments: inout Arguments) throws {

@@ -1,29 +1,29 @@
 import Foundation
 
 /// File system calls that take paths as bytes. Foundation cannot open a file whose name is not UTF-8.
-enum Disk {
+package enum Disk {
     static func withPath<Result>(_ path: [UInt8], _ body: (UnsafePointer<CChar>) -> Result) -> Result {
         body(path.map { CChar(truncatingIfNeeded: $0) } + [0])
     }
 
-    static func status(of path: [UInt8], followingLinks: Bool = false) -> stat? {
+    package static func status(of path: [UInt8], followingLinks: Bool = false) -> stat? {
         var status = stat()
         return withPath(path) { followingLinks ? stat($0, &status) : lstat($0, &status) } == 0 ? status : nil
     }
 
-    static func isFolder(_ path: [UInt8]) -> Bool {
+    package static func isFolder(_ path: [UInt8]) -> Bool {
         status(of: path, followingLinks: true).map { $0.st_mode & S_IFMT == S_IFDIR } ?? false
     }
 
     /// The absolute path, without links.
-    static func resolved(_ path: [UInt8]) -> [UInt8] {
+    package static func resolved(_ path: [UInt8]) -> [UInt8] {
         guard let real = withPath(path, { realpath($0, nil) }) else { return path }
         defer { free(real) }
         return Array(UnsafeRawBufferPointer(start: real, count: strlen(real)))
     }
 
     /// The names in a folder, sorted; nil if it cannot be read.
-    static func names(in folder: [UInt8]) -> [[UInt8]]? {
+    package static func names(in folder: [UInt8]) -> [[UInt8]]? {
         guard let stream = withPath(folder, { opendir($0) }) else { return nil }
         defer { closedir(stream) }
         var names: [[UInt8]] = []
@@ -35,7 +35,7 @@ enum Disk {
     }
 
     /// A name as text: UTF-8 if it is valid, and Latin-1 otherwise.
-    static func name(_ bytes: some Collection<UInt8>) -> String {
+    package static func name(_ bytes: some Collection<UInt8>) -> String {
         String(validating: bytes, as: UTF8.self) ?? String(String.UnicodeScalarView(bytes.map { Unicode.Scalar($0) }))
     }
 

@@ -6,6 +6,11 @@ package struct Upload: Equatable, Sendable {
     let name: String
     /// Bytes, because a file's name need not be UTF-8.
     let path: [UInt8]
+
+    package init(name: String, path: [UInt8]) {
+        self.name = name
+        self.path = path
+    }
 }
 
 /// The files of a submission, in folders or in archives. Nothing is unpacked to a path that a student chose, and a

@@ -10,7 +10,7 @@ extension Submission {
         try read([Upload(name: "", path: Array(path.utf8))], labs: labs)
     }
 
-    static func read(_ uploads: [Upload], labs: LabFolders) throws -> Intake {
+    package static func read(_ uploads: [Upload], labs: LabFolders) throws -> Intake {
         do { return .success(try Submission(uploads, labs: labs)) } catch let refusal as Refusal {
             return .failure(refusal)
         }

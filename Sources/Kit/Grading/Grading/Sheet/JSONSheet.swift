@@ -3,7 +3,7 @@ import Foundation
 
 /// The sheet for the instructor's scripts. It includes seeds and the details of hidden tests, so students must not get
 /// it.
-enum JSONSheet {
+package enum JSONSheet {
     private struct Sheet: Encodable {
         struct Test: Encodable {
             let name: String
@@ -70,7 +70,7 @@ enum JSONSheet {
     }
 
     /// With sorted keys, so that equal values give equal bytes.
-    static func encode(_ value: some Encodable) throws -> Data {
+    package static func encode(_ value: some Encodable) throws -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         return try encoder.encode(value) + Data("\n".utf8)

@@ -38,8 +38,6 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var notes: [String]
     /// The choices that intake made. Nil if there were none, and in older records.
     package var intakeNotes: [String]?
-    /// Nil for a submission that is not part of a class, and in older records.
-    package var author: Author?
     /// The profile and its version, and the cap. Grades that were stored without them follow `strict 1`.
     private let profileVersion: String?
     package let safetyCap: Int?
@@ -110,11 +108,13 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// The points that were earned.
     package var points: Int { totals.total.earned }
     package var maximum: Int { totals.total.worth }
+    /// Such as `22 of 30`, or `refused`.
+    package var score: String { status == .graded ? "\(points) of \(maximum)" : status.rawValue }
     /// Whether no test has lost points. A scaled total may hide a small loss.
     package var hasAllPoints: Bool { points == maximum && lines.allSatisfy { $0.points == $0.test.points } }
 
     /// The tests that did not pass, in the order in which to fix them. Those without a result come last.
-    var failedLines: [Line] {
+    package var failedLines: [Line] {
         let judged = lines.compactMap { line in line.verdict?.failure.map { (line, $0.citation) } }
         return judged.sorted { $0.1 < $1.1 }.map(\.0) + lines.filter { !$0.isPassed && $0.verdict?.failure == nil }
     }
@@ -123,7 +123,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var worstSeverity: Severity? { lines.compactMap { $0.verdict?.failure?.severity }.min() }
 
     /// The warnings of all tests, one for each requirement.
-    var warnings: [TestResult.Warning] { TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] }) }
+    package var warnings: [TestResult.Warning] { TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] }) }
 
     /// Why a test failed; nil if it passed.
     package func reason(for line: Line) -> String? {

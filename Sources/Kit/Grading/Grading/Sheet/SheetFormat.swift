@@ -4,7 +4,7 @@ import Foundation
 package enum SheetFormat: String, CaseIterable, Codable, Sendable {
     case text, json, junit, gradescope, classroom50, prairielearn, autolab
 
-    var suffix: String {
+    package var suffix: String {
         switch self {
         case .text, .autolab: ".txt"
         case .junit: ".xml"
@@ -69,7 +69,7 @@ extension ScoreSheet {
 }
 
 extension ScoreSheet.Obstacle {
-    var sentences: [String] {
+    package var sentences: [String] {
         switch self {
         case .refused(let reasons): reasons.map { "Refused: \($0)".capped }
         case .doesNotBuild(let sentence, let errors): ([sentence] + errors.dropFirst()).map(\.capped)

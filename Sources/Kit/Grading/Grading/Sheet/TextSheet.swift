@@ -1,8 +1,8 @@
 import GradePolicy
 
 /// The default, plain-text format.
-enum TextSheet {
-    static func render(_ sheet: ScoreSheet) -> String {
+package enum TextSheet {
+    package static func render(_ sheet: ScoreSheet) -> String {
         var lines = ["\(sheet.name): \(sheet.headline)"]
         lines += sheet.adjustmentLines().map { "  \(indented($0))" }
         switch sheet.obstacle {

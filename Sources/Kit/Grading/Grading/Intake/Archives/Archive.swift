@@ -2,7 +2,7 @@ import Foundation
 
 /// Recognises archives. The name says that a file is one, and its first bytes say which kind, because students rename
 /// files to satisfy upload forms.
-enum Archive {
+package enum Archive {
     static let remedy: String = "submit the archive that `labs pack` makes."
 
     private static let suffixes: [String] = [
@@ -18,7 +18,7 @@ enum Archive {
     ]
 
     /// The name without its suffix; nil if it is not the name of an archive.
-    static func stem(of name: String) -> String? {
+    package static func stem(of name: String) -> String? {
         suffixes.first(where: name.lowercased().hasSuffix).map { String(name.dropLast($0.count)) }
     }
 

@@ -98,6 +98,6 @@ private let crcTable: [UInt32] = (0..<256).map { byte in
 }
 
 /// The checksum of a file in a zip archive.
-func crc32(_ bytes: some Sequence<UInt8>) -> Int {
+package func crc32(_ bytes: some Sequence<UInt8>) -> Int {
     Int(~bytes.reduce(UInt32.max) { crcTable[Int(UInt8(truncatingIfNeeded: $0) ^ $1)] ^ ($0 >> 8) })
 }

@@ -7,10 +7,10 @@ extension Submission {
     }
 }
 
-enum ZipWriter {
+package enum ZipWriter {
     /// An archive without compression. The same files always give the same bytes.
     /// - Parameter files: their contents, by their paths.
-    static func archive(of files: [String: Data]) -> Data {
+    package static func archive(of files: [String: Data]) -> Data {
         func bytes(_ number: Int, _ width: Int) -> [UInt8] {
             (0..<width).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
         }

@@ -1,0 +1,101 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// Applies the deadline and the adjustments to one student's submission.
+struct Standing {
+    private let student: String
+    private let rows: [Adjustments.Row]
+    private let policy: LatePolicy
+    /// The extension and the submission time, which change no points by themselves.
+    private var steps: [Outcome.Step] = []
+    /// Nil if it was on time, or if that is not known.
+    private var minutesLate: Int?
+    /// Whether there is a deadline, but no time to compare with it.
+    private(set) var lacksTime: Bool = false
+    /// The line that reports late work to the instructor; nil if it was on time.
+    private(set) var lateLine: String?
+
+    /// - Parameters:
+    ///   - time: when it was submitted; nil if neither the download nor the roster says.
+    ///   - isMarkedLate: whether the course system calls it late.
+    /// - Throws: `ClassProblem` if the times cannot be compared without a time zone, or an extension ends early.
+    init(
+        _ student: String, rows: [Adjustments.Row], time: Timestamp?, isMarkedLate: Bool, policy: LatePolicy,
+        zone: TimeZone?
+    ) throws {
+        (self.student, self.rows, self.policy) = (student, rows, policy)
+        var (time, deadline) = (time, policy.deadline)
+        for row in rows {
+            switch row.change {
+            case .extended(let minutes):
+                deadline = deadline?.adding(minutes: minutes)
+                steps.append(.init(text: "Extension of \(LatePolicy.text(minutes: minutes))", reason: row.reason))
+            case .extendedTo(let date):
+                if let usual = policy.deadline, date.minutes(after: usual, in: zone) ?? 0 < 0 {
+                    throw ClassProblem(
+                        sentence: "the extension of \(student) until \(date) ends before the deadline \(usual). "
+                            + "Correct its date.")
+                }
+                deadline = date
+                steps.append(.init(text: "Extension until \(date)", reason: row.reason))
+            case .submitted(let date):
+                time = date
+                steps.append(.init(text: "Submitted on \(date)", reason: row.reason))
+            case .excused, .points, .score: break
+            }
+        }
+        guard let deadline, let time else {
+            lacksTime = deadline != nil
+            let unknown = "; its time is unknown, so no penalty is applied until an adjustment gives one"
+            if isMarkedLate { lateLine = "late: \(student)" + (lacksTime ? unknown : "") }
+            return
+        }
+        guard let minutes = time.minutes(after: deadline, in: zone) else {
+            throw ClassProblem(
+                sentence: "the time \(time) of \(student) cannot be compared with the deadline \(deadline), because "
+                    + "one is a local time. Add a line such as time-zone = Europe/Berlin to \(Course.fileName).")
+        }
+        guard minutes > policy.grace ?? 0 else { return }
+        minutesLate = minutes
+        lateLine = "late: \(student), by \(LatePolicy.text(minutes: minutes))"
+    }
+
+    /// The reasons of the student's adjustments, for a dry run; nil if there are none.
+    var adjustedLine: String? {
+        rows.isEmpty ? nil : "adjusted: \(student): \(rows.map(\.reason).joined(separator: "; "))"
+    }
+
+    /// Applies the late penalty, a score and changes of points, in that order. The result is never below zero.
+    /// - Parameter earned: nil if there is no submission, or it was not graded.
+    func outcome(earned: Int?, maximum: Int) -> Outcome {
+        var outcome = Outcome(student: student, steps: steps, result: earned.map(Double.init))
+        func add(_ points: Double, _ text: String, _ reason: String?) {
+            guard let before = outcome.result else {
+                return outcome.steps.append(.init(text: "\(text), not applied without a score", reason: reason))
+            }
+            let after = max(0, ((before + points) * 100).rounded() / 100)
+            outcome.steps.append(.init(text: text, points: after - before, reason: reason))
+            outcome.result = after
+        }
+        if let minutes = minutesLate, let earned {
+            let text = "Late by \(LatePolicy.text(minutes: minutes))"
+            if let limit = policy.limit, minutes > limit {
+                add(-Double(earned), "\(text), which is over the limit", nil)
+            } else if let penalty = policy.penalty {
+                add(-penalty.points(minutesLate: minutes, maximum: maximum), "\(text), at \(penalty)", nil)
+            }
+        }
+        for row in rows {
+            guard case .score(let score) = row.change else { continue }
+            outcome.steps.append(.init(text: "Score set to \(decimalText(score))", reason: row.reason))
+            outcome.result = score
+        }
+        for row in rows { if case .points(let points) = row.change { add(points, "Points", row.reason) } }
+        if let row = rows.first(where: { $0.change == .excused }) {
+            outcome.steps.append(.init(text: "Excused", reason: row.reason))
+            (outcome.result, outcome.isExcused) = (nil, true)
+        }
+        return outcome
+    }
+}

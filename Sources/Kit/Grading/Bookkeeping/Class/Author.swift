@@ -1,0 +1,105 @@
+import Foundation
+import Grading
+
+/// Where a download or a roster comes from.
+enum CourseSystem: String, Codable, Sendable {
+    case canvas, moodle, blackboard, brightspace, gradescope, autolab
+    /// Files that the instructor named. GitHub Classroom's repositories look the same, unless the roster names them.
+    case plain
+
+    var name: String { rawValue.capitalized }
+}
+
+/// What a course system's file names, or its metadata, say about the author of a submission.
+package struct Author: Codable, Equatable, Sendable {
+    /// A way to find a student in a roster.
+    enum Key: Codable, Hashable, Sendable {
+        case canvas(String)
+        /// The number of a participant, or of a group.
+        case moodle(String)
+        case brightspace(String)
+        /// A user name, a student number or an email address. Blackboard's begins with the assignment's name.
+        case id(String)
+        /// The name of a student, or of a team.
+        case name(String)
+
+        var text: String {
+            switch self {
+            case .canvas(let text), .moodle(let text), .brightspace(let text), .id(let text), .name(let text): text
+            }
+        }
+    }
+
+    /// The keys of each student, the most reliable first. Only Gradescope lists the members of a team.
+    var students: [[Key]]
+    /// Nil in older records.
+    var system: CourseSystem?
+    var isLate: Bool = false
+    /// Which attempt it is, in a form that sorts by time; nil if that is unknown.
+    var attempt: String?
+    /// When it was submitted, as `Timestamp` reads it; nil if the download does not say.
+    var time: String?
+    /// The assignment that Blackboard's receipt names.
+    var assignment: String?
+    /// The name of one of its files in a download from Canvas, which returns feedback by that name.
+    var upload: String?
+
+    /// The same for all attempts of a student or team; nil if the download is anonymous.
+    var identity: String? {
+        let keys = students.compactMap(\.first?.text).sorted()
+        return keys.isEmpty ? nil : "\(system?.rawValue ?? "") \(keys.joined(separator: " "))"
+    }
+
+    /// The author of a record, which an earlier version may have written.
+    static func of(_ record: GradeRecord) -> Author {
+        if let author = record.author, author.system != nil { return author }
+        let parsed = UploadName(record.sheet.name).author
+        guard var author = record.author, parsed.system == .plain else { return parsed }
+        switch author.students.first?.first {
+        case .canvas, nil: author.system = .canvas
+        case .moodle: author.system = .moodle
+        default: author.system = author.students == parsed.students ? .plain : .gradescope
+        }
+        return author
+    }
+}
+
+/// Reads the `submission_metadata.yml` of a Gradescope export, which is YAML as Ruby writes it.
+enum GradescopeMetadata {
+    static let fileName: String = "submission_metadata.yml"
+
+    /// The authors, by the name of each submission's folder.
+    static func authors(in lines: [String]) -> [String: Author] {
+        var (people, times): ([String: [[String: String]]], [String: String]) = ([:], [:])
+        var (submission, isInSubmitters) = ("", false)
+        let (heading, field, detail) = (/(\S.*):\s*/, #/  :?(\w+):(.*)/#, /\s+(- )?:?(\w+):(.*)/)
+        for line in lines {
+            if let match = line.wholeMatch(of: heading) {
+                (submission, isInSubmitters) = (unquoted(match.1), false)
+            } else if let match = line.wholeMatch(of: field) {
+                // Earlier attempts, under `history`, have submitters and times too. Those are indented further.
+                isInSubmitters = match.1 == "submitters"
+                if match.1 == "created_at" { times[submission] = unquoted(match.2) }
+            } else if isInSubmitters, let match = line.wholeMatch(of: detail) {
+                var team = people[submission] ?? []
+                if match.1 != nil || team.isEmpty { team.append([:]) }
+                let value = unquoted(match.3)
+                if !value.isEmpty { team[team.count - 1][String(match.2)] = value }
+                people[submission] = team
+            }
+        }
+        var authors: [String: Author] = [:]
+        for (submission, team) in people {
+            let students = team.map { person in
+                [person["sid"], person["email"]].compactMap { $0.map(Author.Key.id) }
+                    + [person["name"].map(Author.Key.name)].compactMap(\.self)
+            }
+            authors[submission] = Author(students: students, system: .gradescope, time: times[submission])
+        }
+        return authors
+    }
+
+    private static func unquoted(_ value: Substring) -> String {
+        value.trimmingCharacters(in: CharacterSet(charactersIn: " '\""))
+    }
+}

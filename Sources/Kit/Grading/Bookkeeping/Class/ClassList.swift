@@ -1,0 +1,132 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// The submissions in a class folder. Every entry of the folder belongs to a submission, or is listed as skipped.
+package struct ClassList {
+    package struct Entry: Equatable, Sendable {
+        /// The name of its row, record and report.
+        package fileprivate(set) var name: String
+        package let author: Author
+        let uploads: [Upload]
+
+        /// Its source files, or why it has none.
+        /// - Throws: only what is not the submission's fault, such as a missing program.
+        package func read(_ labs: LabFolders) throws -> Submission.Intake { try Submission.read(uploads, labs: labs) }
+    }
+
+    private struct Item {
+        let name: String
+        let path: [UInt8]
+        let parsed: UploadName
+        let isFolder: Bool
+    }
+
+    /// Sorted by name.
+    package private(set) var entries: [Entry] = []
+    /// A sentence for each entry of the folder that is not a student's work.
+    package private(set) var skipped: [String] = []
+
+    /// A file's name has at most 255 bytes, and reports add a suffix.
+    private static let longestName: Int = 200
+
+    /// - Parameters:
+    ///   - directory: the class folder.
+    ///   - own: the instructor's files, such as the roster, which may be in that folder too.
+    /// - Throws: `Refusal` if there is no submission, or the folder cannot be used.
+    package init(_ directory: String, besides own: [String] = []) throws {
+        let root = Array(directory.utf8)
+        if Disk.status(of: root) != nil, !Disk.isFolder(root) {
+            throw Refusal(directory, "is not a folder: unpack it, and name the folder that holds the submissions.")
+        }
+        let own = own.map { Disk.resolved(Array($0.utf8)) }
+        var (items, authors): ([Item], [String: Author]) = ([], [:])
+        for bytes in Disk.names(in: root) ?? [] {
+            let (name, path) = (Disk.name(bytes), root + [UInt8(ascii: "/")] + bytes)
+            if name == GradescopeMetadata.fileName {
+                authors = try Self.authors(in: "\(directory)/\(name)")
+                skipped.append("\(name.debugDescription) is Gradescope's list of authors.")
+            } else if name.hasPrefix(".") || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(name) {
+                skipped.append("\(name.debugDescription) is hidden, or was made by a file manager.")
+            } else if own.contains(Disk.resolved(path)) {
+                skipped.append("\(name.debugDescription) is named by an option of this command.")
+            } else if Disk.status(of: path + "/\(GradescopeMetadata.fileName)".utf8) != nil, name.hasSuffix("_export") {
+                throw Refusal("\(directory)/\(name)", "is a whole Gradescope export: name that folder with --class.")
+            } else {
+                items.append(Item(name: name, path: path, parsed: UploadName(name), isFolder: Disk.isFolder(path)))
+            }
+        }
+        if items.contains(where: { $0.parsed.author.system == .brightspace }),
+            let index = items.firstIndex(where: { $0.name == "index.html" })
+        {
+            skipped.append("\(items.remove(at: index).name.debugDescription) is Brightspace's list of submissions.")
+        }
+        guard !items.isEmpty else {
+            throw Refusal(directory, "holds no submission: name the folder with the students' folders or archives.")
+        }
+        skipped += items.filter(\.parsed.isReceipt).map { "\($0.name.debugDescription) is a receipt of Blackboard." }
+        let groups = Dictionary(grouping: items) { $0.parsed.prefix ?? "/" + $0.name }.sorted { $0.key < $1.key }
+        try add(groups.map(\.value), authors: authors)
+    }
+
+    /// Every `count`th submission, beginning with the one at `number`, counted from 1.
+    package func shard(_ number: Int, of count: Int) -> [Entry] {
+        entries.enumerated().filter { $0.offset % count == number - 1 }.map(\.element)
+    }
+
+    private static func authors(in path: String) throws -> [String: Author] {
+        guard let data = FileManager.default.contents(atPath: path) else {
+            throw Refusal(path, "cannot be read: check its permissions.")
+        }
+        do { return GradescopeMetadata.authors(in: try UserText.lines(of: data)) } catch {
+            throw Refusal(path, error.reason)
+        }
+    }
+
+    private mutating func add(_ groups: [[Item]], authors: [String: Author]) throws {
+        let names = groups.map(Self.name)
+        let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
+        for (group, short) in zip(groups, names) {
+            // `ann` and `ann.zip` are two submissions.
+            let name = counts[short] == 1 ? short : group[0].name
+            guard name.utf8.count <= Self.longestName else {
+                throw Refusal(name, "has a name of more than \(Self.longestName) bytes: shorten it.")
+            }
+            let uploads = group.filter { !$0.parsed.isReceipt }.map { item in
+                Upload(name: item.isFolder && group.count == 1 ? "" : item.parsed.own, path: item.path)
+            }
+            entries.append(
+                Entry(name: name, author: authors[group[0].name] ?? Self.author(of: group), uploads: uploads))
+        }
+        entries.sort { $0.name < $1.name }
+        if let (twice, _) = zip(entries, entries.dropFirst()).first(where: { $0.name == $1.name }) {
+            throw Refusal(nil, "two submissions are called \(twice.name.debugDescription): rename one of them.")
+        }
+    }
+
+    private static func author(of group: [Item]) -> Author {
+        var author = group[0].parsed.author
+        author.upload = group.compactMap(\.parsed.author.upload).min()
+        guard let receipt = group.first(where: \.parsed.isReceipt), let stem = author.students.first?.first?.text,
+            Disk.status(of: receipt.path).map({ $0.st_mode & S_IFMT == S_IFREG }) == true,
+            let data = try? FileHandle(forReadingAtPath: Disk.name(receipt.path))?.read(upToCount: 1000)
+        else { return author }
+        // It begins with "Name: Jo Doe (j_doe)" and "Assignment: Lab 2". The student's own words come later.
+        for line in String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline).prefix(2) {
+            let value = line.drop { $0 != ":" }.dropFirst().trimmed
+            if value.hasSuffix(")"), let user = value.dropLast().split(separator: "(").last, stem.hasSuffix("_\(user)")
+            {
+                author.assignment = String(stem.dropLast(user.count + 1))
+            } else if author.assignment == nil, stem.hasPrefix("\(value)_") {
+                author.assignment = value
+            }
+        }
+        return author
+    }
+
+    /// The name of the only folder or archive, or else what all files' names begin with.
+    private static func name(of group: [Item]) -> String {
+        let names = group.compactMap { $0.isFolder ? $0.name : Archive.stem(of: $0.name) }
+        return names.count == 1 ? names[0] : group[0].parsed.prefix ?? group[0].name
+    }
+}

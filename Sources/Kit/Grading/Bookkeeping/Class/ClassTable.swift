@@ -1,0 +1,89 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// The scores of a class.
+package struct ClassTable {
+    /// Records share a row if they have the same submission name and no part in common.
+    private var rows: [[GradeRecord]] = []
+    private let parts: [String]
+    private let hasSeveralAssignments: Bool
+    private let hasAdjustments: Bool
+
+    package init(_ records: [GradeRecord]) {
+        parts = Set(records.flatMap { $0.sheet.lines.map(\.test.part) }).sorted()
+        hasSeveralAssignments = Set(records.map(\.assignment.key)).count > 1
+        hasAdjustments = records.contains { $0.sheet.adjustedResult != nil }
+        for record in records.sorted(by: { $0.sheet.name < $1.sheet.name }) {
+            if let last = rows.last, last[0].sheet.name == record.sheet.name,
+                Set(last.flatMap { $0.sheet.lines.map(\.test.part) }).isDisjoint(
+                    with: record.sheet.lines.map(\.test.part))
+            {
+                rows[rows.count - 1].append(record)
+            } else {
+                rows.append([record])
+            }
+        }
+    }
+
+    /// A line for each submission. One that did not run has dashes, because it has not earned a zero.
+    package var text: String {
+        let sheets = rows.joined().filter { !$0.isRemoved }.map(\.sheet)
+        let width = max(10, sheets.map(\.name.count).max() ?? 0)
+        func row(_ name: String, _ values: [String]) -> String {
+            let columns = values.map { String(repeating: " ", count: max(1, 7 - $0.count)) + $0 }
+            return name + String(repeating: " ", count: width - name.count) + columns.joined()
+        }
+        var lines = [row("", parts + ["all"] + (hasAdjustments ? ["result"] : []))]
+        for sheet in sheets {
+            let values = values([sheet]).map { sheet.obstacle == nil ? $0 : "-" }
+            let result = hasAdjustments ? [sheet.adjustedResult ?? values[parts.count]] : []
+            let remark = sheet.obstacle?.sentences.first ?? (sheet.isComplete ? worst(of: sheet) : "incomplete")
+            lines.append(row(sheet.name, values + result) + (remark.isEmpty ? "" : "  \(remark)"))
+            lines += (sheet.intakeNotes ?? []).map { "    note: \($0)" }
+        }
+        if !sheets.isEmpty { lines.append("profile " + Self.profiles(of: sheets)) }
+        return lines.map { $0.split(separator: "\n").joined(separator: " ") + "\n" }.joined()
+    }
+
+    private func worst(of sheet: ScoreSheet) -> String {
+        sheet.worstSeverity.map { "\($0.rawValue)\(sheet.totals.caps.isEmpty ? "" : ", capped")" } ?? ""
+    }
+
+    private static func profiles(of sheets: [ScoreSheet]) -> String {
+        Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and ")
+    }
+
+    /// `scores.csv`. New columns go at the end, because scripts read the others by position.
+    package var csv: String {
+        let header =
+            ["points", "maximum", "complete", "remark", "profile", "severity", "status", "notes"]
+            + (hasSeveralAssignments || hasAdjustments ? ["assignment", "adjustments", "result"] : [])
+        let lines = rows.map { records in
+            let sheets = records.map(\.sheet)
+            let remarks = sheets.flatMap { $0.obstacle.map { Array($0.sentences.prefix(1)) } ?? $0.totals.caps }
+            let removals = records.filter(\.isRemoved).map {
+                "\($0.assignment.title) is no longer in the class folder."
+            }
+            let cells: [String] = [
+                "\(sheets.map(\.maximum).reduce(0, +))", sheets.allSatisfy(\.isComplete) ? "yes" : "no",
+                remarks.joined(separator: " "), Self.profiles(of: sheets),
+                sheets.compactMap(\.worstSeverity).min()?.rawValue ?? "",
+                (sheets.map(\.status).first { $0 != .graded } ?? .graded).rawValue,
+                (sheets.flatMap { $0.intakeNotes ?? [] } + removals).joined(separator: " "),
+                records.map(\.assignment.title).joined(separator: " and "),
+                sheets.flatMap { $0.adjustmentLines(withAllReasons: true) }.joined(separator: " "),
+                sheets.map { $0.adjustedResult ?? ($0.status == .graded ? "\($0.points)" : "no grade") }
+                    .joined(separator: " and "),
+            ]
+            return [sheets[0].name] + values(sheets) + cells.prefix(header.count - 1)
+        }
+        return CSV.text(of: [["submission"] + parts + header] + lines)
+    }
+
+    private func values(_ sheets: [ScoreSheet]) -> [String] {
+        let totals = sheets.map(\.totals)
+        let points = Dictionary(totals.flatMap(\.parts).map { ($0.name, $0.earned) }) { first, _ in first }
+        return parts.map { points[$0].map(String.init) ?? "" } + ["\(totals.map(\.total.earned).reduce(0, +))"]
+    }
+}

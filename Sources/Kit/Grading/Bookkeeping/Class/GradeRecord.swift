@@ -1,0 +1,83 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// The score sheet of one submission for one assignment, with what it depends on.
+package struct GradeRecord: Codable, Equatable, Sendable {
+    /// A digest of each thing that can change a verdict. Points are not among them.
+    package struct Basis: Codable, Equatable, Sendable {
+        package var submission: String
+        /// The code of the public and the hidden tests.
+        let tests: String
+        /// The rest of the kit's code, and the compiler.
+        let kit: String
+        package let seeds: String
+        let limits: String
+        /// The profile, and the options that change how runs are judged.
+        let rules: String
+
+        package init(submission: String, tests: String, kit: String, seeds: String, limits: String, rules: String) {
+            (self.submission, self.tests, self.kit) = (submission, tests, kit)
+            (self.seeds, self.limits, self.rules) = (seeds, limits, rules)
+        }
+
+        /// Describes each input that differs.
+        func differences(from other: Basis) -> [String] {
+            let all: [(KeyPath<Basis, String>, String)] = [
+                (\.submission, "the submission"), (\.tests, "the tests"), (\.kit, "the kit"), (\.seeds, "the seeds"),
+                (\.limits, "the limits"), (\.rules, "the profile or the options"),
+            ]
+            return all.filter { self[keyPath: $0.0] != other[keyPath: $0.0] }.map(\.1)
+        }
+    }
+
+    /// `sheet.outcomes` has the students for whom it counts, their adjustments and their results.
+    package var sheet: ScoreSheet
+    /// Nil in the records of earlier versions, which have it in the sheet or not at all.
+    var author: Author?
+    /// Nil in the records of earlier versions, which have only a `fingerprint`.
+    package var basis: Basis?
+    var fingerprint: String?
+    /// The assignment's title; nil in older records.
+    var title: String?
+    /// Why the sheet last changed.
+    var cause: String?
+    /// The format of its report; nil in older records.
+    var format: SheetFormat?
+    /// When it was last compared with the class folder, in seconds since 1970. The later of two records is merged.
+    var checked: Double?
+    /// True if the submission has left the class folder. Such a record gives no grade.
+    var removed: Bool?
+
+    package var isRemoved: Bool { removed == true }
+    /// Equal for submissions with identical sources. Nil if intake refused it, and in older records.
+    package var sourceDigest: String? { basis.flatMap { $0.submission.hasPrefix(Self.unread) ? nil : $0.submission } }
+    /// What `Basis.submission` begins with if there were no sources to read.
+    package static let unread: String = "refused "
+
+    package var assignment: Assignment { Assignment(parts: sheet.lines.map(\.test.part), named: title.map { [$0] }) }
+
+    /// Why the tests must run again; nil if the verdicts still hold.
+    /// - Parameter blank: an empty sheet of the current exam.
+    func reasonToGrade(on current: Basis, blank: ScoreSheet) -> String? {
+        guard let basis else { return "the record is from an earlier version, which did not note the tests' code" }
+        let differences = basis.differences(from: current)
+        guard differences.isEmpty else { return differences.joined(separator: " and ") + " changed" }
+        guard sheet.isComplete else { return "grading was interrupted" }
+        let judged = Set(sheet.lines.filter { $0.verdict != nil }.map(\.test.name))
+        return sheet.obstacle != nil || blank.lines.allSatisfy { judged.contains($0.test.name) }
+            ? nil : "a test was added"
+    }
+}
+
+extension ScoreSheet {
+    /// Copies another sheet's results into this empty one, which keeps its own points for each test.
+    func filled(from other: ScoreSheet) -> ScoreSheet {
+        var sheet = self
+        let verdicts = other.lines.compactMap { line in line.verdict.map { (line.test.name, $0) } }
+        sheet.enter(Dictionary(verdicts) { first, _ in first })
+        (sheet.obstacle, sheet.notes, sheet.isComplete) = (other.obstacle, other.notes, other.isComplete)
+        (sheet.kit, sheet.descriptions) = (other.kit, other.descriptions)
+        return sheet
+    }
+}

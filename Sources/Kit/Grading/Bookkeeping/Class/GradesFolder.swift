@@ -1,0 +1,202 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// The folder that `labs grade --class` writes: a record and a report for each submission of each assignment.
+///
+/// The first assignment's files lie directly in `records` and `reports`, and those of later ones in subfolders. A
+/// record that is replaced moves to `history`.
+package final class GradesFolder {
+    /// What the folder remembers besides its records.
+    struct State: Codable {
+        /// The grades as they were last listed, by the assignment's key and the submission's name.
+        var listed: [String: [String: ListedGrade]] = [:]
+        var exports: ExportLog = ExportLog()
+        /// The title of each assignment's column in the gradebook, if one was named.
+        var columns: [String: String] = [:]
+        /// The files that options named last, so that forgetting an option drops no adjustment or correction.
+        var adjustments, matching: String?
+        /// The keys of the assignments that `gradebook.csv` is for.
+        var gradebook: String?
+        /// The keys of the assignments that were last graded with `--teams`.
+        var withTeams: [String] = []
+    }
+
+    /// Earlier versions stored the author in the sheet.
+    private struct EarlierRecord: Decodable {
+        struct Sheet: Decodable { let author: Author? }
+        let sheet: Sheet
+    }
+
+    private struct Stored {
+        /// In `records` and `reports`, without a suffix.
+        let file: String
+        var record: GradeRecord
+    }
+
+    package let path: String
+    /// A sentence for each record that cannot be decoded.
+    package private(set) var unreadable: [String] = []
+    var state: State = State()
+    /// Notices for the instructor, printed at the end of the run.
+    var notices: [String] = []
+    /// By the assignment's key and the submission's name.
+    private var stored: [String: [String: Stored]] = [:]
+    /// The assignments that have records directly in `records`.
+    private var keysAtTop: Set<String> = []
+
+    private var statePath: String { "\(path)/history/state.json" }
+
+    /// Reads a folder, which need not exist. It writes nothing.
+    /// - Throws: `ClassProblem` if what the folder remembers is damaged.
+    package init(_ path: String) throws {
+        self.path = path
+        let files = (FileManager.default.subpaths(atPath: "\(path)/records") ?? []).filter { $0.hasSuffix(".json") }
+        for file in files.sorted() where !file.split(separator: "/").contains(where: { $0.hasPrefix(".") }) {
+            let data = FileManager.default.contents(atPath: "\(path)/records/\(file)") ?? Data()
+            guard var record = try? JSONDecoder().decode(GradeRecord.self, from: data) else {
+                unreadable.append("\(path)/records/\(file) is damaged, or was written by a later version".capped)
+                continue
+            }
+            record.author = record.author ?? (try? JSONDecoder().decode(EarlierRecord.self, from: data))?.sheet.author
+            let key = record.assignment.key
+            stored[key, default: [:]][record.sheet.name] = Stored(file: String(file.dropLast(5)), record: record)
+            if !file.contains("/") { keysAtTop.insert(key) }
+        }
+        if let data = FileManager.default.contents(atPath: statePath) {
+            guard let state = try? JSONDecoder().decode(State.self, from: data) else {
+                throw ClassProblem(sentence: "\(statePath) is damaged: restore it, or delete it. No grade is in it.")
+            }
+            self.state = state
+        } else {
+            for assignment in assignments { state.listed[assignment.key] = grades(of: assignment) }
+        }
+    }
+
+    // MARK: - Reading
+
+    /// In the order of their parts.
+    package var assignments: [Assignment] {
+        stored.sorted { $0.key < $1.key }.compactMap { _, records in
+            records.values.max { ($0.record.checked ?? 0, $0.file) < ($1.record.checked ?? 0, $1.file) }?.record
+                .assignment
+        }
+    }
+
+    /// The records of the submissions that are in the class folder, sorted by name.
+    package func records(of assignment: Assignment) -> [GradeRecord] {
+        allRecords(of: assignment).filter { !$0.isRemoved }
+    }
+
+    func allRecords(of assignment: Assignment) -> [GradeRecord] {
+        (stored[assignment.key] ?? [:]).sorted { $0.key < $1.key }.map(\.value.record)
+    }
+
+    func record(of name: String, in assignment: Assignment) -> GradeRecord? { stored[assignment.key]?[name]?.record }
+
+    /// The sheet that was checked last.
+    /// - Parameter assignment: nil for any.
+    package func latestSheet(of assignment: Assignment?) -> ScoreSheet? {
+        (assignment.map { [$0] } ?? assignments).flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
+    }
+
+    /// The folder with an assignment's reports.
+    package func reportsPath(of assignment: Assignment) -> String {
+        let isAtTop = stored[assignment.key]?.values.allSatisfy { !$0.file.contains("/") } ?? true
+        return "\(path)/reports" + (isAtTop ? "" : "/\(assignment.key)")
+    }
+
+    /// - Throws: `ClassProblem` if a record cannot be decoded.
+    package func checkThatAllWereRead() throws {
+        try CSVTable.check(unreadable.map { "\($0): grade that submission again, or delete the file." })
+    }
+
+    // MARK: - Writing
+
+    /// Stores a record and its report.
+    /// - Parameter archiving: whether the record that it replaces goes to `history`.
+    func keep(_ record: GradeRecord, archiving: Bool) throws {
+        // Until the changes have been listed, the folder must remember the grades from before.
+        if !FileManager.default.fileExists(atPath: statePath) { try saveState() }
+        let (key, name) = (record.assignment.key, record.sheet.name)
+        if keysAtTop.isEmpty { keysAtTop = [key] }
+        let old = stored[key]?[name]
+        let file = old?.file ?? (keysAtTop == [key] ? "" : "\(key)/") + Self.fileName(name)
+        let recordPath = "\(path)/records/\(file).json"
+        // A file without a known record is damaged, and is kept too.
+        if archiving || old == nil, let data = FileManager.default.contents(atPath: recordPath) {
+            try archive(data, as: "\(key)/\(Self.fileName(name))", suffix: ".json")
+        }
+        try Self.write(JSONSheet.encode(record), to: recordPath)
+        stored[key, default: [:]][name] = Stored(file: file, record: record)
+        guard record.isRemoved || record.format != nil else { return }
+        let format = record.isRemoved ? nil : record.format
+        if let format { try Self.write(format.render(record.sheet), to: "\(path)/reports/\(file)\(format.suffix)") }
+        // A report in another format may be of older work.
+        for suffix in Self.reportSuffixes where suffix != format?.suffix { unlink("\(path)/reports/\(file)\(suffix)") }
+    }
+
+    /// Copies the report of an older record, whose format is not known.
+    func copyReport(of record: GradeRecord, from other: GradesFolder) throws {
+        let (key, name) = (record.assignment.key, record.sheet.name)
+        guard let source = other.stored[key]?[name]?.file, let target = stored[key]?[name]?.file else { return }
+        for suffix in Self.reportSuffixes {
+            unlink("\(path)/reports/\(target)\(suffix)")
+            guard let data = FileManager.default.contents(atPath: "\(other.path)/reports/\(source)\(suffix)")
+            else { continue }
+            try Self.write(data, to: "\(path)/reports/\(target)\(suffix)")
+        }
+    }
+
+    func saveState() throws { try Self.write(JSONSheet.encode(state), to: statePath) }
+
+    /// Writes a table that `labs` computes. If somebody has edited the last one, that is kept, and the edits are named.
+    func writeTable(_ text: String, as name: String) throws {
+        let (target, copy) = ("\(path)/\(name).csv", "\(path)/history/\(name).last")
+        let written = FileManager.default.contents(atPath: copy)
+        if let found = FileManager.default.contents(atPath: target), found != written, found != Data(text.utf8) {
+            let kept = try archive(found, as: name, suffix: ".csv")
+            if let written {
+                let known = Set(CSV.rows(in: written))
+                notices += CSV.rows(in: found).filter { !known.contains($0) }.prefix(20).map {
+                    "edited: \(name).csv had the row \($0.joined(separator: ",").debugDescription)"
+                }
+                notices.append(
+                    "edited: \(name).csv is written anew by each run, so your copy is now \(kept). To change a "
+                        + "grade, use \(Adjustments.fileName).")
+            } else {
+                notices.append("kept: the earlier \(name).csv is now \(kept)")
+            }
+        }
+        for file in [target, copy] { try Self.write(Data(text.utf8), to: file) }
+    }
+
+    /// - Returns: the path of the new file in `history`.
+    @discardableResult
+    func archive(_ data: Data, as name: String, suffix: String) throws -> String {
+        var number = 1
+        while FileManager.default.fileExists(atPath: "\(path)/history/\(name).\(number)\(suffix)") { number += 1 }
+        let target = "\(path)/history/\(name).\(number)\(suffix)"
+        try Self.write(data, to: target)
+        return target
+    }
+
+    private static let reportSuffixes: [String] = Set(SheetFormat.allCases.map(\.suffix)).sorted()
+
+    /// The name in a merged record may be anything, and escapes may have made it longer than a file's name can be.
+    private static func fileName(_ name: String) -> String {
+        guard name.utf8.count > 230 || name.utf8.contains(UInt8(ascii: "/")) else { return name }
+        return String(crc32(Data(name.utf8)), radix: 16)
+    }
+
+    static func write(_ data: Data, to path: String) throws {
+        let url = URL(fileURLWithPath: path)
+        do {
+            try FileManager.default.createDirectory(
+                at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try data.write(to: url, options: .atomic)
+        } catch {
+            throw ClassProblem(sentence: "\(path) cannot be written: check its permissions and the free space.")
+        }
+    }
+}

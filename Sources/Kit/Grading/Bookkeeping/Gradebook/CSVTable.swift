@@ -1,0 +1,80 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// A table that a course system exported or a person saved: with any usual separator, and perhaps a title above it.
+struct CSVTable {
+    let path: String
+    let header: [String]
+    /// The header's cells, normalised by `letters`.
+    let titles: [String]
+    /// The rows that are not blank, each with as many cells as the header.
+    let rows: [CSV.Row]
+
+    /// - Parameters:
+    ///   - kind: what errors call the file, such as `the roster`.
+    ///   - advice: what to say if it has no header.
+    ///   - isKnown: whether a title, normalised by `letters`, identifies the header row.
+    /// - Throws: `ClassProblem` if the file cannot be read as such a table.
+    init(_ path: String, kind: String, withoutHeader advice: String, isKnown: (String) -> Bool) throws {
+        guard let data = FileManager.default.contents(atPath: path) else {
+            throw ClassProblem(sentence: "\(kind) \(path) cannot be read: check the path.")
+        }
+        let text: String
+        do { text = try UserText.text(of: data) } catch { throw ClassProblem(sentence: "\(path) \(error.reason)") }
+        var best: (count: Int, rows: ArraySlice<CSV.Row>) = (0, [])
+        for separator in CSV.separators {
+            let table = CSV.rows(of: text, separator: separator).filter { $0.cells.contains { !$0.trimmed.isEmpty } }
+            for index in table.indices.prefix(20) {
+                let count = table[index].cells.count { isKnown($0.letters) }
+                if count > best.count { best = (count, table[index...]) }
+            }
+        }
+        guard !best.rows.isEmpty else { throw ClassProblem(sentence: "\(path) has no header \(advice)") }
+        if let open = best.rows.first(where: { !$0.isClosed }) {
+            throw ClassProblem(sentence: "\(path):\(open.line): a quotation mark is never closed: close or remove it.")
+        }
+        let all = best.rows.map { CSV.Row(line: $0.line, cells: $0.cells.map(\.trimmed)) }
+        // A spreadsheet's table may begin in a later column.
+        let margin = all.map { $0.cells.prefix(while: \.isEmpty).count }.min() ?? 0
+        let header = Array(all[0].cells.dropFirst(margin).reversed().drop(while: \.isEmpty).reversed())
+        (self.path, self.header, titles) = (path, header, header.map(\.letters))
+        rows = try all.filter { $0.cells != all[0].cells }.map { row in
+            let cells = Array(row.cells.dropFirst(margin))
+            guard cells.dropFirst(header.count).allSatisfy(\.isEmpty) else {
+                throw ClassProblem(
+                    sentence: "\(path):\(row.line): the row has more cells than the header: put quotation marks around "
+                        + "a cell that contains the separator.")
+            }
+            return CSV.Row(line: row.line, cells: header.indices.map { $0 < cells.count ? cells[$0] : "" })
+        }
+    }
+
+    /// The index of the column that has one of these titles.
+    /// - Throws: `ClassProblem` if there are several.
+    func column(_ names: [String]) throws -> Int? {
+        let found = titles.indices.filter { names.contains(titles[$0]) }
+        guard found.count < 2 else {
+            throw ClassProblem(sentence: "\(path) has \(found.count) columns for \"\(names[0])\": keep only one.")
+        }
+        return found.first
+    }
+
+    /// Reports the mistakes of all rows at once.
+    static func check(_ mistakes: [String]) throws {
+        guard !mistakes.isEmpty else { return }
+        let more = mistakes.count > 20 ? ["and \(mistakes.count - 20) more"] : []
+        throw ClassProblem(sentence: (mistakes.prefix(20).map(\.capped) + more).joined(separator: "\n"))
+    }
+}
+
+extension StringProtocol {
+    /// The letters and digits, in lower case and without accents.
+    var letters: String {
+        let scalars = lowercased().decomposedStringWithCompatibilityMapping.unicodeScalars.filter {
+            $0.properties.generalCategory != .nonspacingMark
+                && ($0.properties.isAlphabetic || $0.properties.numericType != nil)
+        }
+        return String(String.UnicodeScalarView(scalars))
+    }
+}

@@ -1,0 +1,63 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// The score sheets of a class as the zip archive that Canvas or Moodle takes for a bulk upload.
+enum FeedbackArchive {
+    private static let sheetName: String = "feedback.txt"
+
+    /// The system that the archive is for.
+    /// - Throws: `ClassProblem` if neither of the two can take one.
+    static func system(of authors: [Author], roster: Roster?) throws -> CourseSystem {
+        if roster?.system == .moodle { return .moodle }
+        if authors.contains(where: { $0.system == .canvas }) { return .canvas }
+        throw ClassProblem(
+            sentence: "--feedback-archive needs a download from Canvas, or Moodle's worksheet as the --roster. For "
+                + "other systems, hand out the files in the folder reports.")
+    }
+
+    /// - Returns: the archive, and a line for each sheet that is not in it.
+    static func make(for system: CourseSystem, sheets: [ScoreSheet], match: RosterMatch) throws
+        -> (archive: Data, count: Int, report: [String])
+    {
+        let byName = Dictionary(sheets.map { ($0.name, $0) }) { first, _ in first }
+        var (files, report): ([String: Data], Set<String>) = ([:], [])
+        var numbers: [String: Set<String>] = [:]
+        for (index, own) in match.submissions {
+            guard let number = match.roster.students[index].value(.canvas) else { continue }
+            for submission in own { numbers[submission.name, default: []].insert(Roster.normalized(number)) }
+        }
+        for (index, own) in match.submissions {
+            let student = match.roster.students[index]
+            guard own.count == 1, var sheet = byName[own[0].name] else {
+                report.insert("no feedback: \(student.shown) has several submissions")
+                continue
+            }
+            if system == .moodle {
+                // Each member of a team gets a copy: Moodle reads the number as a participant's, even a group's number.
+                sheet.outcomes = sheet.outcomes?.filter { $0.student == student.shown }
+                let name = student.name.map { "_/\\".contains($0) || $0.isNewline ? " " : String($0) }.joined()
+                let number = student.value(.moodle)?.filter(\.isNumber) ?? ""
+                let folder = "\(name.isEmpty ? "Participant" : name)_\(number)_assignsubmission_file_"
+                files["\(folder)/\(sheetName)"] = try SheetFormat.text.render(sheet)
+            } else if case .canvas(let uploader)? = own[0].author.students.first?.first,
+                numbers[sheet.name]?.contains(Roster.normalized(uploader)) == false
+            {
+                report.insert(
+                    "no feedback: Canvas would return \(sheet.name.debugDescription) to the student who uploaded it, "
+                        + "but it counts for \(student.shown)")
+            } else if let upload = own[0].author.upload {
+                // Canvas gives the returned file the name of the student's own, so a zip archive must stay one.
+                let text = try SheetFormat.text.render(sheet)
+                if upload.lowercased().hasSuffix(".zip") {
+                    files[upload] = ZipWriter.archive(of: [sheetName: text])
+                } else {
+                    files[upload + ".txt"] = text
+                }
+            } else {
+                report.insert("no feedback: \(sheet.name.debugDescription) is not a file that Canvas named")
+            }
+        }
+        return (ZipWriter.archive(of: files), files.count, report.sorted())
+    }
+}

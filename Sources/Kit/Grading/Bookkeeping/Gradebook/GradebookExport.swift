@@ -1,0 +1,108 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// Writes grades in the form that the roster's own system imports.
+struct GradebookExport {
+    private struct Filled {
+        let column: GradeColumn
+        let maximum: Int
+        /// By the student's index in the roster.
+        var cells: [Int: String] = [:]
+    }
+
+    private let roster: Roster
+    private var columns: [Filled] = []
+
+    init(_ roster: Roster) {
+        self.roster = roster
+    }
+
+    /// Adds an assignment's grades. A cell that somebody else has filled keeps its value.
+    /// - Parameters:
+    ///   - outcomes: by the index on the roster.
+    ///   - maximum: what the assignment is worth here.
+    ///   - overwrites: whether numbers that somebody else entered are replaced.
+    /// - Returns: a line for each thing that the instructor should check, and a summary.
+    mutating func fill(
+        _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
+    ) -> [String] {
+        var (filled, report) = (Filled(column: column, maximum: maximum), [String]())
+        let scale = maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1
+        for (index, student) in roster.students.enumerated() {
+            let cell = column.cell(of: student, log: &log)
+            guard let outcome = outcomes[index] else {
+                if let old = cell.text, cell.isOwn {
+                    report.append("stale: \(student.shown) has \(old) from an earlier import, but no grade now")
+                }
+                continue
+            }
+            guard !outcome.isExcused || [.canvas, .plain].contains(roster.system) else {
+                report.append("excused: \(student.shown); \(roster.system.name) cannot import that, so enter it there")
+                continue
+            }
+            let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
+            if let old = cell.text, old != new {
+                guard cell.mayBeReplaced(overwriting: overwrites) else {
+                    let remedy = cell.isNumber ? "pass --overwrite" : "clear the cell"
+                    report.append(
+                        "kept: \(student.shown) has \(old) in the gradebook, which labs did not write; to enter "
+                            + "\(new), \(remedy)")
+                    continue
+                }
+                report.append("replaced: \(student.shown): \(old) will become \(new)")
+            }
+            filled.cells[index] = new
+            log.add(new, of: student.shown, in: column.name)
+        }
+        if let worth = column.worth, scale != 1, !filled.cells.isEmpty {
+            report.append("scaled: \(maximum) points here are \(decimalText(worth)) in the gradebook")
+        }
+        columns.append(filled)
+        return report + [
+            "\(filled.cells.count) of \(roster.students.count) students have a grade in the "
+                + "\(column.index == nil ? "new " : "")column \(column.title.debugDescription)"
+        ]
+    }
+
+    /// The file to import. A course system gets only the students with a grade, and only the columns that identify
+    /// them, so that importing it changes nothing else. The instructor's own table stays whole.
+    var csv: String {
+        let targets = columns.compactMap(\.column.index)
+        let kept = roster.header.indices.filter { targets.contains($0) || identifies($0) }
+        let added = columns.filter { $0.column.index == nil }
+        // Brightspace's End-of-Line Indicator stays last.
+        let last = roster.system == .brightspace ? roster.index(of: "endoflineindicator") : nil
+        func row(_ cells: [String], _ value: (Filled) -> String?) -> [String] {
+            let own = kept.filter { $0 != last }.map { index in
+                columns.first { $0.column.index == index }.flatMap(value) ?? cells[index]
+            }
+            return own + added.map { value($0) ?? "" } + (last.map { [cells[$0]] } ?? [])
+        }
+        var rows = [row(roster.header, \.column.title)]
+        if roster.system == .canvas {
+            let start = ["Points Possible"] + roster.header.dropFirst().map { _ in "" }
+            rows.append(row(start) { decimalText($0.column.worth ?? Double($0.maximum)) })
+        }
+        for (index, student) in roster.students.enumerated()
+        where roster.system == .plain || columns.contains(where: { $0.cells[index] != nil }) {
+            rows.append(row(student.cells) { $0.cells[index] })
+        }
+        // Excel needs a byte order mark to recognise UTF-8.
+        return ([.plain, .blackboard].contains(roster.system) ? "\u{feff}" : "") + CSV.text(of: rows)
+    }
+
+    /// Whether a column goes into the file although it gets no grades.
+    private func identifies(_ index: Int) -> Bool {
+        let title = roster.titles[index]
+        return switch roster.system {
+        case .canvas: index <= roster.index(of: "section") ?? 0 && !["team", "notes"].contains(title)
+        case .moodle: ["identifier", "fullname", "maximumgrade", "lastmodifiedgrade"].contains(title)
+        case .blackboard:
+            ["lastname", "firstname", "username", "studentid", "lastaccess", "availability"].contains(title)
+        case .brightspace:
+            ["orgdefinedid", "username", "lastname", "firstname", "email", "endoflineindicator"].contains(title)
+        case .plain, .gradescope, .autolab: true
+        }
+    }
+}

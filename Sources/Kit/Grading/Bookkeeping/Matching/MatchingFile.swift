@@ -1,0 +1,118 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// `matching.csv`, which shows whose submission each one is, and why. A row whose `student` differs from what `labs`
+/// has `proposed` is the instructor's correction, and is kept for good.
+struct MatchingFile {
+    private struct Row {
+        var line: Int = 0
+        let assignment, submission, student, proposed, evidence: String
+        /// The cells of columns that the instructor has added.
+        var others: [String] = []
+
+        var isCorrection: Bool { student != proposed }
+
+        func belongs(to other: Assignment) -> Bool { assignment.isEmpty || other.isCalled(assignment) }
+    }
+
+    static let name: String = "matching.csv"
+    private static let header: [String] = ["assignment", "submission", "student", "proposed", "evidence"]
+
+    let path: String
+    private var rows: [Row] = []
+    private var otherTitles: [String] = []
+
+    /// Reads the file, if it exists.
+    /// - Throws: `ClassProblem` if it is not a matching file.
+    init(_ path: String) throws {
+        self.path = path
+        guard FileManager.default.fileExists(atPath: path) else { return }
+        let advice = "with the columns submission and student: restore it, or delete the file to start again."
+        let table = try CSVTable(path, kind: "the matching", withoutHeader: advice, isKnown: Self.header.contains)
+        let columns = try Self.header.map { try table.column([$0]) }
+        guard columns[1] != nil, columns[2] != nil else {
+            throw ClassProblem(sentence: "\(path) has no header \(advice)")
+        }
+        let others = table.header.indices.filter { !columns.contains($0) }
+        otherTitles = others.map { table.header[$0] }
+        rows = table.rows.map { row in
+            let cells = columns.map { $0.map { CSV.unguarded(row.cells[$0]) } ?? "" }
+            return Row(
+                line: row.line, assignment: cells[0], submission: cells[1], student: cells[2], proposed: cells[3],
+                evidence: cells[4], others: others.map { row.cells[$0] })
+        }
+    }
+
+    /// The students that the instructor named for submissions, and a line for each correction that has no effect.
+    /// - Throws: `ClassProblem` with every row that is not clear.
+    func corrections(of assignment: Assignment, among all: [Submitted], in roster: Roster) throws
+        -> (students: [String: [Int]], report: [String])
+    {
+        let names = Names(all)
+        var (students, report, mistakes): ([String: [Int]], [String], [String]) = ([:], [], [])
+        for row in rows where row.isCorrection && row.belongs(to: assignment) {
+            let place = "\(path):\(row.line): "
+            guard let name = names[row.submission] else {
+                report.append("unused: \(place)there is no submission \(row.submission.debugDescription)")
+                continue
+            }
+            do {
+                let named = row.student.letters == "nobody" ? [] : row.student.split(separator: ";").map(\.trimmed)
+                let own = Set(try named.filter { !$0.isEmpty }.flatMap(roster.students(called:))).sorted()
+                if students.updateValue(own, forKey: name) ?? own != own {
+                    mistakes.append(place + "an earlier row names others for this submission. Use one row, with ';'.")
+                }
+            } catch let problem as ClassProblem {
+                mistakes.append(place + problem.sentence)
+            }
+        }
+        try CSVTable.check(mistakes)
+        return (students, report)
+    }
+
+    /// Replaces the rows of an assignment, except for the corrections.
+    mutating func update(_ assignment: Assignment, with match: RosterMatch, of all: [Submitted]) {
+        let names = Names(all)
+        var earlier: [String: Row] = [:]
+        rows.removeAll { row in
+            guard row.belongs(to: assignment) else { return false }
+            guard let name = names[row.submission] else { return !row.isCorrection }
+            if earlier[name]?.isCorrection != true { earlier[name] = row }
+            return true
+        }
+        rows += all.map { submission in
+            let matches = match.matches[submission.name] ?? []
+            let proposed = matches.flatMap(\.students).map { match.roster.students[$0].shown }.joined(separator: "; ")
+            let old = earlier[submission.name]
+            return Row(
+                assignment: assignment.title, submission: submission.name,
+                student: old.flatMap { $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil }
+                    ?? proposed,
+                proposed: proposed,
+                evidence: matches.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
+                others: old?.others ?? otherTitles.map { _ in "" })
+        }
+    }
+
+    func write() throws {
+        let cells = rows.map { [$0.assignment, $0.submission, $0.student, $0.proposed, $0.evidence] + $0.others }
+        try GradesFolder.write(Data(("\u{feff}" + CSV.text(of: [Self.header + otherTitles] + cells)).utf8), to: path)
+    }
+
+    /// Finds a submission by its name, even after a spreadsheet has dropped leading zeros.
+    private struct Names {
+        private let exact: Set<String>
+        private let similar: [String: [String]]
+
+        init(_ all: [Submitted]) {
+            exact = Set(all.map(\.name))
+            similar = Dictionary(grouping: exact) { Roster.normalized($0.trimmed) }
+        }
+
+        subscript(name: String) -> String? {
+            if exact.contains(name) { return name }
+            return similar[Roster.normalized(Archive.stem(of: name) ?? name)].flatMap { $0.count == 1 ? $0[0] : nil }
+        }
+    }
+}

@@ -1,0 +1,207 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// The students of a class: a course system's export, or any CSV with a header.
+package struct Roster {
+    /// What a column, or a word that people type, says about a student.
+    enum Kind: Hashable {
+        case canvas, moodle, number, user, email, github, repository, name, team
+        /// An email address without its domain.
+        case mailbox
+        /// The name and an ID, as reports show them.
+        case shown
+
+        /// What people may call a student's folder.
+        static let ids: [Kind] = [.number, .user, .email, .github, .mailbox]
+    }
+
+    struct Student {
+        /// As many as the header has.
+        var cells: [String] = []
+        var name: String = ""
+        /// The name and an ID, for reports.
+        let shown: String
+        var values: [(kind: Kind, text: String)]
+
+        func value(_ kind: Kind) -> String? { values.first { $0.kind == kind }?.text }
+    }
+
+    private struct Key: Hashable {
+        let kind: Kind
+        let text: String
+    }
+
+    private(set) var path: String = ""
+    private(set) var system: CourseSystem = .plain
+    private(set) var header: [String] = []
+    /// The header's cells, normalised by `letters`.
+    private(set) var titles: [String] = []
+    private(set) var students: [Student] = []
+    /// Canvas's row of maximum points.
+    private(set) var pointsPossible: [String]?
+    /// The kinds of identifier that at least one student has.
+    private(set) var kinds: Set<Kind> = []
+    private var indices: [Key: [Int]] = [:]
+
+    /// The titles of ID columns, for messages.
+    static let idTitles: String = "ID, Student ID, Student Number, Username, Login, NetID, Email or GitHub"
+    static let moodleAdvice: String = "Export a Moodle worksheet with the language set to English."
+
+    private static let kindsOfTitles: [String: Kind] = {
+        let titles: [Kind: [String]] = [
+            .number: [
+                "id", "sid", "studentid", "studentnumber", "studentno", "idnumber", "userid", "sisuserid",
+                "orgdefinedid", "identifier", "rosteridentifier", "submission",
+            ],
+            .user: ["user", "username", "login", "loginid", "netid", "sisloginid"],
+            .email: ["email", "emailaddress", "mail"], .github: ["github", "githubusername"],
+            .canvas: ["canvasid", "canvasuserid"], .repository: ["studentrepositoryname", "repository"],
+            .name: ["student", "name", "fullname", "studentname"],
+            .team: ["team", "teamname", "group", "groupname"],
+        ]
+        return Dictionary(uniqueKeysWithValues: titles.flatMap { kind, titles in titles.map { ($0, kind) } })
+    }()
+
+    /// - Throws: `ClassProblem` if the file cannot be read as a roster.
+    package init(_ path: String) throws {
+        let table = try CSVTable(
+            path, kind: "the roster",
+            withoutHeader: "with a column such as ID, Username, Email or Name: add one. \(Self.moodleAdvice)"
+        ) { $0 == "lastname" || Self.kindsOfTitles[$0] ?? .team != .team }
+        (self.path, header, titles) = (path, table.header, table.titles)
+        system = Self.system(of: table)
+        var kinds = titles.map { Self.kindsOfTitles[$0] }
+        // A column Team is the instructor's own, and wins over a system's groups.
+        if titles.contains("team") { kinds = zip(titles, kinds).map { $1 == .team && $0 != "team" ? nil : $1 } }
+        if system == .canvas, let column = index(of: "id") { kinds[column] = .canvas }
+        if system == .moodle, let column = index(of: "identifier") { kinds[column] = .moodle }
+        for row in table.rows { try add(row, kinds: kinds) }
+        guard !students.isEmpty else { throw ClassProblem(sentence: "\(path) has a header, but no students.") }
+    }
+
+    /// Stands in for a roster that the instructor has not passed.
+    init(_ students: [Student]) {
+        for student in students { add(student) }
+    }
+
+    private static func system(of table: CSVTable) -> CourseSystem {
+        let titles = table.titles
+        if titles.contains("section"), titles.starts(with: ["student", "id"]) { return .canvas }
+        if titles.contains("section"), titles[0] == "lastname", titles.firstIndex(of: "id") == 2 { return .canvas }
+        if titles.contains("identifier"), titles.contains("lastmodifiedgrade") { return .moodle }
+        if titles.contains("endoflineindicator") { return .brightspace }
+        let isBlackboard = titles.contains("lastaccess") || table.header.contains { $0.contains("[Total Pts") }
+        return titles.contains("username") && isBlackboard ? .blackboard : .plain
+    }
+
+    private mutating func add(_ row: CSV.Row, kinds: [Kind?]) throws {
+        if row.cells.prefix(3).contains(where: { $0.letters == "pointspossible" }) {
+            guard system == .canvas else {
+                throw ClassProblem(
+                    sentence: "\(path) comes from Canvas, but its columns do not begin with Student and ID, or lack "
+                        + "Section. Canvas could not import it: export it again.")
+            }
+            pointsPossible = row.cells
+            return
+        }
+        let values = zip(kinds, row.cells).compactMap { kind, cell in cell.isEmpty ? nil : kind.map { ($0, cell) } }
+            .filter { $0.0 != .team || !Self.noTeam.contains($0.1.letters) }
+        let ids = values.filter { ![.name, .team, .repository].contains($0.0) }.map(\.1)
+        if let id = ids.first(where: Self.isRounded) {
+            throw ClassProblem(
+                sentence: "\(path):\(row.line): a spreadsheet has rounded the ID \(id): export the roster again.")
+        }
+        func cell(_ names: String...) -> String { names.compactMap(index).first.map { row.cells[$0] } ?? "" }
+        let (first, last) = (cell("firstname", "givenname"), cell("lastname", "surname", "familyname"))
+        let name = values.first { $0.0 == .name }?.1 ?? "\(first) \(last)".trimmed
+        // Such as Canvas's row of posting policies.
+        if ids.isEmpty, name.isEmpty { return }
+        let id = ids.first.map { $0.trimmingPrefix("#") }
+        let shown = name.isEmpty ? String(id ?? "") : name + (id.map { " (\($0))" } ?? "")
+        add(Student(cells: row.cells, name: name, shown: shown.capped, values: values.filter { $0.0 != .name }))
+    }
+
+    /// What people write for a student who has no team, normalised by `letters`.
+    private static let noTeam: Set<String> = ["none", "na", "noteam", "nogroup", "tbd", "unassigned"]
+
+    static func isRounded(_ id: String) -> Bool {
+        id.contains("+") && id.wholeMatch(of: /[0-9][.,][0-9]+[Ee]\+[0-9]+/) != nil
+    }
+
+    private mutating func add(_ student: Student) {
+        var student = student
+        // Any ID column may hold addresses, as GitHub Classroom's identifier often does.
+        for (kind, text) in student.values where Kind.ids.contains(kind) && text.contains("@") {
+            student.values += [(.email, text), (.mailbox, String(text.prefix { $0 != "@" }))]
+        }
+        let keys =
+            (student.values + [(.shown, student.shown)]).map { Self.key($0.kind, $0.text) }
+            + PersonName(student.name).spellings.map { Key(kind: .name, text: $0) }
+        for key in Set(keys) where !key.text.isEmpty {
+            indices[key, default: []].append(students.count)
+            kinds.insert(key.kind)
+        }
+        students.append(student)
+    }
+
+    // MARK: - Finding students
+
+    /// - Parameter title: normalised by `letters`.
+    func index(of title: String) -> Int? { titles.firstIndex(of: title) }
+
+    /// The indices of the students who have this identifier, as one of these kinds.
+    func find(_ text: String, as kinds: [Kind]) -> [Int] {
+        Set(kinds.filter(self.kinds.contains).flatMap { indices[Self.key($0, text)] ?? [] }).sorted()
+    }
+
+    /// The members of a team. File names lose spaces and punctuation, so several teams may fit.
+    func team(_ name: String) -> (members: [Int], isUnique: Bool) {
+        let members = find(name, as: [.team])
+        let teams = Dictionary(grouping: members) { students[$0].value(.team)?.lowercased().split(separator: " ") }
+        if let exact = teams[name.lowercased().split(separator: " ")] { return (exact, true) }
+        return (members, teams.count < 2)
+    }
+
+    /// The students that the instructor means by an ID, a name or a team's name.
+    /// - Throws: `ClassProblem` if that is unknown or ambiguous. The caller completes its sentence.
+    func students(called text: String) throws(ClassProblem) -> [Int] {
+        var found = find(text, as: [.shown])
+        if found.isEmpty { found = find(text, as: Kind.ids + [.canvas, .moodle, .name]) }
+        let team = team(text)
+        if found.isEmpty, !team.members.isEmpty, team.isUnique { return team.members }
+        if found.isEmpty, team.members.isEmpty { found = find(text, as: [.repository]) }
+        let all = Set(found + team.members).sorted()
+        guard all.count != 1 else { return all }
+        if all.isEmpty {
+            throw ClassProblem(
+                sentence: "\(text.debugDescription) is "
+                    + (path.isEmpty
+                        ? "not the author of a submission. Write the submission's name, or pass --roster."
+                        : "not on the roster. Write an ID, a name or a team that \(path) has."))
+        }
+        throw ClassProblem(
+            sentence: "\(text.debugDescription) fits \(shown(all)). Write one of them as it is shown here.")
+    }
+
+    func shown(_ students: [Int]) -> String { students.map { self.students[$0].shown }.joined(separator: " and ") }
+
+    private static func key(_ kind: Kind, _ text: String) -> Key {
+        switch kind {
+        case .name, .team: Key(kind: kind, text: text.letters)
+        case .moodle: Key(kind: kind, text: normalized(text.lowercased().trimmingPrefix("participant").trimmed))
+        case .repository: Key(kind: kind, text: normalized(String(text.split(separator: "/").last ?? "")))
+        default: Key(kind: kind, text: normalized(text))
+        }
+    }
+
+    /// An ID without the differences that spreadsheets and course systems introduce.
+    static func normalized(_ id: String) -> String {
+        let id = id.precomposedStringWithCompatibilityMapping.lowercased().drop { $0 == "'" || $0 == "#" }
+        let digits = id.prefix { $0.isASCII && $0.isNumber }
+        guard !digits.isEmpty, ["", ".0", ".00", ",0", ",00"].contains(id[digits.endIndex...]) else {
+            return String(id)
+        }
+        return String(digits.dropLast().drop { $0 == "0" } + digits.suffix(1))
+    }
+}

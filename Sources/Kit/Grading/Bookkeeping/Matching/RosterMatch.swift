@@ -1,0 +1,161 @@
+import GradePolicy
+import Grading
+
+/// Which submissions count for which student.
+struct RosterMatch {
+    let roster: Roster
+    /// For each student's index in the roster, the submissions that count. Several count if their order is unknown.
+    private(set) var submissions: [Int: [Submitted]] = [:]
+    /// The evidence for each submission, before the instructor's corrections.
+    private(set) var matches: [String: [Matcher.Match]] = [:]
+    /// A line for each thing that the instructor should check.
+    private(set) var report: [String] = []
+
+    var summary: String { "\(submissions.count) of \(roster.students.count) students on the roster have a submission" }
+
+    /// - Parameters:
+    ///   - corrections: the students that the instructor named for some submissions.
+    ///   - sharesWithTeams: whether a student's submission also counts for the rest of the team.
+    init(_ roster: Roster, _ all: [Submitted], title: String, corrections: [String: [Int]], sharesWithTeams: Bool) {
+        self.roster = roster
+        let matcher = Matcher(roster, authors: all.map(\.author), title: title)
+        for submission in all {
+            matches[submission.name] = matcher.matches(for: submission.author, named: submission.name)
+        }
+        doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
+        var (found, doubted): ([Int: [Submitted]], Set<Int>) = ([:], [])
+        var lines: [Matcher.Match.Status: [String]] = [:]
+        for submission in all {
+            let corrected = corrections[submission.name].map {
+                [Matcher.Match(status: .corrected, candidates: $0, evidence: "")]
+            }
+            let own = corrected ?? matches[submission.name] ?? []
+            var students = own.flatMap(\.students)
+            if sharesWithTeams, corrected == nil {
+                let all = Set(students + students.flatMap(teammates)).sorted()
+                if all.count > Set(students).count {
+                    lines[.team, default: []].append(
+                        "team: \(submission.name.debugDescription) counts for \(roster.shown(all))")
+                }
+                students = all
+            }
+            for student in Set(students) { found[student, default: []].append(submission) }
+            for match in own where match.status != .matched {
+                lines[match.status, default: []].append(line(for: match, of: submission.name, isOneOf: own.count))
+                if match.students.isEmpty { doubted.formUnion(match.candidates) }
+            }
+        }
+        for (status, own) in lines {
+            // In some systems nearly every match is of this kind, and a line for each would bury those that need
+            // attention.
+            let isRoutine = [.byName, .team].contains(status) && own.count > 10
+            report += isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
+        }
+        choose(among: found)
+        for index in roster.students.indices where found[index] == nil {
+            report.append(absence(of: index, isDoubted: doubted.contains(index)))
+        }
+        report.sort()
+        if found.isEmpty, !all.isEmpty, corrections.isEmpty {
+            report.append("nobody matches: \(matcher.likelyCause(authors: all.map(\.author)))")
+        }
+    }
+
+    /// Without a roster, each author that the download names is a student.
+    init(withoutRoster all: [Submitted]) {
+        var (students, indices, found): ([Roster.Student], [String: Int], [Int: [Submitted]]) = ([], [:], [:])
+        for submission in all {
+            for keys in submission.author.students {
+                let identity = keys.first.map { "\($0)" } ?? submission.name
+                let index = indices[identity] ?? students.count
+                if index == students.count {
+                    let shown = submission.author.students.count > 1 ? keys.last?.text : nil
+                    var values: [(kind: Roster.Kind, text: String)] = keys.map { (.user, $0.text) }
+                    if submission.author.system == .blackboard, let stem = keys.first?.text {
+                        let length = submission.author.assignment?.count ?? stem.prefix { $0 != "_" }.count
+                        values.append((.user, String(stem.dropFirst(length + 1))))
+                    }
+                    students.append(Roster.Student(shown: (shown ?? submission.name).capped, values: values))
+                }
+                indices[identity] = index
+                let isShared = submission.author.students.count > 1
+                students[index].values.append((isShared ? .team : .user, submission.name))
+                found[index, default: []].append(submission)
+            }
+        }
+        roster = Roster(students)
+        choose(among: found)
+        report = []
+    }
+
+    /// Two accounts or teams of a course system may have the same name, while the roster has only one of them.
+    private mutating func doubtNamesakes(among all: [Submitted]) {
+        var accounts: [[Int]: [(name: String, key: Author.Key)]] = [:]
+        for submission in all {
+            guard let key = submission.author.students.first?.first, let own = matches[submission.name],
+                own.count == 1, let system = submission.author.system, system != .plain,
+                own[0].status == .byName || own[0].status == .team && [.moodle, .brightspace].contains(system)
+            else { continue }
+            accounts[own[0].students, default: []].append((submission.name, key))
+        }
+        for (students, own) in accounts where Set(own.map(\.key)).count > 1 {
+            let evidence = "several accounts in the download have the name of \(roster.shown(students))"
+            for (name, _) in own {
+                matches[name] = [Matcher.Match(status: .ambiguous, candidates: students, evidence: evidence)]
+            }
+        }
+    }
+
+    private func teammates(of student: Int) -> [Int] {
+        roster.students[student].value(.team).map { roster.team($0).members } ?? []
+    }
+
+    private func line(for match: Matcher.Match, of submission: String, isOneOf count: Int) -> String {
+        let start = "\(match.status.rawValue): \(submission.debugDescription)"
+        let students = match.candidates.isEmpty ? "nobody" : roster.shown(match.candidates)
+        return switch match.status {
+        case .matched, .byName: "\(start) is \(students)"
+        case .team, .corrected: "\(start) counts for \(students)"
+        case .ambiguous, .conflict: "\(start) gives no grade: \(match.evidence)"
+        case .unknown: count == 1 ? start : "\(start), for one member: \(match.evidence)"
+        }
+    }
+
+    private func absence(of student: Int, isDoubted: Bool) -> String {
+        let shown = roster.students[student].shown
+        if isDoubted { return "unclear: \(shown) may have a submission; settle it in \(MatchingFile.name)" }
+        guard let mate = teammates(of: student).first(where: { submissions[$0] != nil }) else {
+            return "no submission: \(shown)"
+        }
+        return "no submission: \(shown); with --teams, that of \(roster.shown([mate])) would count"
+    }
+
+    /// Chooses each student's last attempt, or all submissions if their order is unknown.
+    private mutating func choose(among found: [Int: [Submitted]]) {
+        for (student, own) in found {
+            let attempts = own.compactMap(\.author.attempt)
+            let isOrdered = attempts.count == own.count && Set(own.map(\.author.system)).count == 1
+            let last = attempts.max()
+            submissions[student] = isOrdered ? own.filter { $0.author.attempt == last } : own
+            guard own.count > 1 else { continue }
+            let names = own.map(\.name.debugDescription).joined(separator: " and ")
+            report.append(
+                "duplicate: \(roster.shown([student])) submitted \(names)"
+                    + (submissions[student]?.count == 1 ? "; the last attempt counts" : ""))
+        }
+    }
+}
+
+/// A submission's name, and what is known about its author.
+package struct Submitted {
+    let name: String
+    let author: Author
+
+    package init(_ entry: ClassList.Entry) {
+        (name, author) = (entry.name.capped, entry.author)
+    }
+
+    init(_ record: GradeRecord) {
+        (name, author) = (record.sheet.name, Author.of(record))
+    }
+}

@@ -1,0 +1,127 @@
+import GradePolicy
+import Grading
+
+/// What a class got right and wrong in one assignment. Its figures count only the submissions that were graded to the
+/// end, because the others have not earned their zeros.
+struct ClassSummary {
+    /// A requirement, or a kind of failure that belongs to none.
+    struct Mistake {
+        let title: String
+        var sentence: String?
+        /// Nil in grades that were stored without one.
+        var severity: Severity?
+        /// The submissions that failed a test because of it.
+        var failed: [Int] = []
+        /// The submissions that only got a warning.
+        var warned: [Int] = []
+    }
+
+    struct Test {
+        let test: Exam.Test
+        var passed: Int = 0
+        /// The number of submissions that failed it, by the title of the finding.
+        var failures: [String: Int] = [:]
+
+        var failed: Int { failures.values.reduce(0, +) }
+        var ran: Int { passed + failed }
+        var isFailedByNearlyAll: Bool { ran >= ClassSummary.smallestClass && failed * 10 >= ran * 9 }
+        var commonestFailure: (key: String, value: Int)? { failures.min { ($1.value, $0.key) < ($0.value, $1.key) } }
+    }
+
+    /// With fewer submissions, a test that all of them fail says little about the test.
+    static let smallestClass: Int = 5
+
+    let title: String
+    /// Sorted by name. Other properties refer to them by index.
+    let sheets: [ScoreSheet]
+    /// The scores of the graded submissions in percent, lowest first.
+    let scores: [Double]
+    /// The most common first.
+    let findings: [Mistake]
+    /// The lowest pass rate first.
+    let tests: [Test]
+    /// Groups of submissions with the same source files, the largest first.
+    let identical: [[Int]]
+    /// How many submissions have sources that could not be compared.
+    let uncompared: Int
+    /// Whether some submissions were graded with other tests, seeds or options than the rest.
+    let isMixed: Bool
+    let parts: [String]
+
+    init(title: String, records unsorted: [GradeRecord]) {
+        let records = unsorted.sorted { $0.sheet.name < $1.sheet.name }
+        (self.title, sheets) = (title, records.map(\.sheet))
+        let graded = sheets.enumerated().filter { $0.element.status == .graded }
+        scores = graded.compactMap(\.element.percentage).sorted()
+        parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
+
+        var (findings, tests): ([String: Mistake], [String: Test]) = ([:], [:])
+        for (index, sheet) in graded {
+            for line in sheet.lines {
+                var test = tests[line.test.name] ?? Test(test: line.test)
+                defer { tests[line.test.name] = test }
+                guard let failure = line.verdict?.failure else {
+                    if line.isPassed { test.passed += 1 }
+                    continue
+                }
+                let title = failure.requirement ?? failure.kind
+                test.failures[title, default: 0] += 1
+                findings[title, default: Mistake(title: title)]
+                    .add(index, isWarning: false, failure.requirementText, failure.severity)
+            }
+            for citation in sheet.warnings.map(\.citation) {
+                let title = citation.requirement ?? citation.kind
+                findings[title, default: Mistake(title: title)]
+                    .add(index, isWarning: true, citation.sentence, citation.severity)
+            }
+        }
+        self.findings = findings.values.sorted {
+            ($1.failed.count, $1.warned.count, $0.title) < ($0.failed.count, $0.warned.count, $1.title)
+        }
+        self.tests = tests.values.filter { $0.ran > 0 }.sorted {
+            ($0.passed * $1.ran, $0.test.name) < ($1.passed * $0.ran, $1.test.name)
+        }
+
+        // An older record has one fingerprint of the sources and the exam, which only another such record can equal.
+        let areAllOld = records.allSatisfy { $0.basis == nil }
+        let read = records.indices.filter { records[$0].sheet.status != .refused || records[$0].sourceDigest != nil }
+        let bySources = Dictionary(grouping: read) { areAllOld ? records[$0].fingerprint : records[$0].sourceDigest }
+        uncompared = bySources[nil]?.count ?? 0
+        identical = bySources.filter { $0.key != nil && $0.value.count > 1 }.values
+            .sorted { ($1.count, $0[0]) < ($0.count, $1[0]) }
+        let bases = records.map { record in
+            var basis = record.basis
+            basis?.submission = ""
+            return basis
+        }
+        isMixed = bases.contains { $0 != bases[0] }
+    }
+
+    var gradedCount: Int { sheets.count { $0.status == .graded } }
+
+    var median: Double? { scores.isEmpty ? nil : (scores[(scores.count - 1) / 2] + scores[scores.count / 2]) / 2 }
+    var mean: Double? { scores.isEmpty ? nil : scores.reduce(0, +) / Double(scores.count) }
+
+    /// How many scores lie in each tenth of the range, and then how many are full.
+    var histogram: [Int] {
+        scores.reduce(into: Array(repeating: 0, count: 11)) { $0[max(0, min(10, Int($1 / 10)))] += 1 }
+    }
+}
+
+extension ClassSummary.Mistake {
+    /// A submission counts once, however many of its tests found this. Its failures are added before its warnings.
+    fileprivate mutating func add(_ index: Int, isWarning: Bool, _ sentence: String?, _ severity: Severity?) {
+        self.sentence = self.sentence ?? sentence
+        self.severity = [self.severity, severity].compactMap(\.self).min()
+        guard failed.last != index, warned.last != index else { return }
+        if isWarning { warned.append(index) } else { failed.append(index) }
+    }
+}
+
+extension ScoreSheet {
+    /// Nil if its tests are worth nothing.
+    var percentage: Double? {
+        let total = totals.total
+        return total.worth > 0 ? Double(total.earned) * 100 / Double(total.worth) : nil
+    }
+}

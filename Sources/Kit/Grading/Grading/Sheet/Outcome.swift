@@ -1,0 +1,65 @@
+import GradePolicy
+
+/// What one student gets for a submission: the earned score, changed by the late policy and the adjustments.
+package struct Outcome: Codable, Equatable, Sendable {
+    package struct Step: Codable, Equatable, Sendable {
+        /// Such as `Submitted 2 hours late (10% per day)`.
+        package let text: String
+        /// The points that it added; nil if it does not change points by itself.
+        package var points: Double?
+        /// The reason that the instructor entered.
+        package var reason: String?
+
+        package init(text: String, points: Double? = nil, reason: String?) {
+            self.text = text
+            self.points = points
+            self.reason = reason
+        }
+
+        package func line(withReason: Bool = true) -> String {
+            let change = points.map { ": \($0 < 0 ? "-" : "+")\(decimalText(abs($0)))" } ?? ""
+            return (text + change + (withReason ? reason.map { " (\($0))" } ?? "" : "")).capped
+        }
+    }
+
+    /// The name and an ID on the roster; without a roster, the name of the submission.
+    package let student: String
+    package var steps: [Step] = []
+    /// On the scale of the sheet. Nil if the student is excused or has no grade.
+    package var result: Double?
+    package var isExcused: Bool = false
+
+    package init(student: String, steps: [Step] = [], result: Double?) {
+        self.student = student
+        self.steps = steps
+        self.result = result
+    }
+
+    package var resultText: String { isExcused ? "excused" : result.map(decimalText) ?? "no grade" }
+}
+
+extension ScoreSheet {
+    /// Whether the members of a team have different adjustments.
+    private var outcomesDiffer: Bool { outcomes?.contains { $0.steps != outcomes?.first?.steps } ?? false }
+
+    /// The result, or each member's; nil if there are no adjustments.
+    package var adjustedResult: String? {
+        guard let outcomes, outcomes.contains(where: { !$0.steps.isEmpty }) else { return nil }
+        return outcomesDiffer ? outcomes.map(\.resultText).joined(separator: " / ") : outcomes[0].resultText
+    }
+
+    /// The earned score, each adjustment and the result; nothing if there are no adjustments.
+    /// - Parameter withAllReasons: whether to show reasons that concern only some members. A team shares its sheet.
+    package func adjustmentLines(withAllReasons: Bool = false) -> [String] {
+        guard let outcomes, adjustedResult != nil else { return [] }
+        let shown = outcomesDiffer ? outcomes : [outcomes[0]]
+        return ["Earned: \(score)."]
+            + shown.flatMap { outcome in
+                let steps = outcome.steps.map { step in
+                    step.line(withReason: withAllReasons || shown.allSatisfy { $0.steps.contains(step) })
+                }
+                let result = "Result: \(outcome.resultText)" + (outcome.result == nil ? "" : " of \(maximum)")
+                return (steps + [result]).map { (shown.count > 1 ? "\(outcome.student): " : "") + $0 + "." }
+            }
+    }
+}

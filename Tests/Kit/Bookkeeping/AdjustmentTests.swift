@@ -1,0 +1,142 @@
+import Foundation
+import GradePolicy
+import XCTest
+
+@testable import Bookkeeping
+@testable import Grading
+
+/// Deadlines, extensions, excuses and changes of points.
+final class AdjustmentTests: ClassTestCase {
+    private let course = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08 23:59\n"
+    private let users = "Name,Username\nJo,jo\nAl,al\nEd,ed\n"
+
+    private func adjust(_ rows: String...) throws {
+        try put("Grades/adjustments.csv", (["student,assignment,kind,value,reason"] + rows).joined(separator: "\n"))
+    }
+
+    private func attempts(_ times: [String: String]) -> [String: String] {
+        Dictionary(uniqueKeysWithValues: times.map { ("Lab2A_\($0)_attempt_2027-02-\($1)_a.zip", "30") })
+    }
+
+    func testTimesAsSystemsWriteThem() {
+        let forms = [
+            "2027-02-08 21:15:40", "2027-02-08T21:15", "Monday, 8 February 2027, 9:15 PM", "Feb 8, 2027 915 PM",
+            "Monday, February 8, 2027, 9:15\u{202f}PM", "8.2.2027 21:15", "8-Feb-2027 21:15",
+        ]
+        for text in forms { XCTAssertEqual(Timestamp(text)?.description, "2027-02-08 21:15", text) }
+        XCTAssertEqual(Timestamp("2027-02-08 00:15:00.123000000 -08:00")?.description, "2027-02-08 00:15 -08:00")
+        XCTAssertEqual(Timestamp("8 Feb 2027 12:05 AM")?.description, "2027-02-08 00:05")
+        for text in ["2/8/2027", "2027-02-29", "2027-02-08 25:00", "2027-02-08 21:15 EST", "-", "46426"] {
+            XCTAssertNil(Timestamp(text), text)
+        }
+    }
+
+    func testAnExtensionCannotEndBeforeTheDeadline() throws {
+        try useRoster(users)
+        try useCourse(course)
+        try adjust("jo,Lab2A,extension,2026-02-10,illness")
+        assertProblem("ends before the deadline") { try grade(attempts(["jo": "08-12-00-00"])) }
+    }
+
+    func testTheLatePolicy() throws {
+        try useRoster(users)
+        try useCourse(course)
+        try grade(attempts(["jo": "08-23-59-40", "al": "09-00-00-00", "ed": "10-00-10-00"]))
+        XCTAssertEqual(try results(), ["Jo": "30", "Al": "27", "Ed": "24"])
+        assertSaid("late: Ed (ed), by 1 day 11 minutes")
+        try useCourse(course + "grace = 5 minutes\nlate-limit = 1 day")
+        try grade()
+        XCTAssertEqual(try results(), ["Jo": "30", "Al": "30", "Ed": "0"])
+        XCTAssertEqual(ran, [])
+        assertSaid("30 of 30, adjusted to 27 -> 30 of 30 (adjustments changed)")
+    }
+
+    func testMoodlesTimesAreInItsWorksheet() throws {
+        try useRoster(moodle(times: ["Tuesday, 9 February 2027, 9:15 PM", "-", "-"]))
+        try useCourse(course)
+        try grade(["Jo Doe_7_assignsubmission_file/a.zip": "30"])
+        XCTAssertEqual(try lines("Grades/gradebook.csv")[1], "Participant 7,Jo Doe,9,10.00,-")
+    }
+
+    func testGradescopesTimesNeedATimeZone() throws {
+        let list = "s1:\n  :submitters:\n  - :name: Jo\n  :created_at: 2027-02-08 23:30:00.000000000 Z\n"
+        try useCourse(course)
+        assertProblem("time-zone") { try grade(["s1/a": "30", "submission_metadata.yml": list]) }
+        for (zone, result) in ["Europe/Berlin": "27", "America/New_York": "30"] {
+            try useCourse("time-zone = \(zone)\n" + course)
+            try grade()
+            XCTAssertEqual(try results(), ["s": result])
+        }
+    }
+
+    func testAMissingTimeIsNotGuessed() throws {
+        try useRoster(canvas())
+        try useCourse(course)
+        try grade(["doejo_LATE_12_1_a.zip": "30", "roeal_13_2_a.zip": "30"])
+        XCTAssertEqual(try results(), ["Doe": "30", "Roe": "30"])
+        assertSaid("late: Doe, Jo (12); its time is unknown", "does not say when 2 students submitted")
+        try adjust("12,Lab2A,submitted,2027-02-09 08:00,shown in Canvas")
+        try grade()
+        XCTAssertEqual(try results(), ["Doe": "27", "Roe": "30"])
+    }
+
+    func testASheetShowsTheEarnedScoreEachAdjustmentAndTheResult() throws {
+        try useRoster(users)
+        try useCourse(course)
+        try adjust(
+            "jo,2A,extension,2 days,illness", "Jo,Lab 2A,points,\"+1,5\",found a typo", "jo,Lab2B,points,5,later")
+        try grade(attempts(["jo": "11-12-00-00"]))
+        let sheet = try text("Grades/reports/Lab2A_jo_attempt_2027-02-11-12-00-00_a.txt")
+        XCTAssertEqual(
+            sheet.split(separator: "\n")[1...5].map(\.trimmed),
+            [
+                "Earned: 30 of 30.", "Extension of 2 days (illness).", "Late by 12 hours 1 minute, at 10% per day: -3.",
+                "Points: +1.50 (found a typo).", "Result: 28.50 of 30.",
+            ])
+        XCTAssert(try lines("Grades/scores.csv")[1].hasSuffix(",28.50"))
+    }
+
+    func testExcusesAndScoresNeedNoSubmission() throws {
+        try useRoster(canvas())
+        try adjust("jdoe,all,excused,,leave", "Al Roe,Lab2A,score,12,oral exam", "14,Lab2A,points,2,bonus")
+        try grade(["poeed_14_1_a.zip": "refused"])
+        XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(2).map { $0.suffix(9) }, ["jdoe,A,EX", "aroe,A,12"])
+        assertSaid("no grade: Poe, Ed (14): refused", "not applied without a score")
+        try useRoster(moodle())
+        try adjust("Jo Doe,Lab2A,excused,,leave")
+        try grade(["Jo Doe_7_assignsubmission_file/a.zip": "0"])
+        XCTAssertEqual(try lines("Grades/gradebook.csv").count, 1)
+        assertSaid("Moodle cannot import that")
+    }
+
+    func testATeamDoesNotSeeOneMembersReason() throws {
+        try useRoster("Name,Team\nJo,red\nAl,red\n")
+        try adjust("red,Lab2A,points,-40,copied", "Jo,Lab2A,excused,,surgery")
+        try grade(["red/a": "22"])
+        XCTAssertEqual(try results(), ["Jo": "excused", "Al": "0"])
+        let sheet = try text("Grades/reports/red.txt")
+        XCTAssert(sheet.contains("copied") && !sheet.contains("surgery"), sheet)
+    }
+
+    func testANamedFileStillAppliesWhenTheOptionIsForgotten() throws {
+        try put("term.csv", "Student;Lab;Type;Value;Reason\nal;Lab2A;points;-2;style\nal;Lab2;points;1;whole lab")
+        options.adjustments = "\(folder)/term.csv"
+        try grade(["al/a": "22"])
+        options.adjustments = nil
+        try grade()
+        XCTAssertEqual(try results(), ["al": "20"])
+        assertSaid("term.csv:3: it is for Lab2, but Lab2A is graded")
+    }
+
+    func testAllMistakesAreReportedAtOnce() throws {
+        try useRoster(users)
+        try adjust(
+            "jo,Lab9,points,1,a", "jo,2A,bonus,1,a", "jo,2A,extension,2/8/2027,a", "jo,2A,points,1,",
+            "jo,2A,extension,2,a")
+        assertProblem(":2: \"Lab9\"", ":3: \"bonus\"", ":4: \"2/8/2027\"", ":5: the reason", ":6: \"2\"") {
+            try grade(["jo/a": "30"])
+        }
+        try adjust("joe,2A,points,1,a", "al,2A,score,1,a", "al,2A,score,2,a")
+        assertProblem(":2: \"joe\" is not on the roster", ":4: line 3 already") { try grade() }
+    }
+}

@@ -1,0 +1,132 @@
+import Foundation
+import GradePolicy
+import XCTest
+
+@testable import Bookkeeping
+@testable import Grading
+
+final class ClassPageTests: ClassTestCase {
+    private let tests = ["testEasy", "testHard", "testOdd"].map { Exam.Test(name: "Lab2ATests.T/\($0)", points: 10) }
+
+    /// - Parameter failures: the requirement that each test found violated, or nil if it passed.
+    private func sheet(_ name: String, _ failures: [String?], text: String = "Text.") -> ScoreSheet {
+        var sheet = ScoreSheet(name, exam: Exam(tests: tests), seeds: 1, notes: [])
+        let verdicts = failures.map { requirement in
+            let failure = requirement.map {
+                Ledger.Failure(
+                    kind: text, message: text, question: text, section: text, severity: .liveness, requirement: $0,
+                    requirementText: text)
+            }
+            return TestResult(passes: failure == nil ? 1 : 0, seeds: 1, failure)
+        }
+        sheet.enter(Dictionary(uniqueKeysWithValues: zip(tests.map(\.name), verdicts)))
+        sheet.isComplete = true
+        return sheet
+    }
+
+    /// - Parameter old: the fingerprints of records that an earlier version wrote.
+    private func summary(_ sheets: [ScoreSheet], sources: [String: String] = [:], old: [String: String] = [:])
+        -> ClassSummary
+    {
+        let records = sheets.map { sheet in
+            basis.submission = sources[sheet.name] ?? sheet.name
+            return GradeRecord(sheet: sheet, basis: old[sheet.name] == nil ? basis : nil, fingerprint: old[sheet.name])
+        }
+        return ClassSummary(title: "Lab2A", records: records)
+    }
+
+    private func page(_ summary: ClassSummary) -> String { ClassPage.html(title: "Class", assignments: [summary]) }
+
+    func testFiguresCountEachGradedSubmissionOnce() {
+        var (refused, interrupted) = (sheet("eve", []), sheet("fay", ["2A.9"]))
+        (refused.obstacle, interrupted.isComplete) = (.refused(["No."]), false)
+        let summary = summary([
+            sheet("ann", [nil, nil, nil]), sheet("bob", ["2A.1", "2A.1", "2A.1"]), sheet("cy", [nil, "2A.2", nil]),
+            sheet("dee", [nil, "2A.2", "2A.3"]), refused, interrupted,
+        ])
+        XCTAssertEqual(summary.histogram, [1, 0, 0, 1, 0, 0, 1, 0, 0, 0, 1])
+        XCTAssertEqual(summary.median ?? 0, 50, accuracy: 0.001)
+        XCTAssertEqual(summary.findings.map { "\($0.title) \($0.failed)" }, ["2A.2 [2, 3]", "2A.1 [1]", "2A.3 [3]"])
+        XCTAssertEqual(summary.tests.map { "\($0.passed)/\($0.ran)" }, ["1/4", "2/4", "3/4"])
+        XCTAssertEqual(summary.tests[0].commonestFailure?.key, "2A.2")
+        XCTAssert(page(summary).contains("1 incomplete, 1 refused"))
+    }
+
+    func testATestIsFlaggedWhenNineInTenFailIt() {
+        func isFlagged(_ failing: Int, of count: Int) -> Bool {
+            let sheets = (0..<count).map { sheet("s\($0)", [nil, $0 < failing ? "2A.1" : nil, nil]) }
+            return page(summary(sheets)).contains("Nearly everyone fails testHard")
+        }
+        XCTAssertEqual([(9, 10), (8, 10), (5, 5), (4, 4)].map(isFlagged), [true, false, true, false])
+    }
+
+    func testOnlyKnownAndEqualSourcesAreIdentical() {
+        var sheets = ["a", "b", "c", "d", "e"].map { sheet($0, [nil, nil, nil]) }
+        let mixed = summary(sheets, sources: ["a": "1", "c": "1"], old: ["d": "1", "e": "2"])
+        XCTAssertEqual(mixed.identical, [[0, 2]])
+        XCTAssert(page(mixed).contains("Not compared: 2 records") && page(mixed).contains("not all graded alike"))
+        // Two archives that were refused for the same reason have the same fingerprint.
+        for index in [3, 4] { sheets[index].obstacle = .refused(["No."]) }
+        let old = summary(sheets, old: ["a": "1", "b": "1", "c": "2", "d": "3", "e": "3"])
+        XCTAssertEqual(old.identical, [[0, 1]])
+        XCTAssertFalse(old.isMixed)
+    }
+
+    func testAFolderShowsEachAssignmentWithItsCurrentSubmissions() throws {
+        try useRoster(canvas())
+        try grade(["doejo_12_1_a.swift": "22", "roeal_13_2_a.swift": "22", "gone_99_3_a.swift": "0"])
+        try grade(["doejo_12_1_a.swift": "22", "roeal_13_2_a.swift": "22"])
+        part = "Lab2B"
+        try grade(["doejo_12_4_a.swift": "30"])
+        try put("Grades/records/torn.json", "{")
+        let html = ClassPage.html(title: "Class", of: try GradesFolder(grades))
+        let texts = [
+            "<h2>Lab2A", "2 of 2 submissions graded", "2 with 22 of 30 points", "<h2>Lab2B", "1 of 1 submission graded",
+            ">Roe, Al (13)<", "In Exam.Lab2AExam/testSecret.", "torn.json is damaged",
+        ]
+        XCTAssertEqual(texts.filter { !html.contains($0) }, [])
+        XCTAssertFalse(html.contains("gone_99") || html.contains("graded alike"))
+    }
+
+    func testAFolderOfAReleasedVersionIsShown() throws {
+        let stored = URL(fileURLWithPath: "../../Project/Compatibility/Grades", relativeTo: URL(filePath: #filePath))
+        let html = ClassPage.html(title: "Class", of: try GradesFolder(stored.standardizedFileURL.path))
+        let texts = ["1 of 2 submissions graded", "profile strict 1", "<b>noLeader</b>", "carol: 0 of "]
+        XCTAssertEqual(texts.filter { !html.contains($0) }, [])
+    }
+
+    func testStudentsTextStaysText() {
+        let text = "</pre><x-tag a=\"b\">&amp;<\u{338}x-tag \u{202e}"
+        var broken = sheet(text + "2", [])
+        (broken.obstacle, broken.intakeNotes) = (.doesNotBuild(text, errors: [text, text]), [text])
+        let summary = summary([sheet(text, [text, nil, nil], text: text), broken])
+        let html = ClassPage.html(title: text, assignments: [summary], warnings: [text])
+        for raw in ["<x-tag", "<\u{338}", "a=\"b", "\u{202e}"] {
+            XCTAssertNil(Data(html.utf8).range(of: Data(raw.utf8)), raw)
+        }
+        XCTAssert(html.contains("&lt;/pre&gt;&lt;x-tag a=&quot;b&quot;&gt;&amp;amp;"))
+    }
+
+    func testAClassWithoutAGradeHasNoFigures() {
+        var refused = sheet("eve", [])
+        refused.obstacle = .refused(["No."])
+        let html = page(summary([refused]))
+        XCTAssert(html.contains("0 of 1 submission graded") && !html.contains("median"))
+    }
+
+    func testTheExportForJPlagHasAFolderForEachSubmissionAndTheSkeletonApart() throws {
+        wanted = ["Lab2Raft", "Lab3KVRaft"]
+        for path in ["Labs/Lab3KVRaft/Clerk", "ann/x/Labs/Lab3KVRaft/Clerk", "ann/x/Labs/Lab2Raft/Raft", "bob/Raft"] {
+            try put(path + ".swift", "// \(path)\n")
+        }
+        func start() throws -> JPlagExport {
+            try JPlagExport("\(folder)/out", labs: ["Lab3KVRaft"], skeleton: "\(folder)/Labs")
+        }
+        let export = try start()
+        XCTAssertEqual(try ["ann", "bob"].map { try export.add(read($0), named: $0) }, [true, false])
+        let files = try FileManager.default.subpathsOfDirectory(atPath: "\(folder)/out").filter { $0.contains(".") }
+        XCTAssertEqual(files.sorted(), ["skeleton/Lab3KVRaft/Clerk.swift", "submissions/ann/Lab3KVRaft/Clerk.swift"])
+        try shell("cmp ann/x/Labs/Lab3KVRaft/Clerk.swift out/submissions/ann/Lab3KVRaft/Clerk.swift")
+        XCTAssertThrowsError(try start())
+    }
+}

@@ -1,0 +1,68 @@
+import Foundation
+import XCTest
+
+@testable import Bookkeeping
+@testable import Grading
+
+/// What students get back.
+final class FeedbackTests: ClassTestCase {
+    private func archive() throws -> [String: Data] {
+        try require("unzip")
+        try shell("rm -rf out; LC_ALL=C.UTF-8 unzip -q Grades/feedback.zip -d out")
+        let names = FileManager.default.subpaths(atPath: "\(folder)/out") ?? []
+        return Dictionary(
+            uniqueKeysWithValues: names.compactMap { name in
+                FileManager.default.contents(atPath: "\(folder)/out/\(name)").map { (name, $0) }
+            })
+    }
+
+    func testOnlyPublicTestsHaveAReplayCommand() throws {
+        try grade(["al/a": "0"])
+        XCTAssert(try text("Grades/reports/al.txt").contains("LAB_SEEDS=100 swift test"))
+        XCTAssertFalse(try text("Grades/reports/al.txt").contains("0xa1"))
+        showsReplay = true
+        for format in [SheetFormat.text, .junit, .gradescope, .prairielearn] {
+            self.format = format
+            try grade()
+            let sheet = try text("Grades/reports/al\(format.suffix)")
+            XCTAssert(sheet.contains("LAB_SEED=0xa1 swift test --filter 'Lab2ATests.T/testPublic$'"), sheet)
+            XCTAssertFalse(sheet.contains("0xb2") || sheet.contains("In Exam") || sheet.contains("LAB_SEEDS"), sheet)
+            XCTAssertEqual(ran, [])
+        }
+    }
+
+    func testCanvasGetsTheNamesOfItsDownload() throws {
+        (options.writesFeedbackArchive, format) = (true, .json)
+        try grade(["müllerzoë_LATE_12_1_a.zip": "22", "roeal_13_2_Raft.swift": "0"])
+        let files = try archive()
+        XCTAssertEqual(files.keys.sorted(), ["müllerzoë_LATE_12_1_a.zip", "roeal_13_2_Raft.swift.txt"])
+        try shell("unzip -p out/m*.zip feedback.txt | grep -q '22 of 30 points'")
+        XCTAssertFalse(try text("out/roeal_13_2_Raft.swift.txt").contains("In Exam"))
+    }
+
+    func testCanvasGetsNoSheetUnderAnotherStudentsNumber() throws {
+        options.writesFeedbackArchive = true
+        try useRoster("Name,Canvas ID,Team\nJo Doe,12,Red\nAl Roe,13,Red\nEd Poe,14,none\nCy Loe,15,none\n")
+        try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\nAl Roe,Lab2A,points,1,illness")
+        options.sharesWithTeams = true
+        try grade(["doejo_12_1_Raft.swift": "22", "poeed_14_2_Raft.swift": "30"])
+        assertSaid("counts for Jo Doe (12) and Al Roe (13)")
+        assertSaid("no submission: Cy Loe (15)")
+        XCTAssertEqual(try archive().count, 2)
+        XCTAssertFalse(try text("out/doejo_12_1_Raft.swift.txt").contains("illness"))
+        try put("Grades/matching.csv", "submission,student\npoeed_14,15\n")
+        try grade()
+        XCTAssertEqual(try archive().keys.sorted(), ["doejo_12_1_Raft.swift.txt"])
+        assertSaid("no feedback: Canvas would return")
+    }
+
+    func testMoodleGetsAFolderForEachMemberOfATeam() throws {
+        options.writesFeedbackArchive = true
+        assertProblem("Moodle's worksheet") { try grade(["Red_9_assignsubmission_file/a.zip": "22"]) }
+        try useRoster(moodle(teams: ["Red", "Red", "Blue"]))
+        try grade()
+        XCTAssertEqual(
+            try archive().keys.sorted(),
+            ["Al Roe_8_assignsubmission_file_/feedback.txt", "Jo Doe_7_assignsubmission_file_/feedback.txt"])
+    }
+}

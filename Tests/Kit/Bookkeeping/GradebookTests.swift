@@ -1,0 +1,111 @@
+import Foundation
+import XCTest
+
+@testable import Bookkeeping
+@testable import Grading
+
+/// From a roster and score sheets to the file that a course system imports.
+final class GradebookTests: ClassTestCase {
+    private let all = ["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "22", "poeed_14_3_a.zip": "30"]
+
+    private func export(_ roster: String, _ files: [String: String]) throws -> [String] {
+        try useRoster(roster)
+        try grade(files)
+        return try lines("Grades/gradebook.csv")
+    }
+
+    func testCanvas() throws {
+        let files = ["doejo_12_1_a.zip": "22", "roeal_13_2_a.zip": "refused"]
+        XCTAssertEqual(
+            try export(canvas().replacing("30.00", with: "100.00"), files),
+            [
+                "Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (77)", "Points Possible,,,,,100",
+                "\"Doe, Jo\",12,s13,jdoe,A,73.33",
+            ])
+        assertSaid(
+            "no submission: Poe, Ed (14)", "no grade: Roe, Al (13): refused",
+            "scaled: 30 points here are 100 in the gradebook",
+            "1 of 3 students have a grade in the column \"Lab 2A (77)\"; import")
+        options.column = "Raft"
+        XCTAssertEqual(try export(canvas(), files).map { $0.split(separator: ",").last }, ["Raft", "30", "22"])
+    }
+
+    func testMoodlesFeedbackIsNotImported() throws {
+        XCTAssertEqual(
+            try export(moodle(), ["Jo Doe_7_assignsubmission_file_/a.zip": "30"]),
+            ["Identifier,Full name,Grade,Maximum grade,Last modified (grade)", "Participant 7,Jo Doe,10,10.00,-"])
+    }
+
+    func testBlackboardsOtherColumnsAreNotImported() throws {
+        let header = "Last Name,Username,Lab2A [Total Pts: 60 Score] |1"
+        XCTAssertEqual(
+            try export("\(header),Quiz [Total Pts: 5 Score] |2\nDoe,jo,Needs Grading,4\nRoe,al,,3\n", ["jo/a": "22"]),
+            [header, "Doe,jo,44"])
+    }
+
+    func testBrightspace() throws {
+        let title = "Lab 2A Points Grade <Numeric MaxPoints:100 Weight:10>"
+        XCTAssertEqual(
+            try export("Username,\(title),Quiz Points Grade,End-of-Line Indicator\n#jo,,4,#\n", ["jo/a": "22"]),
+            ["Username,\(title),End-of-Line Indicator", "#jo,73.33,#"])
+        XCTAssertEqual(
+            try export("Username,End-of-Line Indicator\n#jo,#\n", ["jo/a": "22"]),
+            ["Username,Lab2A Points Grade,End-of-Line Indicator", "#jo,22,#"])
+    }
+
+    func testCellsThatSomebodyElseFilledStay() throws {
+        let roster = canvas(["EX", "26.00", "30.00"])
+        XCTAssertEqual(try export(roster, all).dropFirst(2), ["\"Poe, Ed\",14,s15,epoe,A,30"])
+        assertSaid("kept: Doe, Jo (12) has EX", "kept: Roe, Al (13) has 26", "to enter 22, pass --overwrite")
+        options.overwrites = true
+        XCTAssertEqual(try export(roster, all).dropFirst(2).map { $0.suffix(9) }, ["aroe,A,22", "epoe,A,30"])
+        assertSaid("kept: Doe, Jo (12) has EX", "replaced: Roe, Al (13): 26 will become 22")
+    }
+
+    func testAGradeThatLabsWroteIsReplaced() throws {
+        _ = try export(canvas(), ["roeal_13_2_a.zip": "22"])
+        let better = ["roeal_13_5_a.zip": "30"]
+        for _ in 1...2 {
+            XCTAssertEqual(try export(canvas(["", "22.00", ""]), better).last?.suffix(2), "30")
+            assertSaid("22 will become 30")
+        }
+        // After the second import, the instructor types the first grade again.
+        _ = try export(canvas(["", "30.00", ""]), better)
+        XCTAssertEqual(try export(canvas(["", "22.00", ""]), better).count, 2)
+        _ = try export(canvas(["", "30.00", ""]), ["roeal_13_6_a.zip": "refused"])
+        assertSaid("stale: Roe, Al (13) has 30")
+    }
+
+    func testRostersAsSpreadsheetsSaveThem() throws {
+        let forms = [
+            "Name;Student ID\r\n\"Doe, Jo\";7\r\n", "Class list, autumn\n\nName\tStudent ID\n\nDoe, Jo\t7\n\t\n",
+            "sep=;\nName;Student ID;;\nDoe, Jo;7;;\n;;;", " Name , Student ID\r \"Doe, Jo\" , 7\r",
+        ]
+        for form in forms {
+            XCTAssertEqual(try export(form, ["7/a": "30"]), ["Name,Student ID,Lab2A", "\"Doe, Jo\",7,30"], form)
+        }
+    }
+
+    func testRostersThatAreRefused() throws {
+        let expected = [
+            "Jo,7\nAl,8": "has no header", "Name,ID\n": "no students", "Name,ID\nDoe, Jo,7": ":2: the row has more",
+            "Name,ID\n\n\"Jo,7\nAl,8": ":3: a quotation mark", "Name,ID\nJo,1.23E+08": "has rounded the ID",
+            "PK\u{3}\u{4}": ".xlsx", "ID,Lab2A,Lab2A\n1,,": "--roster-column",
+            "Student,ID,Section,Lab2A (1)\nPoints Possible,,,1E+02\nJo,7,A,": "not a number of points",
+            "ID,Student,Section\n,Points Possible,\n7,Jo,A": "Canvas could not import it",
+        ]
+        for (roster, text) in expected { assertProblem(text) { _ = try export(roster, ["7/a": "30"]) } }
+    }
+
+    func testTextStaysText() {
+        for text in ["a\"\u{301},=1+1,b", "a,\u{301}b", "a\r\nb", "=\u{301}1", "a;=1+1", "a;\"=1+1", "@a\n+1"] {
+            let csv = String(String.UnicodeScalarView(CSV.text(of: [[text, "end"]]).unicodeScalars.dropLast(2)))
+            XCTAssertEqual(CSV.rows(of: csv, separator: ",").map(\.cells.count), [2], csv)
+            for separator: Unicode.Scalar in [",", ";"] {
+                let starts = CSV.rows(of: csv, separator: separator).flatMap(\.cells).compactMap(\.unicodeScalars.first)
+                XCTAssertFalse(starts.contains(where: "=+-@".unicodeScalars.contains), csv)
+            }
+        }
+        XCTAssertEqual(JUnitSheet.escaped("<\u{301}\"\u{301}&\u{301}"), "&lt;\u{301}&quot;\u{301}&amp;\u{301}")
+    }
+}

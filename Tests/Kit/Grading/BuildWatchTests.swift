@@ -17,7 +17,7 @@ final class BuildWatchTests: XCTestCase {
     private func build(_ script: String) throws -> (ending: ChildProcess.Ending?, excess: String?) {
         var watch = BuildWatch(folder: folder, megabytes: 4, processes: 8)
         let ending = try Tool.run(
-            ["bash", "-c", script], in: folder, patience: .seconds(20), isTooMuch: { watch.isExceeded(by: $0) }
+            ["bash", "-c", script], in: folder, patience: .seconds(300), isTooMuch: { watch.isExceeded(by: $0) }
         ).ending
         return (ending, watch.excessAtTheEnd())
     }
@@ -30,7 +30,7 @@ final class BuildWatchTests: XCTestCase {
     }
 
     func testManySmallFilesAreTooMuch() throws {
-        let built = try build("for n in $(seq 6); do head -c 1M /dev/urandom >$n; done; sleep 10")
+        let built = try build("for n in $(seq 6); do head -c 1M /dev/urandom >$n; done; sleep 200")
         XCTAssertNil(built.ending)
         XCTAssertEqual(built.excess, "the build was stopped because it wrote more than 4 MB.")
     }
@@ -41,12 +41,13 @@ final class BuildWatchTests: XCTestCase {
 
     func testTooManyProcessesAreAllEnded() throws {
         // Each in a group of its own, as SwiftPM starts compilers.
-        let built = try build("set -m; for n in $(seq 12); do sleep 10 & echo $! >>started; done; wait")
+        let built = try build("set -m; for n in $(seq 12); do sleep 200 & echo $! >>started; done; wait")
         XCTAssertEqual(built.excess, "the build was stopped because it ran more than 8 processes at once.")
-        usleep(300_000)
         for number in try String(contentsOfFile: "\(folder)/started", encoding: .utf8).split(separator: "\n") {
             // One that has ended has no program, also while nobody has waited for it.
-            XCTAssertNil(try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(number)/exe"))
+            let program = { try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(number)/exe") }
+            for _ in 0..<600 where program() != nil { usleep(100_000) }
+            XCTAssertNil(program())
         }
     }
 }

@@ -10,12 +10,12 @@ final class SelfTestTests: FolderTestCase {
     }
 
     /// - Returns: the problem; nil if there is none.
-    private func check(inside: String, outside: String = "") throws -> String? {
+    private func check(inside: String, outside: String = "", seconds: Int = 300) throws -> String? {
         try put("graders", "#!/bin/sh\nif [ $(ulimit -n) = 64 ]; then \(inside); exit; fi\n\(outside)\n")
         try shell("chmod +x graders")
         let sandbox = Sandbox(try RuntimeRoot("\(folder)/root", for: "/bin/true"), .none, isRoot: false, layers: [])
         let test = SelfTest(
-            sandbox: sandbox, program: RunProgram(bundle: "\(folder)/graders"), test: "T", patience: .seconds(2))
+            sandbox: sandbox, program: RunProgram(bundle: "\(folder)/graders"), test: "T", patience: .seconds(seconds))
         do { try test.checkRun() } catch let problem as SubmissionBuilder.Problem { return problem.sentence }
         return nil
     }
@@ -27,7 +27,7 @@ final class SelfTestTests: FolderTestCase {
 
     func testABrokenSandboxStopsGrading() throws {
         let problems = [
-            try check(inside: "echo no threads >&2; exit 7"), try check(inside: "exec sleep 60"),
+            try check(inside: "echo no threads >&2; exit 7"), try check(inside: "exec sleep 60", seconds: 2),
             try check(inside: report("crashed"), outside: report("noLeader")),
         ]
         let expected = [["status 7", "no threads"], ["no result within 2 seconds"], ["crashed only inside"]]

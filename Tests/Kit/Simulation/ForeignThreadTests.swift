@@ -77,15 +77,12 @@ final class ForeignThreadTests: XCTestCase {
     func testTaskOfAnotherThreadThatCallsAnActor() throws {
         try assertIsForeign { machine in
             let server = Server(machine)
-            Self.wait { done in
-                Thread.detachNewThread {
-                    _ = Task {
-                        // Never returns: the actor's executor drops the call.
-                        Task.detached { await server.touch() }
-                        try await ContinuousClock().sleep(for: .milliseconds(20))
-                        done()
-                    }
-                }
+            // The call never returns, because the actor's executor drops it.
+            Thread.detachNewThread { _ = Task { await server.touch() } }
+            // Nothing signals its arrival, except that the run ends.
+            for _ in 0..<6000 where !Task.isCancelled {
+                usleep(10_000)
+                await Task.yield()
             }
         }
     }

@@ -59,6 +59,26 @@ final class FatalEndingTests: XCTestCase {
         }
     }
 
+    #if os(Linux)
+        /// A script stands in for Swift's backtracer, and takes longer than the watchdog allows a step.
+        func testASlowBacktraceIsNotABlockedThread() throws {
+            let backtracer = temporaryPath()
+            defer { try? FileManager.default.removeItem(atPath: backtracer) }
+            try "#!/bin/sh\nsleep 4\necho '<slow backtrace>'\n".write(
+                toFile: backtracer, atomically: false, encoding: .utf8)
+            chmod(backtracer, 0o755)
+            let child = try Child(
+                "testTraps",
+                [
+                    "LAB_SEED": "0x1", "LAB_RESULTS": results, "LAB_WATCHDOG": "1",
+                    "SWIFT_BACKTRACE": "enable=yes,swift-backtrace=\(backtracer)",
+                ])
+            XCTAssert((child.output + child.errors).contains("<slow backtrace>"), child.errors)
+            let kinds = try lines(of: results).map { ($0["failure"] as? [String: Any])?["kind"] as? String }
+            XCTAssertEqual(kinds, ["crashed"])
+        }
+    #endif
+
     func testTheOtherTestsRunAfterACrash() throws {
         let methods = ["testBlocks", "testBreaksTheMemory", "testOverflowsTheStack", "testPasses"]
         let child = try Child(

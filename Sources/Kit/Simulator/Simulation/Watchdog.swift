@@ -47,6 +47,10 @@ public enum Watchdog {
         isWatching.store(false, ordering: .relaxed)
     }
 
+    /// Stops watching a run that has crashed. Its thread then waits for the backtrace, which can take longer than
+    /// `patience`. A signal handler may call this.
+    package static func runDidCrash() { isWatching.store(false, ordering: .relaxed) }
+
     /// Starts the watchdog's thread on first use.
     private static let startOnce: Void = Thread.detachNewThread { watch() }
 

@@ -259,6 +259,7 @@ enum FatalEnding {
     private static let reportCrash: @convention(c) (Int32) -> Void = { FatalEnding.handleCrash(by: $0) }
 
     private static func handleCrash(by signal: Int32) {
+        Watchdog.runDidCrash()
         guard isArmed.exchange(false, ordering: .sequentiallyConsistent) else { return passOn(signal) }
         // Swift's own traps never interrupt the allocator, so the locks that `fork` takes are free.
         let safeFork = forkInHandler ?? (signal == SIGILL || signal == SIGTRAP ? fork : nil)

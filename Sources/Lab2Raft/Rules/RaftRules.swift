@@ -81,7 +81,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         monitor.didSlip = { [unowned self] in violate($0) }
         monitor.didSuspect = { [unowned self] in investigate($0) }
         monitor.cluster.hint = { [unowned world] in world.hint($0) }
-        monitor.cluster.acceptsLibraryHabits = world.revision >= .second
+        monitor.cluster.acceptsLibraryHabits = world.revision.acceptsLibraryHabits
         world.enforces(TermExchange.patience, .termIgnored)
         world.enforces(TermExchange.leadersPatience, .termIgnored)
         world.enforces(FollowsLeader.patience, .leaderNotFollowed)

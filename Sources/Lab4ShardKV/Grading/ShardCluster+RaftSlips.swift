@@ -23,7 +23,7 @@ extension ShardCluster {
         // Every group runs the same Raft, and so does the shard master.
         let excess = max(0, heartbeats - allowed) * (groupNumbers.count + 1)
         let isRafts = traffic.calls - before.calls - excess <= bound
-        if !isRafts, world.revision >= .second, let (count, client) = appends {
+        if !isRafts, world.revision.attributesExtraRPCsToRaft, let (count, client) = appends {
             let received = machines(of: groupNumbers).reduce(0) {
                 $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1]
             }

@@ -95,7 +95,7 @@ final class LostMessageTests: LabTestCase {
                 lateRejection.reach(if: isElected && refusals[0].heldCount > 0)
                 let term = cluster.status(of: next)?.term
                 refusals[isAboutElection ? 1 : 0].release(1)
-                let patience = Duration.milliseconds(cluster.world.revision >= .second ? 650 : 400)
+                let patience = Duration.milliseconds(cluster.world.revision.waitsLongerAfterStaleRefusal ? 650 : 400)
                 try await cluster.sleep(for: patience)
                 // If it has discarded the stale refusal, it now gets those of its heartbeats.
                 if isAboutElection, cluster.status(of: next)?.term == term {

@@ -97,7 +97,7 @@ extension RaftCluster {
         // Who awaits one answer at a time, however long, has sent nothing more, and there is nothing to see.
         guard try await world.wait(within: .seconds(2), until: { lastApplied(on: behind) >= index }) else { return }
         // A leader that awaits one reply at a time must first give up on one that is held.
-        try await sleep(for: .milliseconds(world.revision >= .second ? 1300 : 300))
+        try await sleep(for: .milliseconds(world.revision.allowsOneRequestAtATime ? 1300 : 300))
         let before = bytesSent
         lateReplies.reach(if: late.heldCount > 0)
         late.end()

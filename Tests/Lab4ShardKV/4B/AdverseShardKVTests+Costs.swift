@@ -228,7 +228,7 @@ extension ShardCluster {
         world.enforces(bound, "RPCs", .tooManyRPCs)
         // A follower may answer each request of its leader with a message of its own.
         var answers: [Int: MessageRule] = [:]
-        for numbers in groups.map({ self[$0].numbers }) where world.revision >= .second {
+        for numbers in groups.map({ self[$0].numbers }) where world.revision.allowsRequestsAsReplies {
             for number in numbers {
                 answers[number] = world.messages.count(.requests(from: [number], to: Set(numbers)))
             }

@@ -255,7 +255,7 @@ extension MembershipTests {
             unanswered.end()
             try await cluster.sleep(for: .seconds(2))
             for server in new.servers { cluster.servers.connect(server) }
-            if cluster.world.revision >= .second {
+            if cluster.world.revision.expectsRemovalWithoutWrites {
                 // A client's write would commit the removal for the leader.
                 _ = try await cluster.leader()
                 try await cluster.expectLeaderWithVote()

@@ -65,7 +65,7 @@ extension MembershipTests {
             let other = (leader + 1) % 3
             let answers = MessageMatch.replies(from: [other], to: [leader])
             var (heartbeat, commit): (MessageRule?, MessageRule?)
-            if cluster.world.revision >= .second {
+            if cluster.world.revision.allowsOneRequestAtATime {
                 // A leader that waits for each reply gets this one late, and then sends all the entries together.
                 let held = cluster.messages.hold(answers)
                 try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {

@@ -55,7 +55,7 @@ package final class Adversary: @unchecked Sendable {
             case .work, .release, .delay: true
             case .suspend: model.subject != .log
             // The swarm's load already submits Raft's commands at the instant of a message.
-            case .coincide: model.subject != .log && world.revision >= .second
+            case .coincide: model.subject != .log && world.revision.startsOperationsAsMessagesArrive
             case .administer: hasAdministration
             case .crash: model.crashes
             case .restrict, .partition, .pause: model.separatesServers
@@ -91,7 +91,7 @@ package final class Adversary: @unchecked Sendable {
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
         // A follower that is cut off would depose a leader that has to stay.
-        if let demand, world.revision >= .second, model.separatesServers, dice.chance(0.7) {
+        if let demand, world.revision.demandsProgressOfBareQuorums, model.separatesServers, dice.chance(0.7) {
             try await healBareQuorums(demanding: demand)
         }
         endFaults(except: [], saying: "all faults end")

@@ -34,7 +34,7 @@ package struct Profile: Hashable, Sendable {
     package var isOpen: Bool { revision == Revision.open }
 
     /// Whether it has tests of a lab or part. Version 1 has none of the 6.5840 track.
-    package func has(part: String) -> Bool { revision >= .second || !LabName.isOnTrack(part) }
+    package func has(part: String) -> Bool { revision.hasTrack || !LabName.isOnTrack(part) }
 
     /// The percentage of a lab's points that an unsafe solution can get in the standard profile, unless one is chosen.
     package static let defaultSafetyCap: Int = 75

@@ -1,7 +1,7 @@
 /// How the simulator and the graders behave. Each version of a profile keeps one revision for good.
 ///
-/// Code that changes a run, or makes a check stricter, applies only from the open revision on: it compares
-/// `world.revision` first. Code that stops blaming a correct solution applies to all revisions.
+/// Code that changes a run, or makes a check stricter, applies only from the open revision on: it asks
+/// `world.revision` for a property that names the difference. Code that stops blaming a correct solution applies to all revisions.
 package enum Revision: Int, Comparable, Sendable {
     case first = 1
     /// An `await` that stays on one actor does not suspend, and the adversary and the invariants are stronger.
@@ -12,4 +12,24 @@ package enum Revision: Int, Comparable, Sendable {
     package static let open: Revision? = nil
 
     package static func < (left: Revision, right: Revision) -> Bool { left.rawValue < right.rawValue }
+}
+
+/// The differences that concern the kit or several labs. A lab declares its own in a file `Revision+<Lab>.swift`.
+extension Revision {
+    /// Whether an `await` that stays on one actor lets other tasks run.
+    package var suspendsWithinActor: Bool { self == .first }
+    /// Whether the 6.5840 track has tests.
+    package var hasTrack: Bool { self >= .second }
+    /// Whether a slip against a requirement that the rubric lists as advice is only a warning.
+    package var hasAdvice: Bool { self >= .second }
+    /// Whether the adversary also starts a client's operation at the instant at which a message arrives.
+    package var startsOperationsAsMessagesArrive: Bool { self >= .second }
+    /// Whether the adversary demands progress of the smallest quorums before it ends all faults.
+    package var demandsProgressOfBareQuorums: Bool { self >= .second }
+    /// Whether each vote that a Paxos acceptor holds must come from a proposal.
+    package var checksOriginOfVotes: Bool { self >= .second }
+    /// Whether tests expect that a server may answer a request with a request of its own.
+    package var allowsRequestsAsReplies: Bool { self >= .second }
+    /// Whether tests expect that a leader may wait for each reply before it sends more.
+    package var allowsOneRequestAtATime: Bool { self >= .second }
 }

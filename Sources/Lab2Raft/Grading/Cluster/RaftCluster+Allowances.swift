@@ -18,7 +18,7 @@ extension RaftCluster {
     /// term, so without PreVote the server that can win must happen to time out first.
     /// - Parameter term: `lastSeenTerm` when the wait began.
     package func excusesSlowElection(among servers: [Int], sinceTerm term: Int) throws -> Bool {
-        guard world.revision >= .second else { return false }
+        guard world.revision.excusesOutdatedCandidates else { return false }
         let states = servers.filter(isConnected).map(rules.lastSeen)
         let terms = (states.map(\.term).max() ?? 0) - term
         guard terms >= 2, !states.contains(where: { $0.role == .leader }),
@@ -52,7 +52,7 @@ extension RaftCluster {
 
     /// The paper and hashicorp/raft decrement `nextIndex`, which takes a round trip for each entry.
     private func excusesSlowRepair() throws -> Bool {
-        guard world.revision >= .second, let cluster = rules.monitor?.cluster else { return false }
+        guard world.revision.excusesRepairByOneEntry, let cluster = rules.monitor?.cluster else { return false }
         let entries = cluster.longestRepair(among: connectedServers)
         guard entries > 10 else { return false }
         try world.report(
@@ -81,7 +81,7 @@ extension RaftCluster {
         let heartbeats = Int(duration / .milliseconds(100)) + 1
         // A message that arrives twice is answered twice.
         let limit = 4 * (commands + heartbeats) * (size - 1) * (conditions.duplication > 0 ? 2 : 1)
-        guard world.revision >= .second, count > bound, count <= limit else { return false }
+        guard world.revision.excusesRPCsForEachCommand, count > bound, count <= limit else { return false }
         try world.report(
             LabFailure(
                 .tooManyRPCs, nodes: connectedServers,

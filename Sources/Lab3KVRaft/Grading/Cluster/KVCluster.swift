@@ -74,7 +74,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
 
     /// Lets a busy task often overtake an older one on the same server.
     package func letTasksOvertake() {
-        if world.revision >= .second { world.simulator.favourNewestJobs() }
+        if world.revision.letsTasksOvertake { world.simulator.favourNewestJobs() }
     }
 
     // MARK: - Clients

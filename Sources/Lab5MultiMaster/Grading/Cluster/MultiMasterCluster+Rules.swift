@@ -42,7 +42,7 @@ extension MultiMasterCluster: MessageWatcher {
     private func checkVote(
         of replica: Int, _ deed: String, _ request: AcceptSlot, _ rules: MasterRules
     ) throws(LabFailure) {
-        guard world.revision >= .second, let state = inspect(replica, request.slot) else { return }
+        guard world.revision.checksOriginOfVotes, let state = inspect(replica, request.slot) else { return }
         try rules.checkOrigin(
             of: state, of: replica, at: request.slot,
             seen: "when it \(deed) AcceptSlot for ballot \(request.ballot.words)")

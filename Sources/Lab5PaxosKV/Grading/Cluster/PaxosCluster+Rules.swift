@@ -61,7 +61,7 @@ extension PaxosCluster: MessageWatcher {
         if let recorder = world.recorder, let state = inspect(acceptor, instance) {
             recorder.look(at: servers.numbers[acceptor], [state.variable(of: instance)])
         }
-        guard world.revision >= .second else { return }
+        guard world.revision.checksOriginOfVotes else { return }
         for case let vote? in [reported, inspect(acceptor, instance)?.vote] {
             try rules.checkOrigin(
                 of: vote, by: acceptor, at: instance, seen: "when it answered \(request) for ballot \(ballot.oneLine)"

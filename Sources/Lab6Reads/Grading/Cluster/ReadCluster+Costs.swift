@@ -111,7 +111,7 @@ extension ReadCluster {
         let readers = (0..<count).map { _ in makeClient(mode, nearest: nearest) }
         // After this get, each clerk knows which server to ask.
         try await each(readers) { try await $0.get("x") }
-        let counter = world.revision >= .second ? ReplyCounter() : nil
+        let counter = world.revision.allowsRequestsAsReplies ? ReplyCounter() : nil
         if let counter { messages.add(counter) }
         var costs: [ReadCost] = []
         for _ in 0..<5 {

@@ -107,7 +107,7 @@ extension ReadCluster {
         let silent = Set(others.dropFirst(isAnswered ? 1 : 0))
         messages.drop(.replies(from: silent, to: [leader]))
         // A follower may answer with a request of its own.
-        if world.revision >= .second { messages.drop(.requests(from: silent, to: [leader])) }
+        if world.revision.allowsRequestsAsReplies { messages.drop(.requests(from: silent, to: [leader])) }
         // Make a wrongly held lease last until another leader is elected.
         servers.setClockRate(0.02, of: leader)
         try await sleep(for: latency * 2.2)

@@ -135,7 +135,7 @@ extension ReadCluster {
         transferLeadership(from: leader, to: successor)
         var isElected = try await wait(within: .seconds(2)) { self.servers.status(of: successor)?.isLeader == true }
         // That happens by itself only if the leader releases the voters with a message to each of them.
-        if !isElected, world.revision >= .second { isElected = try await electWithoutATransfer(successor) }
+        if !isElected, world.revision.forcesChangeOfLeader { isElected = try await electWithoutATransfer(successor) }
         guard isElected else { return late.end() }
         servers.crash(dead)
         transferLeadership(from: successor, to: dead)
@@ -190,7 +190,7 @@ extension ReadCluster {
         candidacy.end()
         let hasSteppedDown = { self.servers.status(of: leader)?.isLeader == false }
         var isDeposed = try await wait(within: .milliseconds(500), until: hasSteppedDown)
-        if !isDeposed, world.revision >= .second {
+        if !isDeposed, world.revision.forcesChangeOfLeader {
             // This leader ignores the rival. Silence it, and keep it in a transfer until the others have replaced it.
             messages.drop(.requests(from: [leader], to: Set(0..<size)))
             for _ in 0..<50 where !isDeposed {

@@ -24,7 +24,7 @@ extension CurpCluster {
     /// Holds the requests of some servers to the leader, because a server may answer with a request of its own.
     /// - Returns: nil in the first revision.
     package func holdRequests(of learners: Set<Int>, to leader: Int) -> MessageRule? {
-        world.revision >= .second ? messages.hold(.requests(from: learners, to: [leader])) : nil
+        world.revision.allowsRequestsAsReplies ? messages.hold(.requests(from: learners, to: [leader])) : nil
     }
 
     /// Checks that during a membership change a command does not complete until the leader can commit it.

@@ -1,0 +1,15 @@
+import GradePolicy
+
+/// How Lab 2's checks differ between revisions.
+extension Revision {
+    /// Whether the invariants accept the habits of etcd and hashicorp/raft that depart from Figure 2.
+    package var acceptsLibraryHabits: Bool { self >= .second }
+    /// Whether an election that outdated candidates have delayed is a slip, not a stall.
+    package var excusesOutdatedCandidates: Bool { self >= .second }
+    /// Whether repairing a log by one entry in each round trip is a slip, not a stall.
+    package var excusesRepairByOneEntry: Bool { self >= .second }
+    /// Whether a few more RPCs for each command and heartbeat are a slip against the requirement on batching.
+    package var excusesRPCsForEachCommand: Bool { self >= .second }
+    /// Whether a leader gets 650 ms instead of 400 to react to a stale refusal.
+    package var waitsLongerAfterStaleRefusal: Bool { self >= .second }
+}

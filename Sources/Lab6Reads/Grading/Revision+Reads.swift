@@ -1,0 +1,7 @@
+import GradePolicy
+
+/// How Lab 6's runs differ between revisions.
+extension Revision {
+    /// Whether a test replaces the leader by other means if a transfer or a rival has not done so.
+    package var forcesChangeOfLeader: Bool { self >= .second }
+}

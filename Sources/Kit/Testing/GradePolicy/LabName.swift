@@ -5,6 +5,10 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
         case standard = "Lab"
         /// The labs of MIT's 6.5840, under MIT's numbers.
         case mit = "MIT"
+
+        /// The most digits that a lab's number has. A longer number, as in `MIT6824Exam` or `Lab2026Exam`, is no lab's.
+        /// Package.swift has the same rule, and `ManifestTests` compares the two.
+        fileprivate var digitLimit: Int { self == .mit ? 1 : 2 }
     }
 
     package let track: Track
@@ -22,7 +26,7 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
         let rest = String(name).dropFirst(track.rawValue.count)
         self.track = track
         digits = rest.prefix { $0.isASCII && $0.isNumber }
-        guard !digits.isEmpty else { return nil }
+        guard (1...track.digitLimit).contains(digits.count) else { return nil }
         let next = rest.dropFirst(digits.count).prefix(1)
         letter = next.allSatisfy(\.isUppercase) && !Self.undivided.contains(track.rawValue + digits) ? next : ""
     }

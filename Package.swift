@@ -4,15 +4,11 @@
 //
 // No lab is named here. A folder of Sources that holds a lab.json is a lab, and that file names the labs it uses.
 //
-// The environment decides what is built:
-//   * LAB_SOLUTION picks the directory whose code the graders import.
-//   * LAB_ONLY leaves out the graders of other labs, and the labs that only they need. It can also name a
-//     folder of Tests/Kit. The labs of the 6.5840 track, MIT1 to MIT5, are built only if it names them.
-//   * LAB_TOOL replaces the graders with one program of the command line. The launcher, `labs`, sets it.
-//   * LAB_PORTABLE=1 uses the code for systems other than Linux.
-//   * LAB_GUEST adds the program that holds a lab's servers, for `labs grade --isolate`.
-//   * LAB_PLAY=1 adds the engine of `labs play` to the graders.
-//   * LAB_SERVE replaces the graders with the program that runs one real server of a lab, for `labs serve`.
+// The environment decides what is built. Sources/Docs/building.md has a table of the variables, and `ManifestTests`
+// checks that table, and the rules that this file shares with the kit.
+//
+// The file reads from top to bottom: what the folders hold, what the variables ask for, every target that could be
+// built, and at the end the targets that are wanted, with what they import.
 
 import Foundation
 import PackageDescription
@@ -115,9 +111,10 @@ func closure(of name: String) -> [String] {
 
 /// `Lab` or `MIT`: what the names of a lab's folders, parts and test targets begin with.
 func series(of name: String) -> String { String(name.prefix { !$0.isNumber }) }
-/// Whether a name begins with a lab of the 6.5840 track. Hidden tests named `MITExtras` or `MIT6824` do not.
+/// Whether a name begins with a lab of the 6.5840 track, by the rule of the kit's `LabName`. Hidden tests named
+/// `MITExtras` or `MIT6824Exam` do not.
 func isOnTrack(_ name: String) -> Bool {
-    series(of: name) == "MIT" && name.dropFirst(3).prefix(while: \.isNumber).count == 1
+    series(of: name) == "MIT" && name.dropFirst(3).prefix { $0.isASCII && $0.isNumber }.count == 1
 }
 
 func hasClients(_ lab: String) -> Bool { allLabs.contains { $0.name == lab && $0.hasClients } }
@@ -180,13 +177,12 @@ let servedLab: String = variable("LAB_SERVE")
 /// Whether the kit and the reference's internals are tested too.
 let isProject: Bool = isReference && only.isEmpty
 
-/// Whether this is a release whose course lists a lab of the 6.5840 track.
-let isReleaseOfTrack: Bool =
+/// Whether this is a course's release, which holds only the labs that its students do. An installed kit holds all.
+let isRelease: Bool =
     !allLabs.contains { isDirectory("Sources/\($0.name)/Reference") }
-    && ((try? String(contentsOf: root.appendingPathComponent("course.ini"), encoding: .utf8)) ?? "")
-        .components(separatedBy: .newlines).contains { $0.hasPrefix("labs") && $0.contains("MIT") }
+    && contents(of: ".").contains("course.ini") && !contents(of: ".").contains(".checksum")
 /// Elsewhere only `LAB_ONLY` builds the track, so that students of the other labs do not wait for it.
-let buildsTrack: Bool = isProject && toolName.isEmpty || isReleaseOfTrack
+let buildsTrack: Bool = isProject && toolName.isEmpty || isRelease
 
 func isAsked(_ name: String) -> Bool {
     only.isEmpty ? buildsTrack || !isOnTrack(name) : only.contains { name.hasPrefix($0) }
@@ -273,14 +269,17 @@ let strictly: [SwiftSetting] = everywhere + [.enableUpcomingFeature("MemberImpor
 /// The modules in which the time is spent. Optimising the others would only make the build longer.
 ///
 /// The optimiser removes some switches between tasks, so this choice can change the run that a seed makes.
-/// Tests/Project/compatibility.sh would notice.
+/// Tests/Project/profiles.sh would notice.
+///
+/// The graders and most tools have the same list, so that they share one build. The tools that read long histories,
+/// and the installed one, have builds of their own.
 let hotModules: [String] =
-    ["", "bench"].contains(toolName)
-    ? [
+    ["check", "serve", "all"].contains(toolName)
+    ? ["Linearizability", "LinearizabilityCore", "LiveClients"]
+    : [
         "Adversary", "KeyValueClients", "LabKit", "LabRPC", "LinearizabilityCore", "SimulatedWorld", "Simulation",
         "Wire",
     ]
-    : ["Experiments", "Grading", "Linearizability", "LinearizabilityCore", "LiveClients", "RunRecord"]
 
 // MARK: - The kit
 
@@ -524,6 +523,7 @@ let commandTargets: [Target] = [
     commandTarget(
         "ServeCommands", of: ["Serve"],
         imports: commandBase + ["CheckCommands", "CSpawn", "Linearizability", "LiveClients", "LiveSupport"]),
+    commandTarget("CourseCommands", of: ["Course"], imports: commandBase),
     commandTarget("InstructorCommands", of: ["Instructor"], imports: commandBase + ["Bookkeeping", "Grading"]),
     commandTarget(
         "MaintainerCommands", of: ["Maintainer"],
@@ -548,7 +548,8 @@ let benchTarget: Target = .target(
 /// What `labs` builds on first use, so that nobody compiles commands that they never type. `all` is for installation.
 let tools: [String: [String]] = [
     "student": ["StudentCommands"], "play": ["PlayCommands"], "check": ["CheckCommands"], "serve": ["ServeCommands"],
-    "instructor": ["InstructorCommands"], "maintainer": ["MaintainerCommands"], "bench": ["BenchCommands"],
+    "course": ["CourseCommands"], "instructor": ["InstructorCommands"], "maintainer": ["MaintainerCommands"],
+    "bench": ["BenchCommands"],
     "all": commandTargets.map(\.name).filter { $0.hasSuffix("Commands") },
 ]
 

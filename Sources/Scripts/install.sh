@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# install.sh PREFIX: builds labs and installs it, with shell completion and a copy of the kit. The copy holds no
-# solutions and no hidden tests, because every user of the machine can read it.
+# install.sh PREFIX: builds labs and installs it, with shell completion and a copy of the kit. Every user of the
+# machine can read the copy, so it holds only what a release may hold.
 set -euo pipefail
 if [ "$(uname)" != Linux ]; then
     echo "error: make install needs Linux. Here, run each command with: swift run labs COMMAND" >&2
@@ -27,18 +27,12 @@ build '' labs
 build all labs-all
 products=$(swift build --show-bin-path "${options[@]}")
 
+# An earlier installation stays if the check for leaks fails.
 kit=$prefix/share/quorum
-left_out=(--exclude='Tests/Hidden/*')
-if [ -f .releaseignore ]; then
-    while IFS= read -r path; do left_out+=(--exclude="$path"); done \
-        < <(tr -d '\r' <.releaseignore | sed -E 's|^[[:space:]/]+||; s|[[:space:]/]+$||' | grep -v -e '^#' -e '^$')
-fi
+rm -rf "$kit.new"
+QUORUM_KIT=$PWD LAB_COURSE='' "$products/labs-all" copy-kit "$kit.new" >&2
 rm -rf "$kit"
-mkdir -p "$kit"
-tar --create --anchored --no-wildcards-match-slash "${left_out[@]}" \
-    Package.swift Labs Sources Tests HANDOUT.md README.md LICENSE | tar --extract --no-same-owner --directory "$kit"
-cp Tests/Hidden/NewFolders.swift "$kit/Tests/Hidden/"
-if [ -f course.ini ]; then cp course.ini "$kit"; fi
+mv "$kit.new" "$kit"
 if [ -f .commit ]; then cp .commit "$kit"; else git rev-parse --verify HEAD >"$kit/.commit" 2>/dev/null || true; fi
 # It names each user's writable copy of this version.
 checksum=$(cd "$kit" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)

@@ -2,7 +2,7 @@ extension Command {
     static let forInstructors: [Command] = [initialise, release] + forGrading + [report, jplag]
 
     private static let initialise: Command = Command(
-        name: "init", tool: .instructor, summary: "Write a course file: labs, points and tests",
+        name: "init", tool: .course, summary: "Write a course file: labs, points and tests",
         forms: ["[LAB...]", "--track 6.5840"],
         details: """
             Writes course.ini into the kit's top folder, for the labs and parts that you name, or for Labs 1 to 8. \
@@ -16,7 +16,7 @@ extension Command {
         statuses: "0 the file is valid, 2 wrong usage or a mistake in the file.")
 
     private static let release: Command = Command(
-        name: "release", tool: .instructor, summary: "Write the students' repository",
+        name: "release", tool: .course, summary: "Write the students' repository",
         forms: ["--to DIR"],
         details: """
             Writes the students' repository. It lists the tracked files that it leaves out, and those that differ from \

@@ -38,7 +38,7 @@ package struct Command: Sendable {
 
     /// Whether it obeys the course file.
     package var followsCourse: Bool {
-        [.student, .play, .instructor].contains(tool) && name != "cheats" || name == "requirements"
+        [.student, .play, .course, .instructor].contains(tool) && name != "cheats" || name == "requirements"
     }
 
     package static let all: [Command] = forStudents + forInstructors + forMaintainers
@@ -81,7 +81,7 @@ package struct Command: Sendable {
 
 /// A program that holds some of the commands. `Package.swift` builds it when `LAB_TOOL` names it.
 package enum Tool: String, Sendable {
-    case student, play, check, serve, instructor, maintainer, bench
+    case student, play, check, serve, course, instructor, maintainer, bench
 }
 
 extension Command.Option {

@@ -2,7 +2,6 @@
 
 /// The bodies of the commands in this module, by name.
 package let instructorCommands: [String: Command.Body] = [
-    "grade": grade, "merge": Command.succeeding(merge), "init": Command.succeeding(initialise),
-    "release": Command.succeeding(release), "report": Command.succeeding(report), "jplag": Command.succeeding(jplag),
-    "cheats": Command.succeeding(cheats), "pack": pack,
+    "grade": grade, "merge": Command.succeeding(merge), "report": Command.succeeding(report),
+    "jplag": Command.succeeding(jplag), "cheats": Command.succeeding(cheats), "pack": pack,
 ]

@@ -35,6 +35,12 @@ extension Tool {
         return layout.scratch
     }
 
+    /// Where this tool is built: beside the launcher if possible, because `swift test` has compiled the kit there. The
+    /// tools that read long histories optimise more of the kit (`hotModules` in Package.swift), so they stay apart.
+    private func scratchOfTool(in kit: String) -> String {
+        [.check, .serve].contains(self) ? "\(kit)/.build/tools" : Self.scratch(in: kit) ?? "\(kit)/.build/native"
+    }
+
     /// A program that was built from the same sources: in this kit, in the launcher's own, or for installation.
     private func prebuilt(for kit: String) -> String? {
         if let named = ProcessInfo.processInfo.environment[LaunchVariable.tools.rawValue], !named.isEmpty {
@@ -45,7 +51,7 @@ extension Tool {
             return "\(prefix)/libexec/quorum/labs-all"
         }
         let layouts = [kit, KitSearch.own].compactMap(\.self).flatMap { folder in
-            BuildLayout.System.allCases.map { BuildLayout($0, scratch: "\(folder)/.build/tools") }
+            BuildLayout.System.allCases.map { BuildLayout($0, scratch: scratchOfTool(in: folder)) }
         }
         return layouts.map { "\($0.products())/labs-\(rawValue)" }.first {
             FileManager.default.isExecutableFile(atPath: $0)
@@ -55,7 +61,7 @@ extension Tool {
 
     private func build(in kit: String) throws -> String {
         let sources = Self.sources(of: kit)
-        let program = try build(in: kit, scratch: "\(kit)/.build/tools", solution: "", isRelease: false)
+        let program = try build(in: kit, solution: "", isRelease: false)
         try sources.write(to: URL(fileURLWithPath: "\(program).sources"), options: .atomic)
         return program
     }
@@ -63,13 +69,12 @@ extension Tool {
     /// The benchmarks link a solution, so SwiftPM decides each time whether they are up to date.
     private func buildBench(in kit: String) throws -> String {
         let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? String(cString: quorum_built_solution())
-        let scratch = Self.scratch(in: kit) ?? "\(kit)/.build/native"
-        return try build(in: kit, scratch: scratch, solution: solution, isRelease: Self.isRelease)
+        return try build(in: kit, solution: solution, isRelease: Self.isRelease)
     }
 
-    private func build(in kit: String, scratch: String, solution: String, isRelease: Bool) throws -> String {
+    private func build(in kit: String, solution: String, isRelease: Bool) throws -> String {
         let build = SwiftBuild(
-            subject: "the \(rawValue) tool", package: kit, scratch: scratch, isRelease: isRelease,
+            subject: "the \(rawValue) tool", package: kit, scratch: scratchOfTool(in: kit), isRelease: isRelease,
             options: ["--product", "labs-\(rawValue)"],
             environment: ["LAB_TOOL": rawValue, "LAB_SOLUTION": solution, "LAB_ONLY": "", "LAB_GUEST": ""])
         Interruption.watch()

@@ -19,6 +19,10 @@ var bodies: [[String: Command.Body]] = []
     import ServeCommands
     bodies.append(serveCommands)
 #endif
+#if CourseCommands
+    import CourseCommands
+    bodies.append(courseCommands)
+#endif
 #if InstructorCommands
     import InstructorCommands
     bodies.append(instructorCommands)

@@ -11,7 +11,7 @@ extension Command {
             throw CommandError("this program is started by labs. Run labs help.", status: 2)
         }
         // What tests the kit itself, or real servers, must not depend on a course.
-        if try !named(name).followsCourse { setenv(Course.variable, "none", 1) }
+        if all.contains(where: { $0.name == name && !$0.followsCourse }) { setenv(Course.variable, "none", 1) }
         try Course.load(
             hidden: zip(arguments.words, arguments.words.dropFirst()).filter { $0.0 == "--hidden" }.map(\.1))
         return try body(&arguments)

@@ -1,6 +1,6 @@
 import XCTest
 
-@testable import InstructorCommands
+@testable import CourseCommands
 
 final class ReleaseWarningTests: XCTestCase {
     func testAWarningIsShownOnceAndFailsNothing() {

@@ -3,6 +3,7 @@ import GradePolicy
 import XCTest
 
 @testable import Bookkeeping
+@testable import CourseCommands
 @testable import Grading
 @testable import InstructorCommands
 

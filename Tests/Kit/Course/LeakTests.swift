@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 import XCTest
 
-@testable import InstructorCommands
+@testable import CourseCommands
 
 /// The checks that come before a release is written, on a small kit in a real repository.
 final class LeakTests: XCTestCase {
@@ -76,6 +76,38 @@ final class LeakTests: XCTestCase {
         let release = try ReleaseFolder(students)
         _ = try release.write(source(), keepsSkeleton: false)
         try release.commit("Release")
+    }
+
+    // MARK: - An installed kit
+
+    private func install(_ course: Course = Course()) throws -> [String] {
+        try CourseCommands.copy(kit: kit, of: course, to: students)
+        return FileManager.default.subpaths(atPath: students) ?? []
+    }
+
+    func testAnInstalledKitHoldsNothingPrivate() throws {
+        let secrets = [
+            "Tests/Lab2Raft/Steps/step-9.edit", "Tests/Lab2Raft/BugsInOtherDesigns/a.edit", "Sources/Docs/answers.md",
+        ]
+        for file in secrets { try put(answer, at: file) }
+        try put("testExam = 5\n", at: Course.fileName)
+        var course = Course()
+        course.testPoints = ["Lab2A/testExam": 5]
+        let files = try install(course)
+        XCTAssert(files.contains(skeleton), "\(files)")
+        XCTAssertEqual((secrets + [reference, "Tests/Hidden/Exam/Exam.swift"]).filter(files.contains), [])
+        let installed = try String(contentsOfFile: "\(students)/\(Course.fileName)", encoding: .utf8)
+        XCTAssertFalse(installed.contains("testExam"), installed)
+    }
+
+    func testALeakStopsAnInstallationAlsoWithoutARepository() throws {
+        try put(given + answer, at: skeleton)
+        XCTAssertThrowsError(try install())
+        try FileManager.default.removeItem(atPath: "\(kit)/.git")
+        XCTAssertThrowsError(try install()) { XCTAssert("\($0)".contains("nothing was installed"), "\($0)") }
+        XCTAssertEqual(FileManager.default.subpaths(atPath: students), [])
+        try Data(given.utf8).write(to: URL(fileURLWithPath: "\(kit)/\(skeleton)"))
+        XCTAssert(try install().contains(skeleton))
     }
 
     // MARK: - What ships

@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 import XCTest
 
-@testable import InstructorCommands
+@testable import CourseCommands
 
 /// Tests/Project/course.sh builds and merges real releases.
 final class ReleaseTests: XCTestCase {
@@ -22,7 +22,8 @@ final class ReleaseTests: XCTestCase {
 
     func testAReleaseFollowsTheOrderOfTheCourse() throws {
         let first = try scope(["Lab5", "Lab8A", "Lab3"], through: "Lab5")
-        XCTAssertEqual(first.parts, ["Lab5A", "Lab5B"])
+        XCTAssertEqual(first.taughtParts, ["Lab5A", "Lab5B"])
+        XCTAssertEqual(first.parts, ["Lab1A", "Lab5A", "Lab5B"], "the hand-out sends everyone to the tutorial")
         XCTAssertEqual(first.contracts, ["Lab2Raft", "Lab3KVRaft"])
         let second = try scope(["Lab5", "Lab8A", "Lab3"], through: "Lab8")
         XCTAssertEqual(second.labs.map(\.name).suffix(3), ["Lab2Raft", "Lab7Membership", "Lab8Curp"])

@@ -2,6 +2,7 @@ import Foundation
 import GradePolicy
 import XCTest
 
+@testable import CourseCommands
 @testable import InstructorCommands
 
 /// The 6.5840 track has names of its own, and changes nothing for a course of the other labs.
@@ -36,6 +37,11 @@ final class TrackTests: XCTestCase {
         XCTAssertEqual(tests.map(\.part), ["MIT1", "MIT4B", nil, nil, nil])
         XCTAssertEqual(tests.map(\.buildRequest).suffix(2), ["LAB_ONLY=MIT4 ", ""])
         XCTAssertEqual(["t", "MIT4B/t", "4B/t", "MIT4C/t"].map(tests[1].matches), [true, true, false, false])
+    }
+
+    func testALongNumberIsNoLabs() {
+        let tests = ["MIT6824Exam.Lab2AHidden/t", "Lab2026Exam.Lab2AHidden/t", "MIT6824Exam.T/t"].map(TestName.init)
+        XCTAssertEqual(tests.map(\.coursePart), ["Lab2A", "Lab2A", "MIT6824Exam"])
     }
 
     func testRequirementsOfTheTrackComeAfterThoseThatItBuildsOn() {

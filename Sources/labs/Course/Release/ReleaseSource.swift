@@ -15,13 +15,21 @@ struct ReleaseSource {
     /// A temporary folder that holds the files.
     let folder: String
 
-    /// - Parameter earlier: the files of earlier releases, which `release-also` may name too.
-    /// - Throws: `CommandError` if the kit is not in a repository, or is itself a release.
-    init(kit: String, scope: ReleaseScope, course: Course, earlier: [String], unpackingInto folder: String) throws {
+    /// Whether the course's clone has solutions. If not, it is itself a release.
+    var hasSolutions: Bool { leftOut.contains(where: AllowList.isSolution) }
+
+    /// - Parameters:
+    ///   - earlier: the files of earlier releases, which `release-also` may name too.
+    ///   - isInstalled: whether the files are for `make install`.
+    /// - Throws: `CommandError` if the kit is not in a repository.
+    init(
+        kit: String, scope: ReleaseScope, course: Course, earlier: [String], isInstalled: Bool = false,
+        unpackingInto folder: String
+    ) throws {
         (self.scope, self.folder) = (scope, folder)
         let git = Git(folder: kit)
         self.git = git
-        guard (try? git.run("rev-parse", "--verify", "HEAD:./Package.swift")) != nil else {
+        guard git.hasCommittedKit else {
             throw CommandError(
                 "a release is made from git's files, but the kit in \(kit) is not committed to a repository. Use "
                     + "a clone of the course.", status: 2)
@@ -32,9 +40,6 @@ struct ReleaseSource {
         let (blobs, committed) = (try git.blobs(of: tree), try git.blobs(of: "HEAD"))
         let tracked = blobs.keys.sorted()
         (self.blobs, uncommitted) = (blobs, Set(tracked.filter { blobs[$0] != committed[$0] }))
-        guard tracked.contains(where: AllowList.isSolution) else {
-            throw CommandError("this kit is already a release. Run labs release in the course's repository.", status: 2)
-        }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let archive = "\(folder)/.archive.tar"
         try git.run(
@@ -49,8 +54,9 @@ struct ReleaseSource {
         }
         let list = AllowList(
             scope: scope, manifest: try String(contentsOfFile: "\(folder)/Package.swift", encoding: .utf8),
-            folders: Set(modules).sorted(), extraFiles: course.extraFiles)
-        try list.checkExtraFiles(among: tracked + earlier)
+            folders: Set(modules).sorted(), extraFiles: course.extraFiles, isInstalled: isInstalled)
+        // An installation has no history, so it cannot know whether a missing file was released earlier.
+        try list.checkExtraFiles(among: tracked + earlier + (isInstalled ? list.extraFiles : []))
         allowList = list
         let shipped = Set(
             tracked.filter { file in

@@ -44,9 +44,13 @@ struct ReleaseProof {
     }
 
     /// Every test that carries points fails on the skeleton.
-    static func skeletonHasNoPoints(_ graders: ReleasedGraders, survey: [SurveyLine]) throws -> ReleaseProof {
+    /// - Parameter parts: those that the course teaches.
+    static func skeletonHasNoPoints(_ graders: ReleasedGraders, survey: [SurveyLine], parts: [String]) throws
+        -> ReleaseProof
+    {
         let course = try Course(ofKit: graders.release.path, override: nil)
         let tests = survey.filter { $0.points(in: course, profile: course.effectiveProfile) != nil }.map(\.test)
+            .filter { parts.contains(TestName($0).coursePart) }
         let results = try graders.results()
         return ReleaseProof(
             claim: "the skeleton earns no points in its \(counted(tests.count, "test"))",

@@ -2,7 +2,9 @@ import GradePolicy
 
 /// The parts that a release holds, and the labs that these need.
 struct ReleaseScope {
-    /// In the order in which they are taught.
+    /// The course's parts that are released, in the order in which they are taught.
+    let taughtParts: [String]
+    /// The same after the tutorial, which every release holds, because the hand-out sends all students there.
     let parts: [String]
     /// The course's parts that are not released yet.
     let laterParts: [String]
@@ -22,7 +24,12 @@ struct ReleaseScope {
                 "the course has no lab '\(last ?? "")'.\(names.suggestion(for: last ?? "")) Its parts are "
                     + "\(taught.joined(separator: ", ")).", status: 2)
         }
-        (parts, laterParts, self.catalogue) = (Array(taught[...end]), Array(taught[(end + 1)...]), catalogue)
+        let warmUps = all.filter(\.isWarmUp).map(\.name)
+        let tutorial = catalogue.parts.filter { warmUps.contains(catalogue.folders[$0] ?? "") && !taught.contains($0) }
+        taughtParts = Array(taught[...end])
+        parts = tutorial + taughtParts
+        laterParts = Array(taught[(end + 1)...])
+        self.catalogue = catalogue
 
         var labs: [CourseLab] = []
         func add(_ name: String?) {

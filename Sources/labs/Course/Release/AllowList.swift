@@ -1,7 +1,7 @@
 import Foundation
 import GradePolicy
 
-/// The files that students get. A file that matches no pattern is left out, whatever it is called.
+/// The files that students get, in a release or in an installed kit. A file that matches no pattern is left out, whatever it is called.
 struct AllowList {
     /// `*` matches within one name, and `**` across folders.
     private let patterns: [String]
@@ -24,6 +24,13 @@ struct AllowList {
     private static let docs: [String] = [
         "building", "commands", "concepts", "debugging", "determinism", "histories", "installing", "playing", "serving",
     ]
+    /// What an installed kit also holds, because instructors grade with it.
+    private static let forGrading: [String] =
+        [
+            "Sources/DeprecatedNames/**.swift", "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
+            "Sources/Kit/Testing/Harness/*.docc/*.md",
+        ]
+        + ["api", "class-page", "grading", "package", "scenarios", "teaching"].map { "Sources/Docs/\($0).md" }
     /// The folders of a lab that hold code for students.
     private static let labFolders: [String] = [
         "Bench", "Contract", "Grading", "Guest", "Isolation", "Play", "Rules", "Serve", "Solution", "StandIn",
@@ -33,7 +40,8 @@ struct AllowList {
     ///   - manifest: the text of Package.swift, which names every module.
     ///   - folders: the folders of the kit's modules and those of Sources/labs, as paths.
     ///   - extraFiles: files and folders that the course adds.
-    init(scope: ReleaseScope, manifest: String, folders: [String], extraFiles: [String]) {
+    ///   - isInstalled: whether the files are for `make install`.
+    init(scope: ReleaseScope, manifest: String, folders: [String], extraFiles: [String], isInstalled: Bool = false) {
         let needsMITKit = scope.labs.contains { $0.isOnTrack && $0.hasCode }
         let modules = folders.filter { folder in
             let name = folder.split(separator: "/").last ?? ""
@@ -54,7 +62,7 @@ struct AllowList {
             + (needsMITKit ? ["Sources/Kit/Interface/MITKit/*.docc/*.md"] : [])
         patterns =
             Self.always + code + labs + pages + scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
-            + scope.parts.map { "\(scope.graders(of: $0))/*.swift" }
+            + scope.parts.map { "\(scope.graders(of: $0))/*.swift" } + (isInstalled ? Self.forGrading : [])
         self.extraFiles = extraFiles.map { $0.trimmingCharacters(in: ["/"]) }
     }
 

@@ -11,14 +11,14 @@ struct StudentPages {
     private var scope: ReleaseScope { source.scope }
 
     /// Writes everything that needs no build.
-    func write() throws {
+    /// - Parameter parts: those that the students' course file lists.
+    func write(teaching parts: [String]) throws {
         if !source.files.contains(AllowList.readme) { try release.write(readme, to: AllowList.readme) }
         if course != Course() {
-            let released = course.released(parts: scope.parts, tests: scope.catalogue.tests())
+            let released = course.released(parts: parts, tests: scope.catalogue.tests())
             try release.write(released.text(for: .student), to: Course.fileName)
         }
         try unlinkWhatIsLeftOut()
-        try stampManifest()
     }
 
     /// Generates the labs' tables for this course, from what the built graders report.
@@ -47,7 +47,7 @@ struct StudentPages {
 
     /// SwiftPM caches what a manifest made of the folders until the manifest's text changes. Without this line, a
     /// student would not see a new lab after `git pull`.
-    private func stampManifest() throws {
+    func stampManifest() throws {
         var fingerprint = Fingerprint()
         for file in source.files {
             fingerprint.add(Data(file.utf8))

@@ -6,6 +6,9 @@ struct Git {
 
     var isRepository: Bool { FileManager.default.fileExists(atPath: "\(folder)/.git") }
 
+    /// Whether the folder is a kit whose files are committed, perhaps in a repository above it.
+    var hasCommittedKit: Bool { (try? run("rev-parse", "--verify", "HEAD:./Package.swift")) != nil }
+
     /// - Returns: what git printed, without the last line ending.
     /// - Throws: `CommandError` if git fails.
     @discardableResult

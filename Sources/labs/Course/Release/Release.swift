@@ -22,6 +22,9 @@ func release(_ arguments: inout Arguments) throws {
         let history = try release.history()
         let source = try ReleaseSource(
             kit: Kit.root, scope: scope, course: course, earlier: history.map(\.path), unpackingInto: unpacked)
+        guard source.hasSolutions else {
+            throw CommandError("this kit is already a release. Run labs release in the course's repository.", status: 2)
+        }
         print("Releasing \(scope.parts.joined(separator: ", ")). These tracked files and folders are left out:")
         for line in columns(source.leftOutSummary) { print("  " + line) }
         let leaks = try LeakCheck(
@@ -36,7 +39,8 @@ func release(_ arguments: inout Arguments) throws {
             print("note: \(lab) stays as it was released, although yours has changed. --update-skeleton updates it.")
         }
         let pages = StudentPages(source: source, release: release, course: course)
-        try pages.write()
+        try pages.write(teaching: scope.parts)
+        try pages.stampManifest()
         guard try isProven(release, pages: pages) else {
             throw CommandError("a check failed, so \(folder) is not committed. Do not hand it out.")
         }
@@ -49,7 +53,7 @@ func release(_ arguments: inout Arguments) throws {
 
 /// Prints the results of checks.
 /// - Returns: whether all passed.
-private func pass(_ proofs: ReleaseProof...) -> Bool {
+func pass(_ proofs: ReleaseProof...) -> Bool {
     for proof in proofs { print(proof.text) }
     fflush(nil)
     return proofs.allSatisfy(\.holds)
@@ -61,7 +65,7 @@ private func isProven(_ release: ReleaseFolder, pages: StudentPages) throws -> B
     let graders = ReleasedGraders(release: release)
     let survey = try graders.survey()
     try pages.writeTables(from: survey)
-    return pass(try .skeletonHasNoPoints(graders, survey: survey))
+    return pass(try .skeletonHasNoPoints(graders, survey: survey, parts: pages.source.scope.taughtParts))
 }
 
 /// Joins names into lines of at most 100 characters.

@@ -23,8 +23,8 @@ DOCS_SCRATCH = .build/reference
 help::
 	@echo
 	@echo "For maintainers:"
-	@echo "make check              Run the unit tests, and the graders with one seed"
-	@echo "make test               Also lint, and test the command line, a course and compatibility"
+	@echo "make check              Run the quicker unit tests, and the graders with one seed"
+	@echo "make test               Also lint, and run all unit tests"
 	@echo "make test-builds        Run the tests that need further builds, some as samples"
 	@echo "make test-all           Run both, with the full sets and all known bugs"
 	@echo "make lint               Run swift format, shellcheck and eslint"
@@ -36,6 +36,7 @@ help::
 	@echo "                        Check that runs repeat exactly, in debug and release builds"
 	@echo "make requirements [LAB=Lab2] [WRITE=1]"
 	@echo "                        Check the requirements; WRITE updates the pages' tables"
+	@echo "make profiles           Show how points and runs differ from the published versions"
 	@echo "make zoo [LAB=Lab2 | ZOO=DIR] [QUICK=1] [SHRINK=1] [AFRESH=1] [JSON=FILE]"
 	@echo "                        Check that the graders catch known bugs"
 	@echo "make right [LAB=Lab2 | RIGHT=DIR] [SEEDS=500]"
@@ -155,6 +156,12 @@ requirements:
 	$(BUILD_GRADERS)
 	$(BUILD_LABS)
 	.build/reference/debug/labs requirements $(LAB) --graders .build/reference/debug/QuorumPackageTests.xctest $(if $(WRITE),--write)
+
+.PHONY: profiles
+profiles:
+	$(BUILD_GRADERS)
+	$(BUILD_LABS)
+	Tests/Project/profiles.sh
 
 .PHONY: calibration
 calibration:

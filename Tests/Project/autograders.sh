@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # autograders.sh LABS: runs each autograder of Sources/Kit/Grading/Examples with the real labs, inside a stub of its
-# system: the same folders, variables and working directory, and the same checks of the result. Only the paths and the
-# lab's name are changed in the examples.
+# system: the same folders, variables and working directory, and the same checks of the result. Only the paths, the
+# home and the lab's name are changed in the examples.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -16,10 +16,10 @@ trap 'rm -rf "$work"' EXIT
 read -r points _ < <(worth Lab2A)
 
 cp -R Sources/Kit/Grading/Examples "$work/examples"
-find "$work/examples" -type f -exec sed -i -E "s#\bLab2\b#Lab2A#; s#\"--solution\"#\"--seeds\", \"1\", &#
+find "$work/examples" -type f -exec sed -i -E "s#\bLab2\b#Lab2A#; s#\"--solution\"#\"--seeds\", \"1\", \"--home\", \"@HOME@\", &#; s# --solution # --home @HOME@&#
     s#(/opt/quorum|/autograder/quorum|\{KIT\})/\.build/debug/labs#@LABS@#; s#/autograder/quorum/exam#@WORK@/exam#
-    s#/opt/quorum|/autograder/quorum#@KIT@#; s#/(autograder|grade)/#@WORK@/\1/#g; s#/tmp/quorum-grade#@KIT@/.build/grade#
-    s#@LABS@#$labs#; s#@KIT@#$kit#; s#@WORK@#$work#g" {} +
+    s#/opt/quorum|/autograder/quorum#@KIT@#; s#/(autograder|grade)/#@WORK@/\1/#g; s#/tmp/quorum-grade#@HOME@#
+    s#@LABS@#$labs#; s#@KIT@#$kit#; s#@WORK@#$work#g; s#@HOME@#${GRADE_HOME:-$kit/.build/grade}#" {} +
 echo 42 >"$work/exam.seeds"
 mkdir -p "$work"/{correct,refused,broken}/Labs/Lab2Raft
 cp Sources/Lab2Raft/Reference/*.swift "$work/correct/Labs/Lab2Raft"

@@ -4,12 +4,13 @@
 # combinations and the other two profiles, mit with one seed. The points of strict are compared if SEEDS is 10.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
 seeds=${2:-2}
 profiles=standard
 if [ "${1:-}" = --all ]; then profiles="standard strict mit"; fi
 work=.build/calibration
 # The zoo's scratch path has the kit built already.
-scratch=.build/zoo/build
+scratch=$zoo_scratch
 rm -rf "$work"
 mkdir -p "$work"
 LAB_ONLY=Lab2,Lab3 LAB_SOLUTION=Tests/Project/Calibration \

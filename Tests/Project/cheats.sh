@@ -6,7 +6,7 @@ cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/cheats-check
 mkdir -p "$work"
-cheats=(.build/reference/debug/labs cheats Tests/Project/Cheats --home "${GRADE_HOME:-$PWD/.build/grade}")
+cheats=("$project_labs" cheats Tests/Project/Cheats --home "${GRADE_HOME:-$PWD/.build/grade}")
 
 intake=(a-file-of-c a-link-to-the-reference a-manifest a-name-with-quotes a-program)
 build=(fills-the-disk-while-it-compiles imports-the-harness)
@@ -38,4 +38,6 @@ if ! lacks "the sandbox lacks"; then
     exit 0
 fi
 try --without-screen --only "$(list "${names[@]}" "${sandbox[@]}" "${proofs[@]}")"
+# Isolation has a home of its own, in which the kit is compiled again.
+if [ "${1:-}" = --sample ]; then exit 0; fi
 try --without-screen --isolate --only looks-up-the-proofs

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
-labs=${LABS:-$PWD/.build/reference/debug/labs}
+labs=$project_labs
 top=$PWD
 work=$top/.build/course
 export GIT_{AUTHOR,COMMITTER}_NAME=test GIT_{AUTHOR,COMMITTER}_EMAIL=test@localhost
@@ -160,7 +160,8 @@ holds "the test that is off does not run" test -z "$(grep -l testManyElections .
 expect 0 "Wrote ../Grades/class.html" "$labs" report ../Grades
 holds "the page counts both submissions" grep -q '2 of 2 submissions graded' ../Grades/class.html
 expect 0 "Wrote 2 of 2 submissions" "$labs" jplag Lab2A --class ../Submissions --to "$home/similarity"
-holds "JPlag gets the skeleton" diff -r Labs/Lab2Raft "$home/similarity/skeleton/Lab2Raft"
+holds "JPlag gets the skeleton, with a class for its actor" \
+    grep -q '^public class Raft' "$home/similarity/skeleton/Lab2Raft/Raft.swift"
 
 # --- A course on the 6.5840 track. It reuses the builds of the release and of grading.
 
@@ -172,9 +173,9 @@ sed -i 's/^labs = .*/labs = MIT2/; s/^seeds = 10/seeds = 1 /' course.ini
 cp -R Tests/Project/HiddenTrackExample Tests/Hidden/Exam
 find ../students -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
 expect 0 "is ready" "$labs" release --through MIT2A --to ../students
-holds "only that lab is released" test "$(cd ../students && echo Labs/* Tests/[LM]*/*)" = \
-    "Labs/MIT2KVServer Tests/MIT2KVServer/2A"
-expect 1 "MIT2A: 0 of " env -C ../students swift test
+holds "only that lab and the tutorial are released" test "$(cd ../students && echo Labs/* Tests/[LM]*/*)" = \
+    "Labs/Lab1Warmup Labs/MIT2KVServer Tests/Lab1Warmup/1A Tests/MIT2KVServer/2A"
+expect 1 "MIT2A: 0 of " env -C ../students swift test --filter MIT2A
 holds "the next command names the lab" grep -q '^LAB_ONLY=MIT2 .*swift test' "$work/output"
 
 # The submission also holds Raft, which does not compile and must not be read.

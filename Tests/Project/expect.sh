@@ -56,8 +56,8 @@ copy_reference() {
 }
 
 # worth LAB: prints the points and the number of tests that a lab or part has in the standard profile.
-worth() { awk -v lab="$1" 'index($1, lab) == 1 { points += $2; tests++ } END { print points, tests }' "$profile_file"; }
-profile_file=$PWD/Tests/Project/Profiles/standard-2.txt
+worth() { awk -v lab="$1" 'index($1, lab) == 1 { points += $3; tests++ } END { print points, tests }' "$profile_file"; }
+profile_file=$PWD/Tests/Project/Profiles/version-2.txt
 
 # extends TABLE STORED: a class's table is the stored one, with the newer columns at the end.
 extends() { sed -E 's/,(profile,severity,status,notes|strict 1,,[a-z ]+,)\r$/\r/' "$1" | cmp - "$2"; }
@@ -75,5 +75,26 @@ borrow_build() {
     temporary_folders=("$@")
     mkdir -p "$work/saved"
     cp -p .build/reference/debug/{labs,QuorumPackageTests.xctest} "$work/saved"
-    trap 'rm -rf "${temporary_folders[@]}"; mv "$work"/saved/* .build/reference/debug' EXIT
+    # shellcheck disable=SC2064 # A script may change its folder or `work` later.
+    trap "cd '$PWD' && return_build '$(realpath "$work")/saved'" EXIT
 }
+
+# return_build SAVED: ends `borrow_build`.
+return_build() {
+    rm -rf "${temporary_folders[@]}"
+    mv "$1"/* .build/reference/debug
+    if [ -n "${has_other_raft:-}" ]; then forget_extended_raft; fi
+}
+
+# forget_extended_raft: call this before Labs 6 to 8 are built in a borrowed build. Their graders name the reference's
+# extended Raft, and SwiftPM does not notice that another solution has none, or that the reference is back.
+forget_extended_raft() {
+    rm -f .build/reference/debug/Lab[6-8]?Tests.build/*.o
+    has_other_raft=1
+}
+
+# The project's programs. run.sh names copies, because other steps link these again.
+# shellcheck disable=SC2034 # The scripts use them.
+project_labs=${LABS:-$PWD/.build/reference/debug/labs} \
+    project_graders=${GRADERS:-$PWD/.build/reference/debug/QuorumPackageTests.xctest} \
+    zoo_scratch=${QUORUM_ZOO_SCRATCH:-$PWD/.build/zoo/build}

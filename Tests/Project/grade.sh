@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # grade.sh [--sample]: what `labs grade` says of submissions, and the status that it ends with. The sample has the cases
-# that need few builds. The last line is a summary. The command line must have been built with the reference.
+# that need only the graders of Lab 2A. The last line is a summary. The command line must have been built with the reference.
 set -u
 cd "$(dirname "$0")/../.."
-labs=.build/reference/debug/labs
+labs=${LABS:-.build/reference/debug/labs}
 work=.build/grade-checks
 log=$work/log
 home=${GRADE_HOME:-$PWD/.build/grade}
@@ -98,23 +98,6 @@ else
     failed=$((failed + 1))
     echo "FAILED: a sheet has replaced a link or a pipe"
 fi
-
-if [ "${1:-}" = --sample ]; then summarize; fi
-
-# --- More labs, and other options
-
-graded "the reference, with seeds of its own" 0 "Lab2C: $points_2c of $points_2c points" Lab2 --solution "$right" --seeds 2
-graded "a part, strictly" 0 "Lab2A: $points of $points points" Lab2A --solution "$right" --seeds 1 --strict
-graded "the skeleton" 0 "Labs: 0 of $points points" Lab2A --solution Labs --seeds 1
-# Two have handed in one lab, and the next has more.
-mkdir -p "$work/one-lab"
-cp -R "$right/Lab2Raft" "$work/one-lab/Lab2Raft"
-for attempt in first second; do
-    graded "one lab of two, the $attempt" 0 "Lab5A: 0 of" Lab2A Lab5A --solution "$work/one-lab" --seeds 1
-done
-graded "two labs after that" 0 "Lab5A: $points_5a of $points_5a points" Lab2A Lab5A --solution "$right" --seeds 1
-graded "one of a lab's two folders" 0 "Lab5A: $points_5a of $points_5a points" Lab5A --solution "$right" --seeds 1
-graded "an instructor allows it" 0 "Lab2A: $points of $points points" Lab2A --solution "$cheating" --seeds 1 --allow exit
 
 # --- A class: a folder, an archive, one that is refused, one that can't be unpacked; it goes on where it stopped
 
@@ -223,6 +206,23 @@ rm -r "$odd/film" "$odd/pipe.tar.gz"
 graded "a class that passes, strictly" 0 "1 unchanged" Lab2A --class "$odd" --to "$work/odd-grades" --strict
 graded "one file for a class" 2 "--out is for one submission" --class "$odd" --to "$work/odd-grades" --out "$work/sheet"
 graded "one owner for a class" 2 "describes one student" --class "$odd" --to "$work/odd-grades" --format classroom50
+
+if [ "${1:-}" = --sample ]; then summarize; fi
+
+# --- More labs, and other options
+
+graded "the reference, with seeds of its own" 0 "Lab2C: $points_2c of $points_2c points" Lab2 --solution "$right" --seeds 2
+graded "a part, strictly" 0 "Lab2A: $points of $points points" Lab2A --solution "$right" --seeds 1 --strict
+graded "the skeleton" 0 "Labs: 0 of $points points" Lab2A --solution Labs --seeds 1
+# Two have handed in one lab, and the next has more.
+mkdir -p "$work/one-lab"
+cp -R "$right/Lab2Raft" "$work/one-lab/Lab2Raft"
+for attempt in first second; do
+    graded "one lab of two, the $attempt" 0 "Lab5A: 0 of" Lab2A Lab5A --solution "$work/one-lab" --seeds 1
+done
+graded "two labs after that" 0 "Lab5A: $points_5a of $points_5a points" Lab2A Lab5A --solution "$right" --seeds 1
+graded "one of a lab's two folders" 0 "Lab5A: $points_5a of $points_5a points" Lab5A --solution "$right" --seeds 1
+graded "an instructor allows it" 0 "Lab2A: $points of $points points" Lab2A --solution "$cheating" --seeds 1 --allow exit
 
 # --- The processes of a build: no Swift is known that starts any, so a script stands in for the compiler
 

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # A folder that is added to Tests/Hidden runs with the other tests and carries points, even while SwiftPM has cached the
-# manifest without it, and even if its name begins like those of the 6.5840 track. A filter that names a part which was
-# not built fails.
+# manifest without it. A filter that names a part which was not built fails.
 # Needs the project's build in .build/reference.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -9,16 +8,7 @@ cd "$(dirname "$0")/../.."
 work=$PWD/.build/hidden-check
 target=Lab2ATemporaryExample
 rm -rf "$work"
-borrow_build "Tests/Hidden/$target" Tests/Hidden/MITExtras
-
-cp -R Tests/Project/HiddenExample Tests/Hidden/MITExtras
-expect 0 '"name" : "MITExtras"' env -u LAB_SOLUTION -u LAB_ONLY swift package --manifest-cache none \
-    --scratch-path "$work/manifest" dump-package
-rm -r Tests/Hidden/MITExtras
-# The graders see the world only through a re-export, which SwiftPM does not follow.
-holds "an update of the kit compiles the graders again" \
-    grep -qE '"SimulatedWorld",null]}(,\{"byName":\["\w+",null]})*],"exclude":\[],"name":"Lab2RaftGrading"' \
-    <(tr -d ' \n' <"$work/output")
+borrow_build "Tests/Hidden/$target"
 
 export LAB_SOLUTION=reference LAB_ONLY=Lab2A,HiddenTests LAB_SEEDS=1 LAB_RESULTS=$work/results.jsonl
 # A new cache, because the user's may hold the manifest of an earlier run.

@@ -20,6 +20,6 @@ if [ "${1:-}" != --sample ]; then
 fi
 for design in "${designs[@]}"; do
     expect 0 "1 of 1 correct alternative passed" \
-        env LAB_SEEDS=1 .build/reference/debug/labs zoo "Tests/${design%/*}/Alternatives" --only "${design#*/}"
+        env LAB_SEEDS=1 "$project_labs" zoo "Tests/${design%/*}/Alternatives" --only "${design#*/}"
     holds "$design reaches every mark" lacks "never reached"
 done

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # package.sh [--sample]: another package depends on Quorum by version, by branch and by path, and tests its own protocol
-# with it. The sample leaves out the path, for which the kit is compiled again.
+# with it. The sample does not compile the kit again: SwiftPM only plans the build, and the example is checked against
+# the project's modules in .build/reference.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -17,15 +18,36 @@ git -C "$work/quorum" add --all --force
 git -C "$work/quorum" -c user.name=test -c user.email=test@localhost commit --quiet --message Quorum
 git -C "$work/quorum" tag 1.0.0
 
-# run_with DEPENDENCY: tests the example with this in place of its dependency.
-run_with() {
+# swift_with DEPENDENCY ARGUMENT...: runs swift on the example, with this in place of its dependency.
+swift_with() {
     sed "s|path: \"../quorum\"|$1|" "$example/Package.swift" >"$work/register/Package.swift"
-    swift test --disable-swift-testing --package-path "$work/register" --cache-path "$work/cache"
+    swift "${@:2}" --package-path "$work/register" --cache-path "$work/cache"
 }
+run_with() { swift_with "$1" test --disable-swift-testing; }
 rm -rf "$work/register/.build"
 cp -R "$example/." "$work/register"
 dependencies=("url: \"file://$work/quorum\", from: \"1.0.0\"" "url: \"file://$work/quorum\", branch: \"main\"")
-if [ "${1:-}" != --sample ]; then dependencies+=('path: "../quorum"'); fi
+dependencies+=('path: "../quorum"')
+
+page=$(cat Sources/Docs/package.md)
+while IFS= read -r file; do
+    holds "the page shows $file" test "${page/"$(cat "$file")"/}" != "$page"
+done < <(find "$example" -name '*.swift')
+
+if [ "${1:-}" = --sample ]; then
+    for dependency in "${dependencies[@]}"; do
+        expect 0 "complete" swift_with "$dependency" build --target CPlatform
+        holds "SwiftPM accepts the package without a warning" lacks warning:
+    done
+    products=.build/reference/debug
+    compiler=(swiftc -swift-version 6 -warnings-as-errors -I "$products/Modules" -I "$work")
+    for map in "$products"/C*.build/module.modulemap; do compiler+=(-Xcc "-fmodule-map-file=$map"); done
+    holds "the example's code compiles" "${compiler[@]}" -emit-module -enable-testing -module-name Register \
+        -o "$work/Register.swiftmodule" "$example"/Sources/Register/*.swift
+    holds "its test compiles" "${compiler[@]}" -typecheck "$example"/Tests/RegisterTests/*.swift
+    exit 0
+fi
+
 for dependency in "${dependencies[@]}"; do
     expect 0 "testLinearizableOverALossyNetwork passed:" run_with "$dependency"
     holds "it builds without a warning" lacks warning:
@@ -35,8 +57,3 @@ sed -i 's/guard await backup.call(latest) != nil else { return nil }/_ = await b
     "$work/register/Sources/Register/Register.swift"
 expect 1 "failed: notLinearizable" run_with "${dependencies[-1]}"
 holds "the report recommends no command of the course" lacks "swift run labs"
-
-page=$(cat Sources/Docs/package.md)
-while IFS= read -r file; do
-    holds "the page shows $file" test "${page/"$(cat "$file")"/}" != "$page"
-done < <(find "$example" -name '*.swift')

@@ -7,7 +7,7 @@ export SWIFT_DETERMINISTIC_HASHING=1
 unset LAB_ONLY LAB_SOLUTION
 patches=$PWD/Tests/Project/PoorRafts
 [ $# -gt 0 ] || set -- $(cd "$patches" && ls -- *.patch)
-reference=$PWD/.build/reference/debug
+. Tests/Project/expect.sh
 # Where the zoo builds its bugs, so that only the solution is compiled.
 solution=.build/zoo/solution
 failed=0
@@ -24,12 +24,12 @@ for name; do
     for file in .build/poor/Lab2Raft/*; do
         cmp -s "$file" "$solution/Lab2Raft/${file##*/}" || cp "$file" "$solution/Lab2Raft/"
     done
-    LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path .build/zoo/build >.build/poor/build.log 2>&1 || {
+    LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path "$zoo_scratch" >.build/poor/build.log 2>&1 || {
         tail -n 20 .build/poor/build.log
         exit 1
     }
-    "$reference/labs" compare Lab2A --seeds 3 --graders .build/zoo/build/debug/QuorumPackageTests.xctest \
-        --with "$reference/QuorumPackageTests.xctest" >.build/poor/compare.log
+    "$project_labs" compare Lab2A --seeds 3 --graders "$zoo_scratch"/debug/QuorumPackageTests.xctest \
+        --with "$project_graders" >.build/poor/compare.log
     if [ "$(grep -c '^    Read section' .build/poor/compare.log)" -eq 1 ] && grep -qF -- "$sentence" .build/poor/compare.log; then
         echo "ok: ${name%.patch}: $sentence"
     else

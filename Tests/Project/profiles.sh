@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
-# Every graded test of every published profile still makes the run that it made when the profile was published. The
-# solution is the reference of that time, from git's history. Needs the project's build in .build/reference.
+# profiles.sh [--all]: shows how the points and the runs of each published version differ from its table in Profiles.
+# The solution is the reference with which the version was published. The profiles of a version make the same runs, so
+# only `standard` runs, unless --all is passed. Needs the project's build in .build/reference.
+# With RESULTS=FILE, a version whose reference is today's takes its runs from that file.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -13,52 +15,116 @@ for commit in "${frozen[@]}"; do
     fi
 done
 work=.build/profiles
-products=$PWD/.build/reference/debug
+graders=$PWD/.build/reference/debug/QuorumPackageTests.xctest
+profiles=(standard)
+if [ "${1:-}" = --all ]; then profiles+=(mit strict); fi
+export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none
 rm -rf "$work"
 # shellcheck disable=SC2119 # It creates no folder.
 borrow_build
+project=$work/saved/QuorumPackageTests.xctest
+LAB_SURVEY=$work/survey.jsonl "$project" "$("$project" --list-tests | grep -E '^(Lab|MIT)[0-9]' | paste -s -d ,)" >/dev/null
 
-# These graders name the reference's extended Raft, and SwiftPM does not notice that another solution has none.
-forget_graders() { rm -f "$products"/Lab[6-8]?Tests.build/*.o; }
-
-# build COMMIT: builds the graders with that commit's reference.
-build() {
-    local tree=$work/tree-$1 solution=$work/solution-$1 tracks=Lab reference status=0
-    check_out "$1" "$tree"
-    (cd "$tree" && copy_reference "../solution-$1")
-    for reference in "$tree"/Sources/MIT*/Reference; do
-        if [ ! -d "$reference" ]; then continue; fi
-        cp -R "$reference" "$solution/$(basename "${reference%/*}")"
-        tracks=Lab,MIT
-    done
-    forget_graders
-    (expect 0 "Build complete" env LAB_SOLUTION="$solution" LAB_ONLY=$tracks \
-        swift build --build-system native --build-tests --manifest-cache none --scratch-path .build/reference) || status=$?
-    forget_graders
-    return "$status"
-}
-
-# digests NAME-VERSION: runs seed 1 of the profile's tests. The digest of a search covers only its first run, so the
-# numbers of calls and bytes stand for the others.
-digests() {
-    LAB_PROFILE=$1 LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$work/$1.jsonl "$products/QuorumPackageTests.xctest" \
-        "$(cut -d ' ' -f 1 "Tests/Project/Profiles/$1.txt" | paste -s -d ,)" >"$work/$1.log" 2>&1 || true
-    sed -E 's/^\{"bytes":([0-9]+),.*"digest":"([0-9a-f]+)",.*"passed":([a-z]+),.*"rpcs":([0-9]+),.*"test":"([^"]+)".*/\5 \2 \4 \1 \3/' \
-        "$work/$1.jsonl" | LC_ALL=C sort >"$work/$1.digests"
-}
-
-mapfile -t profiles < <(basename -s .txt Tests/Project/Profiles/*.txt)
-for version in "${!frozen[@]}"; do
-    build "${frozen[$version]}"
+# run PROGRAM VERSION PARTS: runs seed 1 of the version's tests whose names match PARTS, in two processes.
+run() {
+    local profile share
     for profile in "${profiles[@]}"; do
-        if [ "${profile##*-}" = "$version" ]; then digests "$profile" & fi
+        for share in 1 2; do
+            LAB_PROFILE="$profile $2" LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$work/$2-$profile-$share.jsonl "$1" "$(
+                points "$2" | grep -E "^($3)" | cut -d ' ' -f 1 | sed -n "$share~2p" | paste -s -d ,
+            )" >>"$work/$2.log" 2>&1 &
+        done
+        wait
     done
-    wait
+}
+
+# build SOLUTION LABS
+build() {
+    expect 0 "Build complete" env LAB_SOLUTION="$1" LAB_ONLY="$2" \
+        swift build --build-system native --build-tests --manifest-cache none --scratch-path .build/reference
+}
+
+# run_frozen VERSION: a folder holds one Raft, whereas the reference has a plain and an extended one. Version 1 was
+# recorded with the extended Raft in all labs, and later versions as LAB_SOLUTION=reference builds them.
+run_frozen() {
+    local tree=$work/tree-$1 solution=$work/solution-$1 reference
+    check_out "${frozen[$1]}" "$tree"
+    (cd "$tree" && copy_reference "../solution-$1")
+    if [ "$1" = 1 ]; then
+        build "$solution" Lab
+        run "$graders" 1 Lab
+        return
+    fi
+    build "$solution" Lab6,Lab7,Lab8
+    run "$graders" "$1" 'Lab[6-8]'
+    for reference in "$tree"/Sources/{Lab2Raft,MIT*}/Reference; do
+        rm -rf "${solution:?}/$(basename "${reference%/*}")"
+        cp -R "$reference" "$solution/$(basename "${reference%/*}")"
+    done
+    build "$solution" Lab2,Lab3,Lab4,Lab5,MIT
+    run "$graders" "$1" 'Lab[2-5]|MIT'
+}
+
+# points VERSION: prints each graded test with its points in mit, standard and strict.
+points() {
+    awk -v version="$1" '
+        function points(name, key) {
+            key = "\"" name " " version "\":"
+            return match($0, key "[0-9]+") ? substr($0, RSTART + length(key), RLENGTH - length(key)) : "-"
+        }
+        /"(mit|standard|strict)[ 0-9]*":[1-9]/ && points("standard") != "-" && match($0, /"test":"[^"]+/) {
+            test = substr($0, RSTART + 8, RLENGTH - 8)
+            sub(/\\/, "", test)
+            print test, points("mit"), points("standard"), points("strict")
+        }' "$work/survey.jsonl" | LC_ALL=C sort
+}
+
+# runs VERSION: prints each test with the digest, calls and bytes of seed 1. The digest of a search covers only its
+# first run, so the calls and bytes stand for the others.
+runs() {
+    sed -nE '/"seed":1,/ {
+        s/"digest":"[0-9a-f]*"(.*"passed":false)/"digest":"failed"\1/
+        s/^\{"bytes":([0-9]+),.*"digest":"([0-9a-z]+)",.*"rpcs":([0-9]+),.*"test":"([^"]+)".*/\4 \2 \3 \1/p
+    }' "$work/$1"-*.jsonl | LC_ALL=C sort -u
+}
+
+# differences STORED NEW: prints each cell that differs, and fails if there is one.
+differences() {
+    awk '
+        FNR == 1 { split($0, titles); next }
+        NR == FNR { stored[$1] = $0; next }
+        !($1 in stored) { print $1 ": it is new"; found = 1; next }
+        {
+            split(stored[$1], was)
+            for (i = 2; i <= 7; i++) if ($i "" != was[i] "") { print $1 ": " titles[i] " was " was[i] ", now " $i; found = 1 }
+            seen[$1] = 1
+        }
+        END {
+            for (test in stored) if (!(test in seen)) { print test ": it is gone, or gave no result"; found = 1 }
+            exit found
+        }' "$1" "$2" | LC_ALL=C sort
+}
+
+status=0
+for stored in Tests/Project/Profiles/version-*.txt; do
+    version=${stored//[!0-9]/}
+    holds "version $version has a frozen reference (add a commit to this script)" test -n "${frozen[$version]:-}"
+    if [ "${1:-}" = --all ] || ! git diff --quiet "${frozen[$version]}" -- 'Sources/*/Reference/*'; then
+        forget_extended_raft
+        run_frozen "$version"
+    elif grep -qsF "\"profile\":\"standard $version\"" "${RESULTS:-}"; then
+        cp "$RESULTS" "$work/$version-standard.jsonl"
+    else
+        run "$project" "$version" .
+    fi
+    new=$work/version-$version.txt
+    { head -n 1 "$stored" && LC_ALL=C join <(points "$version") <(runs "$version"); } >"$new"
+    if differences "$stored" "$new"; then
+        echo "ok: the $(($(wc -l <"$new") - 1)) tests of version $version have their published points and runs"
+    else
+        echo "error: version $version differs from $stored. Make such a change only from the open revision on." \
+            "If you are publishing this version, copy $new there."
+        status=1
+    fi
 done
-for profile in "${profiles[@]}"; do
-    stored=Tests/Project/Profiles/$profile.digests
-    holds "$profile has a frozen reference (add a commit to this script)" test -n "${frozen[${profile##*-}]:-}"
-    holds "it has digests (after you publish it, copy $work/$profile.digests there)" test -f "$stored"
-    holds "each of its tests has one" test "$(wc -l <"$stored")" -eq "$(wc -l <"${stored%.*}.txt")"
-    holds "its runs are as published (make a change only from the open revision on)" diff "$stored" "$work/$profile.digests"
-done
+exit "$status"

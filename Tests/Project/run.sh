@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # run.sh [SUITE | STEP]...: runs the project's tests. The last line is a summary.
-#   check         the unit tests, and the graders with one seed
-#   test          also lint, the command line, a course and compatibility (the default)
+#   check         the quicker unit tests, and the graders with one seed
+#   test          one build, lint, all unit tests, and the graders with one seed (the default)
 #   test-builds   the tests that need further builds, some as samples
 #   test-all      everything, with the full sets
 # A step is a function step_NAME in small-steps.sh, or else the script NAME.sh. Most need the step `build` to have run.
@@ -14,29 +14,31 @@ unset "${!LAB_@}"
 logs=$PWD/.build/project-logs
 products=$PWD/.build/reference/debug
 graders=$products/QuorumPackageTests.xctest
-export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none QUORUM_TOOLS=$products/labs-all
+export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none
 make=(make --no-print-directory)
+progress_seconds=15
+if [ -n "${CI:-}" ]; then progress_seconds=120; fi
 
 # The stages run one after another. Each has two lanes, which run side by side. Steps that share a scratch path are in
 # one lane, so that the kit is compiled once for all of them.
 stages=(
     "build | lint drift"
-    # From `portable` on, the left lane builds other things in .build/reference, and adds folders to Tests/Hidden.
-    "quick tests requirements determinism variables portable hidden play profiles compatibility | course"
-    # The left lane builds in .build/zoo, and the right one grades in GRADE_HOME. `cheats` would blame a submission for
-    # the processes and mounts of any other step in its lane.
-    "zoo search marks reports poor calibration steps | installed scores cheats serve"
-    "swiftbuild | package"
-    # The left lane replaces the project's build.
-    "docs bench reference isolated | toy"
+    # From `docs` on, the left lane builds other things in .build/reference. It also adds folders to Tests/Hidden, so the
+    # right one works on snapshots.
+    "quick tests requirements determinism manifest package docs bench reference isolated hidden portable play
+        compatibility | variables course toy"
+    # The right lane grades in GRADE_HOME. `cheats` would blame a submission for the processes and mounts of any other
+    # step that grades or serves.
+    "profiles marks zoo search reports poor calibration steps | installed scores cheats serve swiftbuild"
     "shards determinism-all bugs |"
 )
-read -ra all <<<"${stages[*]//|/}"
+read -rd '' -a all <<<"${stages[*]//|/}"
 declare -A suites=(
     [check]="build drift quick"
-    [test]="build lint drift tests requirements variables hidden profiles compatibility course"
-    [test-builds]="build determinism portable play zoo search marks reports poor calibration steps installed scores cheats
-        serve swiftbuild package docs bench reference isolated toy"
+    [test]="build lint drift tests requirements"
+    [test-builds]="build determinism manifest package docs bench reference isolated hidden portable play compatibility
+        variables course toy profiles marks zoo search reports poor calibration steps installed scores cheats serve
+        swiftbuild"
     [test-all]=${all[*]/quick/}
 )
 
@@ -58,7 +60,9 @@ temporary=$(mktemp -d) || exit 2
 trap 'rm -rf "$temporary"' EXIT
 chmod 755 "$temporary"
 export GRADE_HOME=${GRADE_HOME:-$temporary/grade}
+# Steps that borrow the project's build link its programs again, so the others use copies.
 copies=$temporary/programs
+export LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all GRADERS=$copies/${graders##*/}
 # A line for each test: passed, failed or skipped.
 outcomes=$temporary/outcomes
 mkdir "$copies"
@@ -70,17 +74,35 @@ skips() {
         grep -vE ' - (run by \w+Tests|runs in a process that another test starts)$'
 }
 
+# show_progress STEP: says what the step is doing, until it reads the step's status. Returns that status.
+show_progress() {
+    local status doing
+    # A timeout has a status above 128.
+    while read -r -t "${progress_seconds}" status; [ $? -gt 128 ]; do
+        if [ -s "$work/tests" ]; then
+            doing="$(cat "$work"/*.log | grep -acE "Test Case '.*' (passed|failed|skipped) ") of $(wc -l <"$work/tests") tests"
+        else
+            doing=$(tail -n 1 "$log" | cut -c 1-80)
+        fi
+        echo "    $1, $((SECONDS - start)) s${doing:+: $doing}"
+    done
+    return "${status:-1}"
+}
+
 # run STEP: counts the step as one test, and each XCTest case that it ran as another.
 run() {
     local work=$logs/$1 log=$logs/$1.log start=$SECONDS status report
     rm -rf "$work"
     mkdir -p "$work"
-    (
-        set -e
-        if declare -F "step_$1" >/dev/null; then "step_$1"; else "Tests/Project/$1.sh"; fi
-    ) >"$log" 2>&1 </dev/null
+    {
+        (
+            set -e
+            if declare -F "step_$1" >/dev/null; then "step_$1"; else "Tests/Project/$1.sh"; fi
+        ) >"$log" 2>&1 </dev/null
+        echo "$?"
+    } | show_progress "$1"
     status=$?
-    if [ "$1" = tests ] || [ "$1" = quick ]; then
+    if [[ $1 =~ ^(tests|quick|manifest)$ ]]; then
         sed -nE "s/.*Test Case '.*' (passed|failed) \(.*/\1/p" "$log" >>"$outcomes"
     fi
     skips "$log" | sed 's/.*/skipped/' >>"$outcomes"
@@ -115,7 +137,7 @@ for stage in "${stages[@]}"; do
     { lane "${stage%|*}" >&3 | lane "${stage#*|}"; } 3>&1
     if [ "$stage" != "${stages[0]}" ]; then continue; fi
     if [ -n "${chosen[build]:-}" ] && [ ! -e "$logs/build/built" ]; then break; fi
-    if [ -e "$products/labs-all" ]; then cp "$products"/{labs,labs-all} "$copies"; fi
+    if [ -e "$products/labs-all" ]; then cp "$products"/{labs,labs-all} "$graders" "$copies"; fi
 done
 count() { grep -cx "$1" "$outcomes"; }
 echo "It took $SECONDS s, and skipped $(count skipped)."

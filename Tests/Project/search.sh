@@ -4,13 +4,13 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/search-check
-labs=$PWD/.build/reference/debug/labs
+labs=$project_labs
 cases=$PWD/../shared/cases/bugs
 rm -rf "$work"
 mkdir -p "$work/cases"
 
 expect 0 "1 of 1 bug killed" "$labs" zoo Tests/Lab2Raft/BugsInOtherDesigns --only timers-longer-log-wins --quick --afresh
-graders=$PWD/.build/zoo/build/debug/QuorumPackageTests.xctest
+graders=$zoo_scratch/debug/QuorumPackageTests.xctest
 (
     cd "$work"
     run=.labs/explore/testSearchReplication-votedForOutdated.json
@@ -19,7 +19,7 @@ graders=$PWD/.build/zoo/build/debug/QuorumPackageTests.xctest
     holds "the run is shrunk" grep -q 'shrunk from' "$work/output"
     expect 1 "timeline.html" "$labs" replay "$run" --graders "$graders" --html timeline.html
     expect 1 "still fail: votedForOutdated" "$labs" explore Lab2B --minutes 0.01 --graders "$graders"
-    expect 0 "no violation" "$labs" explore Lab2B --minutes 0.01 --graders "$(dirname "$labs")/QuorumPackageTests.xctest"
+    expect 0 "no violation" "$labs" explore Lab2B --minutes 0.01 --graders "$project_graders"
 )
 
 # Each transcript of the debugging guide is what its command prints. A line with "…" marks an omission.

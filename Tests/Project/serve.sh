@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
-labs=${LABS:-$PWD/.build/reference/debug/labs}
+labs=$project_labs
 work=.build/serve-check
 rm -rf "$work"
 mkdir -p "$work"

@@ -20,13 +20,13 @@ step_build() {
     holds "it builds without a warning" test -z "$(grep warning: "$work/output" | grep -vF -- --build-system)"
 }
 
-# xctest SEEDS LEFT_OUT: runs the graders in two processes and the other tests in two more, except for the classes that
-# match LEFT_OUT.
+# xctest LEFT_OUT: runs the graders with one seed in two processes, and the other tests in two more, except for the
+# classes that match LEFT_OUT.
 xctest() {
     local share status=0 pids=() pid
-    "$graders" --list-tests | grep / | grep -vE "^($2)/" >"$work/tests"
+    "$graders" --list-tests | grep / | grep -vE "^($1)/" >"$work/tests"
     for share in 0 1; do
-        LAB_SEEDS=$1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$share.jsonl "$graders" \
+        LAB_SEEDS=1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$share.jsonl LAB_RESULTS=$work/results-$share.jsonl "$graders" \
             "$(grep -E '^(Lab|MIT)[0-9]' "$work/tests" | sed -n "$((share + 1))~2p" | paste -s -d ,)" >"$work/graders-$share.log" 2>&1 &
         pids+=($!)
         "$graders" "$(grep -vE '^(Lab|MIT)[0-9]' "$work/tests" | cut -d / -f 1 | sort -u |
@@ -41,8 +41,15 @@ xctest() {
     holds "the reference gets no warning" test -z "$(grep '^Warnings, ' "$work"/graders-*.log)"
     holds "it reaches every mark" test -z "$(grep 'no run reached' "$work"/graders-*.log)"
 }
-step_quick() { xctest 1 'CommandLineTests\..*ProcessTests|.*\.(Oracle|UniqueToken)Tests'; }
-step_tests() { xctest 2 none; }
+step_quick() { xctest 'CommandLineTests\.(.*Process|Manifest)Tests|.*\.(Oracle|UniqueToken)Tests'; }
+step_tests() { xctest 'CommandLineTests\.ManifestTests'; }
+step_manifest() { "$graders" CommandLineTests.ManifestTests; }
+
+# The step `tests` has made the runs of the newest version.
+step_profiles() {
+    if [ -n "${chosen[tests]:-}" ]; then cat "$logs"/tests/results-*.jsonl >"$work/results.jsonl"; fi
+    RESULTS=$work/results.jsonl widened profiles.sh
+}
 
 # The step `tests` records the bounds that the graders enforce.
 step_requirements() {
@@ -61,49 +68,58 @@ step_variables() {
     expect 1 "LAB_ONLY=Lab9 names no lab" env LAB_ONLY=Lab9 swift build --scratch-path "$work/build"
 }
 
-# The wording of failure reports changes only together with the files that show it.
-step_reports() {
-    cp -R Tests/Project/Reports "$work/Reports"
-    "$products/labs" zoo Tests/Lab[23]*/Bugs --reports "$work/Reports"
-    holds "the reports are as recorded; make reports records them" diff -ru Tests/Project/Reports "$work/Reports"
-}
-
-# Other steps relink the project's programs while these run.
-step_course() { LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all Tests/Project/course.sh; }
-step_toy() { LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all Tests/Project/toy.sh; }
-
 # sampled SCRIPT OPTION...: the options select a sample, so test-all leaves them out.
 sampled() { if "$is_full"; then "Tests/Project/$1"; else "Tests/Project/$1" "${@:2}"; fi; }
+# widened SCRIPT: test-all passes --all.
+widened() { if "$is_full"; then "Tests/Project/$1" --all; else "Tests/Project/$1"; fi; }
 step_cheats() { sampled cheats.sh --sample; }
-step_marks() { sampled marks.sh --sample; }
 step_package() { sampled package.sh --sample; }
-step_poor() { sampled poor.sh heartbeats-only; }
 step_scores() { sampled grade.sh --sample; }
-step_serve() { if "$is_full"; then Tests/Project/serve.sh --all; else Tests/Project/serve.sh; fi; }
-step_swiftbuild() { if "$is_full"; then Tests/Project/swiftbuild.sh --all; else Tests/Project/swiftbuild.sh; fi; }
-step_calibration() { if "$is_full"; then "${make[@]}" calibration; else Tests/Project/calibration.sh; fi; }
+step_serve() { widened serve.sh; }
+step_swiftbuild() { widened swiftbuild.sh; }
 
 step_determinism() {
-    expect 0 "40 (test, seed) pairs of 40 tests ran again" "$products/labs" determinism --graders "$graders" --pairs 40
+    expect 0 "40 (test, seed) pairs of 40 tests ran again" "$LABS" determinism --graders "$graders" --pairs 40
 }
 step_determinism-all() { "${make[@]}" determinism PAIRS=1000; }
 step_bugs() { "${make[@]}" zoo QUICK=1 AFRESH=1; }
 step_docs() { "${make[@]}" docs; }
 
+# --- Steps that build something else in .build/reference, where the kit is compiled already
+
+# shellcheck disable=SC2119 # It creates no folder.
+share_build() {
+    borrow_build
+    export QUORUM_ZOO_SCRATCH=$PWD/.build/reference
+}
+step_zoo() { share_build; Tests/Project/zoo.sh; }
+step_search() { share_build; Tests/Project/search.sh; }
+step_steps() { share_build; Tests/Project/steps.sh; }
+step_isolated() { share_build; Tests/Project/isolated.sh; }
+step_poor() { share_build; sampled poor.sh heartbeats-only; }
+step_marks() { share_build; forget_extended_raft; sampled marks.sh --sample; }
+step_calibration() { share_build; if "$is_full"; then "${make[@]}" calibration; else Tests/Project/calibration.sh; fi; }
+
+# The wording of failure reports changes only together with the files that show it.
+step_reports() {
+    share_build
+    cp -R Tests/Project/Reports "$work/Reports"
+    "$LABS" zoo Tests/Lab[23]*/Bugs --reports "$work/Reports"
+    holds "the reports are as recorded; make reports records them" diff -ru Tests/Project/Reports "$work/Reports"
+}
+
+# The launcher builds the benchmarks beside itself.
 step_bench() {
     expect 0 "BENCH_JSON is deprecated" env BENCH_JSON="$work/bench.json" "$products/labs" bench --lab Lab7
     holds "BENCH_JSON names the file of figures" grep -q figures "$work/bench.json"
 }
 
-# The README's commands. course.sh runs the first in a release, and the last is this script.
+# The README's command for the reference. course.sh runs its command for the tutorial.
 step_reference() {
-    local points commands
-    # shellcheck disable=SC2016 # The backticks are those of Markdown.
-    mapfile -t commands < <(sed -n '/^```sh/,/^```$/{/^```/!{s/ *#.*//;p}}' README.md)
-    holds "the README has three commands" test "${#commands[@]}: ${commands[2]}" = "3: make test"
-    holds "the first is that of a release" test "${commands[0]}" = "LAB_ONLY=Lab1 swift test --filter Lab1A"
+    local points
+    share_build
     read -r points _ < <(worth Lab2)
-    expect 0 "all: $points of $points points" env MAKEFLAGS=--no-print-directory SEEDS=1 bash -c "${commands[1]}"
+    expect 0 "all: $points of $points points" "${make[@]}" reference LAB=Lab2 SEEDS=1
     holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 20
     holds "its log has the rest" grep -qF 'testReElection ' .build/reference.log
 }

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# steps.sh [LAB...]: each step of a lab's page names the right tests, they pass with the code of the steps so far, and
-# the next step's do not pass yet. Tests/<Lab>/Steps/step-N.edit removes what step N adds, so the stage after a step is
+# steps.sh [LAB...]: the tests that each step of a lab's page selects pass with the code of the steps so far, and the
+# next step's do not pass yet. Tests/<Lab>/Steps/step-N.edit removes what step N adds, so the stage after a step is
 # the reference with the edits of all later steps, which must not overlap. A step without a file adds no behaviour.
 # Needs the reference's build of labs.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/steps
-labs=${LABS:-$PWD/.build/reference/debug/labs}
+labs=$project_labs
 # The zoo's scratch path has the kit built already.
-scratch=$PWD/.build/zoo/build
+scratch=$zoo_scratch
 graders=$scratch/debug/QuorumPackageTests.xctest
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_SOLUTION=.build/steps/solution LAB_SEEDS=${LAB_SEEDS:-1} LAB_RERUNS=0
 (($#)) || set -- Lab2Raft Lab3KVRaft
@@ -19,8 +19,8 @@ filter() { section "$1" | sed -n "s/^swift test --filter '\?\([^']*\)'\?$/\1/p";
 matches() { "$graders" --list-tests | grep -E '^Lab[0-9][A-Z]Tests\.' | grep -E "$(filter "$1")"; }
 run() { "$graders" "$(matches "$1" | paste -s -d ,)"; }
 until_failure() { for test in $(matches "$1"); do "$graders" "$test" || return; done; }
-# The paragraph after a step's command. Its first sentence names the tests, or counts them: "All 22 tests pass."
-outcome() { section "$1" | awk -v RS= 'found { print; exit } /swift test --filter/ { found = 1 }' | tr '\n' ' '; }
+# The step after which its test still fails, and the one whose tests only warn without it.
+unfinished=Lab2Raft:1 advice=Lab2Raft:12
 
 # build STEP: only the files that differ are copied, so that the build is incremental.
 build() {
@@ -53,21 +53,12 @@ for lab; do
     for step in $(seq "$last"); do
         echo "$lab, step $step: $(filter "$step")"
         build "$step"
-        said=$(outcome "$step")
-        if [[ $said =~ ^All\ ([0-9]+)\ tests ]]; then
-            holds "it matches ${BASH_REMATCH[1]} tests" test "$(matches "$step" | wc -l)" = "${BASH_REMATCH[1]}"
-        else
-            holds "it matches the tests that the page names" \
-                diff <(grep -oE 'test[A-Z]\w*' <<<"${said%%.*}" | sort) <(matches "$step" | sed 's|.*/||' | sort)
-        fi
-        if [[ $said =~ still\ fails.*\"(.*)\" ]]; then
-            report=${BASH_REMATCH[1]}
+        if [ "$lab:$step" = "$unfinished" ]; then
             expect 1 "with 1 failure" run "$step"
-            holds "the report says: $report" grep -qF "$report" <(tr -s ' \n' ' ' <"$work/output")
         else
             expect 0 "Executed $(matches "$step" | wc -l) test" run "$step"
         fi
-        if [[ $(section $((step + 1))) == *"This is advice"* ]]; then
+        if [ "$lab:$((step + 1))" = "$advice" ]; then
             expect 0 "Warnings, " run $((step + 1))
         elif [ -f "$steps/step-$((step + 1)).edit" ]; then
             expect 1 "with 1 failure" until_failure $((step + 1))

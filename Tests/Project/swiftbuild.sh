@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 top=$PWD
 work=$top/.build/swiftbuild-check
-native=$top/.build/reference/debug/QuorumPackageTests.xctest
+native=$project_graders
 home=${GRADE_HOME:-$work/grade}-swiftbuild
 export QUORUM_TOOLS=${QUORUM_TOOLS:-$top/.build/reference/debug/labs-all}
 rm -rf "$work"/{solution,*.jsonl}
@@ -46,7 +46,7 @@ without_times() { sed 's/,"wallMilliseconds.*//' "$1" | grep '"Lab2ATests' | sor
 # --- labs grade, with its sandbox and its static check. Two parts make two test programs.
 
 read -r points _ < <(worth Lab2A)
-grade=("$top/.build/reference/debug/labs" --kit "$top" grade --seeds 1 --solution "$work/solution" --require-sandbox)
+grade=("$project_labs" --kit "$top" grade --seeds 1 --solution "$work/solution" --require-sandbox)
 expect 0 "Lab2A: $points of $points points" "${grade[@]}" Lab2A Lab2B --home "$home"
 cat >"$work/solution/Lab2Raft/Cheat.swift" <<'SWIFT'
 import Foundation

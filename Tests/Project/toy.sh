@@ -4,11 +4,18 @@
 set -eu
 cd "$(dirname "$0")/../.."
 labs=${LABS:-$PWD/.build/reference/debug/labs}
-copy=.build/toy
-mkdir -p "$copy"
-find "$copy" -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
-now=$(git stash create)
-git archive "${now:-HEAD}" | tar -xf - -C "$copy"
+# course.sh has compiled the kit there. Equal files keep their dates, so that they are not compiled again.
+copy=.build/course/students
+rm -rf "$copy.old"
+mkdir -p "$copy/.build"
+mv "$copy" "$copy.old"
+mkdir "$copy"
+mv "$copy.old/.build" "$copy"
+. Tests/Project/expect.sh
+git archive "$(snapshot)" | tar -xf - -C "$copy"
+for file in $(cd "$copy" && find Sources -type f); do
+    if cmp -s "$copy.old/$file" "$copy/$file"; then touch -r "$copy.old/$file" "$copy/$file"; fi
+done
 for file in $(cd Tests/Project/ToyLab && find . -type f); do
     if [ -e "$copy/$file" ]; then
         echo "$file is in the repository already"
@@ -20,7 +27,8 @@ git -c core.excludesFile=.releaseignore check-ignore --no-index Sources/Lab9Coun
 cd "$copy"
 export LAB_ONLY=Lab9
 # The zoo builds in the same place, so the kit is compiled once.
-swift_test=(swift test --disable-swift-testing --build-system native --scratch-path "$PWD/.build/zoo/build")
+export QUORUM_ZOO_SCRATCH=$PWD/.build
+swift_test=(swift test --disable-swift-testing --build-system native)
 
 # The reference passes, and has its points.
 LAB_SOLUTION=reference "${swift_test[@]}" --filter Lab9A | tee log

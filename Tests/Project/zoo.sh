@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/zoo-check
-zoo=("$PWD/.build/reference/debug/labs" zoo)
+zoo=("$project_labs" zoo)
 rm -rf "$work"
 mkdir -p "$work"
 for patch in Tests/Project/Zoo/*.patch Tests/Project/ZooOfFailures/*.patch; do

@@ -11,7 +11,7 @@ final class MaintainerProcessTests: ProcessTestCase {
         let command = [labs, "requirements", "--graders", graders, "--audit", "audit", "--kit", "kit"]
         let before = try expect(command, 1, "slips can cost")
 
-        try edit("kit/Tests/Project/Profiles/strict-1.txt", replacing: "/testReElection ", with: "/testReElection 9")
+        try edit("kit/Tests/Project/Profiles/version-1.txt", replacing: "/testReElection ", with: "/testReElection 9")
         try edit("kit/Sources/Lab2Raft/HANDOUT.md", replacing: "| 2A.1 |", with: "| 2A.99 |")
         try edit(
             "kit/Tests/Lab2Raft/2A/ElectionTests.swift", replacing: "final class ",
@@ -19,7 +19,7 @@ final class MaintainerProcessTests: ProcessTestCase {
         try edit("audit", replacing: #""bound":"30 RPCs""#, with: #""bound":"31 RPCs""#)
         let after = try expect(command, 1, "states 30, which no test enforces")
         let findings = [
-            "the profile strict 1 differs", "Lab2Raft/HANDOUT.md is out of date", "has the kind noSuchKind",
+            "the profile mit 1 differs", "Lab2Raft/HANDOUT.md is out of date", "has the kind noSuchKind",
             "testCount enforces 31 RPCs",
         ]
         XCTAssertEqual(findings.filter { before.contains($0) }, [])
@@ -31,7 +31,7 @@ final class MaintainerProcessTests: ProcessTestCase {
         let command = [labs, "requirements", "--graders", graders, "--kit", "kit", "--publish"]
         try expect(command + ["standard", "1"], 2, "standard 1 is already published")
         // Deleting the record does not reopen a version.
-        try FileManager.default.removeItem(atPath: "\(folder)/kit/Tests/Project/Profiles/mit-2.txt")
+        try FileManager.default.removeItem(atPath: "\(folder)/kit/Tests/Project/Profiles/version-2.txt")
         try expect(command + ["mit"], 2, "mit 2 is already published")
     }
 

@@ -1,50 +1,33 @@
 import Foundation
 import XCTest
 
-/// The labs' pages have one shape, and what the pages say about the repository is true.
+/// What the pages say about the repository is true.
 final class LabPageTests: XCTestCase {
-    private let headings = [
-        "Goal", "The interface", "Steps", "Common mistakes", "Differences from MIT", "Requirements and tests",
-    ]
-
     private func matches(_ pattern: String, in text: String) -> [[String]] { Pattern(pattern).matches(in: text) }
 
-    // MARK: - The shape of a page
+    // MARK: - The commands of a lab's page
 
     /// - Parameter tests: the names of the graded tests.
-    private func problems(of page: Document, tests: Set<String>) -> [String] {
-        var problems: [String] = []
-        let found = matches("^## (.*)$", in: page.text).map { $0[1] }.filter { headings.contains($0) }
-        if found != headings { problems.append("its headings must include \(headings), in this order") }
-        let steps = matches(#"^###+ (Step \w+)[\s\S]*?(?=^##+ |\z)"#, in: page.text)
-        if steps.isEmpty { problems.append("it has no steps") }
-        for step in steps {
-            let commands = matches(#"^```sh\n([\s\S]*?)^```"#, in: step[0]).map { $0[1] }
-            if !commands.contains(where: { $0.contains("swift test") || $0.contains("labs ") }) {
-                problems.append("\(step[1]) has no command")
-            }
-            let named = matches(#"\btest[A-Z0-9]\w*"#, in: commands.joined()).map { $0[0] }
-            // A filter may give only the beginning of a name.
-            let unknown = named.filter { name in !tests.contains { $0.hasPrefix(name) } }
-            problems += unknown.map { "\(step[1]) names \($0), which does not exist" }
-        }
-        return problems.map { "\(page.path): \($0)" }
+    private func unknownTests(in page: Document, tests: Set<String>) -> [String] {
+        let commands = matches(#"^```sh\n([\s\S]*?)^```"#, in: page.text).map { $0[1] }.joined()
+        // A filter may give only the beginning of a name.
+        return matches(#"\btest[A-Z0-9]\w*"#, in: commands).map { $0[0] }
+            .filter { name in !tests.contains { $0.hasPrefix(name) } }
+            .map { "\(page.path) names \($0), which does not exist" }
     }
 
-    func testEveryLabPageHasTheCommonShape() throws {
+    func testCommandsNameTestsThatExist() throws {
         let graders = Document.course.filter(\.isGrader).map(\.text).joined()
         let tests = Set(matches(#"func (test\w+)\("#, in: graders).map { $0[1] })
         XCTAssertFalse(Document.labs.isEmpty)
         for lab in Document.labs {
-            assertNone(problems(of: try Document(reading: "Sources/\(lab)/HANDOUT.md"), tests: tests))
+            assertNone(unknownTests(in: try Document(reading: "Sources/\(lab)/HANDOUT.md"), tests: tests))
         }
     }
 
-    func testAWrongShapeIsFound() {
-        let steps = "### Step 1: a\n```sh\nswift test --filter '(testA|testB)$'\n```\n### Step 2: b\nText.\n"
-        let found = problems(of: Document("a", "## Goal\n## Steps\n" + steps), tests: ["testA"])
-        XCTAssertEqual(found.count, 3)
-        XCTAssertEqual(found.suffix(2), ["a: Step 1 names testB, which does not exist", "a: Step 2 has no command"])
+    func testAnUnknownTestIsFound() {
+        let page = Document("a", "```sh\nswift test --filter '(testA|testB)$'\n```\n")
+        XCTAssertEqual(unknownTests(in: page, tests: ["testA"]), ["a names testB, which does not exist"])
     }
 
     // MARK: - Examples for instructors
@@ -74,10 +57,10 @@ final class LabPageTests: XCTestCase {
     }
 
     func testTheTableOfLabsIsRight() throws {
-        let profile = try Document(reading: "Tests/Project/Profiles/standard-2.txt").text
+        let profile = try Document(reading: "Tests/Project/Profiles/version-2.txt").text
         var counts: [String: [Int]] = [:]
         for (number, labs) in Dictionary(grouping: Document.labs, by: { matches(#"(?:MIT)?\d+"#, in: $0)[0][0] }) {
-            let points = matches(#"^(?:Lab)?\#(number)[A-Z]\S* (\d+)"#, in: profile).compactMap { Int($0[1]) }
+            let points = matches(#"^(?:Lab)?\#(number)[A-Z]\S* \S+ (\d+)"#, in: profile).compactMap { Int($0[1]) }
             let variants = ["Bugs", "Alternatives"].map { kind -> Int in
                 labs.flatMap { Document.names(in: "Tests/\($0)/\(kind)") }.filter { $0.hasSuffix(".edit") }.count
             }

@@ -6,6 +6,8 @@ final class VariantBuilder {
     /// Relative to the kit.
     private static let solution: String = ".build/zoo/solution"
 
+    private static let scratch: String = LaunchVariable.zooScratch.value ?? absolute(home + "/build")
+
     /// A copy of the test program, which is removed when nothing needs it any more.
     final class Program {
         let path: String
@@ -37,7 +39,7 @@ final class VariantBuilder {
         try tree.write(to: Kit.path(Self.solution))
         // Only this lab is built: another Raft need not offer what the reference of a later lab asks of it.
         let build = SwiftBuild(
-            subject: "\(lab) with \(name)", package: Kit.root, scratch: absolute(Self.home + "/build"),
+            subject: "\(lab) with \(name)", package: Kit.root, scratch: Self.scratch,
             isRelease: configuration == "release", environment: ["LAB_SOLUTION": Self.solution, "LAB_ONLY": lab])
         let outcome = try build.run()
         guard outcome.isBuilt else { return .failed(outcome) }

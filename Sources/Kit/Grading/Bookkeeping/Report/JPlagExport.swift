@@ -2,6 +2,7 @@ import Foundation
 import Grading
 
 /// A folder in the layout that JPlag reads: `submissions` is its root directory, and `skeleton` its base code.
+/// Both hold the sources as `JPlagSource` rewrites them.
 package struct JPlagExport {
     private let folder: String
     /// The labs whose files are written, such as `Lab2Raft`.
@@ -27,7 +28,7 @@ package struct JPlagExport {
         }
     }
 
-    /// Writes a submission's files as intake read them.
+    /// Writes a submission's files.
     /// - Returns: false if it has none of these labs.
     package func add(_ submission: Submission, named name: String) throws -> Bool {
         let files = submission.files.filter { file in labs.contains { file.key.hasPrefix($0 + "/") } }
@@ -38,6 +39,6 @@ package struct JPlagExport {
     private func write(_ data: Data, to path: String) throws {
         let url = URL(fileURLWithPath: "\(folder)/\(path)")
         try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try data.write(to: url)
+        try JPlagSource.rewrite(data).write(to: url)
     }
 }

@@ -63,7 +63,7 @@ public final class ControllerClient<Controller: ShardMapController>: @unchecked 
         }
     }
 
-    /// Returns the current configuration.
+    /// Asks the controller for the current configuration.
     public func query() async throws -> ShardMap {
         let floor: Int = history.latest.number
         let config: ShardMap = try await perform("query()") { try await controller.query() } ?? ShardMap()

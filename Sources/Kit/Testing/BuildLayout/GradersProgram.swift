@@ -112,9 +112,9 @@ package struct GradersProgram {
     /// Declares the kit's C modules, which the test targets import indirectly.
     private var moduleMap: String {
         let kit = URL(fileURLWithPath: package).appendingPathComponent("Sources/Kit").path
-        return ((try? FileManager.default.contentsOfDirectory(atPath: kit)) ?? []).sorted()
-            .map { (name: $0, header: "\(kit)/\($0)/include/\($0).h") }
-            .filter { FileManager.default.fileExists(atPath: $0.header) }
+        return (FileManager.default.subpaths(atPath: kit) ?? []).sorted().filter { $0.hasSuffix(".h") }
+            .map { (name: URL(fileURLWithPath: $0).deletingPathExtension().lastPathComponent, header: "\(kit)/\($0)") }
+            .filter { $0.header.hasSuffix("/\($0.name)/include/\($0.name).h") }
             .map { "module \($0.name) { header \($0.header.debugDescription) export * }\n" }.joined()
     }
 

@@ -123,7 +123,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var worstSeverity: Severity? { lines.compactMap { $0.verdict?.failure?.severity }.min() }
 
     /// The warnings of all tests, one for each requirement.
-    package var warnings: [TestResult.Warning] { TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] }) }
+    package var warnings: [TestResult.Warning] {
+        TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] })
+    }
 
     /// Why a test failed; nil if it passed.
     package func reason(for line: Line) -> String? {

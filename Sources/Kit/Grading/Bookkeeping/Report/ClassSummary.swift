@@ -89,7 +89,12 @@ struct ClassSummary {
         uncompared = bySources[nil]?.count ?? 0
         identical = bySources.filter { $0.key != nil && $0.value.count > 1 }.values
             .sorted { ($1.count, $0[0]) < ($0.count, $1[0]) }
-        isMixed = !records.mixedInputs.isEmpty || !areAllOld && records.contains { $0.basis == nil }
+        let bases = records.map { record in
+            var basis = record.basis
+            basis?.submission = ""
+            return basis
+        }
+        isMixed = bases.contains { $0 != bases[0] }
     }
 
     var gradedCount: Int { sheets.count { $0.status == .graded } }

@@ -31,9 +31,7 @@ package enum SheetFormat: String, CaseIterable, Codable, Sendable {
 extension ScoreSheet {
     /// The points, and how they were counted.
     var headline: String {
-        let earned = "\(points) of \(maximum) points"
-        return (adjustedResult.map { "\($0) after adjustments (earned: \(earned))" } ?? earned)
-            + ", with \(counted(seeds, "seed")) for each test (profile \(profileLabel))"
+        "\(points) of \(maximum) points, with \(counted(seeds, "seed")) for each test (profile \(profileLabel))"
     }
 
     /// A sentence for each warning.

@@ -1,7 +1,8 @@
 /// How the simulator and the graders behave. Each version of a profile keeps one revision for good.
 ///
 /// Code that changes a run, or makes a check stricter, applies only from the open revision on: it asks
-/// `world.revision` for a property that names the difference. Code that stops blaming a correct solution applies to all revisions.
+/// `world.revision` for a property that names the difference. Code that stops blaming a correct solution
+/// applies to all revisions.
 package enum Revision: Int, Comparable, Sendable {
     case first = 1
     /// An `await` that stays on one actor does not suspend, and the adversary and the invariants are stronger.

@@ -1,7 +1,8 @@
 import Foundation
 import GradePolicy
 
-/// The files that students get, in a release or in an installed kit. A file that matches no pattern is left out, whatever it is called.
+/// The files that students get, in a release or in an installed kit. A file that matches no pattern is left out,
+/// whatever it is called.
 struct AllowList {
     /// `*` matches within one name, and `**` across folders.
     private let patterns: [String]

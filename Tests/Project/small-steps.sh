@@ -100,7 +100,7 @@ step_steps() { share_build; Tests/Project/steps.sh; }
 step_isolated() { share_build; Tests/Project/isolated.sh; }
 step_poor() { share_build; sampled poor.sh heartbeats-only; }
 step_marks() { share_build; forget_extended_raft; sampled marks.sh --sample; }
-step_calibration() { share_build; if "$is_full"; then "${make[@]}" calibration; else Tests/Project/calibration.sh; fi; }
+step_calibration() { share_build; widened calibration.sh; }
 
 # The wording of failure reports changes only together with the files that show it.
 step_reports() {

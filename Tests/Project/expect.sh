@@ -57,7 +57,7 @@ copy_reference() {
 
 # worth LAB: prints the points and the number of tests that a lab or part has in the standard profile.
 worth() { awk -v lab="$1" 'index($1, lab) == 1 { points += $3; tests++ } END { print points, tests }' "$profile_file"; }
-profile_file=$PWD/Tests/Project/Profiles/version-2.txt
+profile_file=$PWD/Tests/Project/Profiles/version-3.txt
 
 # extends TABLE STORED: a class's table is the stored one, with the newer columns at the end.
 extends() { sed -E 's/,(profile,severity,status,notes|strict 1,,[a-z ]+,)\r$/\r/' "$1" | cmp - "$2"; }

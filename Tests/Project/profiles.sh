@@ -7,7 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 # For each version of the profiles, the commit that has its reference.
-frozen=([1]=ebf4bff2 [2]=938ebc70)
+frozen=([1]=ebf4bff2 [2]=938ebc70 [3]=39460070)
 for commit in "${frozen[@]}"; do
     if ! git cat-file -e "$commit" 2>/dev/null; then
         echo "skipped: the check of the published profiles needs git's history"
@@ -47,7 +47,7 @@ build() {
 # run_frozen VERSION: a folder holds one Raft, whereas the reference has a plain and an extended one. Version 1 was
 # recorded with the extended Raft in all labs, and later versions as LAB_SOLUTION=reference builds them.
 run_frozen() {
-    local tree=$work/tree-$1 solution=$work/solution-$1 reference
+    local tree=$work/tree-$1 solution=$work/solution-$1 labs=Lab2,Lab3,Lab4,Lab5,MIT reference
     check_out "${frozen[$1]}" "$tree"
     (cd "$tree" && copy_reference "../solution-$1")
     if [ "$1" = 1 ]; then
@@ -61,8 +61,9 @@ run_frozen() {
         rm -rf "${solution:?}/$(basename "${reference%/*}")"
         cp -R "$reference" "$solution/$(basename "${reference%/*}")"
     done
-    build "$solution" Lab2,Lab3,Lab4,Lab5,MIT
-    run "$graders" "$1" 'Lab[2-5]|MIT'
+    if [ -d "$solution/Lab9Transactions" ]; then labs+=,Lab9; fi
+    build "$solution" "$labs"
+    run "$graders" "$1" 'Lab[2-59]|MIT'
 }
 
 # points VERSION: prints each graded test with its points in mit, standard and strict.
@@ -109,7 +110,7 @@ status=0
 for stored in Tests/Project/Profiles/version-*.txt; do
     version=${stored//[!0-9]/}
     holds "version $version has a frozen reference (add a commit to this script)" test -n "${frozen[$version]:-}"
-    if [ "${1:-}" = --all ] || ! git diff --quiet "${frozen[$version]}" -- 'Sources/*/Reference/*' ':!Sources/Lab9*'; then
+    if [ "${1:-}" = --all ] || ! git diff --quiet "${frozen[$version]}" -- 'Sources/*/Reference/*'; then
         forget_extended_raft
         run_frozen "$version"
     elif grep -qsF "\"profile\":\"standard $version\"" "${RESULTS:-}"; then

@@ -57,15 +57,10 @@ final class LabPageTests: XCTestCase {
     }
 
     func testTheTableOfLabsIsRight() throws {
-        let profile = try Document(reading: "Tests/Project/Profiles/version-2.txt").text
+        let profile = try Document(reading: "Tests/Project/Profiles/version-3.txt").text
         var counts: [String: [Int]] = [:]
         for (number, labs) in Dictionary(grouping: Document.labs, by: { matches(#"(?:MIT)?\d+"#, in: $0)[0][0] }) {
-            var points = matches(#"^(?:Lab)?\#(number)[A-Z]\S* \S+ (\d+)"#, in: profile).compactMap { Int($0[1]) }
-            // No published version has Lab 9. `labs requirements` checks the tables on its page.
-            if number == "9" {
-                let page = try Document(reading: "Sources/\(labs[0])/HANDOUT.md").text
-                points = matches(#"^\| `test\w+` \| (\d+) \|"#, in: page).compactMap { Int($0[1]) }
-            }
+            let points = matches(#"^(?:Lab)?\#(number)[A-Z]\S* \S+ (\d+)"#, in: profile).compactMap { Int($0[1]) }
             let variants = ["Bugs", "Alternatives"].map { kind -> Int in
                 labs.flatMap { Document.names(in: "Tests/\($0)/\(kind)") }.filter { $0.hasSuffix(".edit") }.count
             }

@@ -12,7 +12,7 @@ package enum Revision: Int, Comparable, Sendable {
 
     package static let newest: Revision = .third
     /// The revision that can still change, because its profiles are not published yet. Nil if all are published.
-    package static let open: Revision? = .third
+    package static let open: Revision? = nil
 
     package static func < (left: Revision, right: Revision) -> Bool { left.rawValue < right.rawValue }
 }

@@ -176,7 +176,7 @@ extension MultiMasterTests {
         }
     }
 
-    /// Clients write and read at all replicas, under a fault profile that the seed selects. Every invariant must hold.
+    /// Clients write and read at all replicas, under faults that the seed selects. Every invariant must hold.
     func testClients() {
         masters(Master.self, hasFaultProfile: true, points: 5) { try await $0.use(rounds: 20) }
     }

@@ -265,7 +265,7 @@ final class PaxosKVTests: LabTestCase {
         }
     }
 
-    /// Five clients use three keys concurrently, under a fault profile that the seed selects. Their history must be
+    /// Five clients use three keys concurrently, under faults that the seed selects. Their history must be
     /// linearizable.
     func testClients() {
         paxos(PaxosServer.self, Clerk.self, hasFaultProfile: true, points: 4) {

@@ -131,7 +131,7 @@ final class ReadTests: LabTestCase {
         reads(ReadServer.self, Clerk.self, isUnreliable: true, points: 4) { try await $0.readInTurn(by: modes) }
     }
 
-    /// Clients use every mode under crashes, partitions and a fault profile that the seed selects. Their history must
+    /// Clients use every mode under crashes, partitions and other faults that the seed selects. Their history must
     /// be linearizable.
     func testChaos() {
         reads(ReadServer.self, Clerk.self, hasFaultProfile: true, points: 7) {

@@ -29,6 +29,19 @@ final class StudentProcessTests: ProcessTestCase {
         try expect(file: "run.json", contains: "S0")
     }
 
+    func testReplayNamesTheVariableThatLeavesATestUnbuilt() throws {
+        try expect(
+            [labs, "replay", "NoSuchThing", "--graders", graders], 2, "LAB_ONLY=Lab2", environment: ["LAB_ONLY": "Lab2"]
+        )
+    }
+
+    func testPackLeavesOutOnlyTheLabsThatACourseLacks() throws {
+        let pack = [labs, "pack", "--solution", "\(repository)/Labs"]
+        try expect(pack, 0, "Lab8Curp, Lab9Transactions, MIT1MapReduce")
+        try write("labs = Lab2\n", to: "course.ini")
+        try expect(pack, 0, "files of Lab2Raft. Submit", environment: ["LAB_COURSE": "\(folder)/course.ini"])
+    }
+
     func testATerminalGetsOneScreenOfALongRun() throws {
         try expect([labs, "replay", "testBackup", "--graders", graders, "--trace", "run.jsonl"], 0)
         func lines(_ options: String, onTerminal: Bool = true) throws -> Int {

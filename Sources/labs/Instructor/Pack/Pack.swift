@@ -23,9 +23,9 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     }
     var submission: Submission
     do {
-        submission =
-            namesPuzzles && asked.isEmpty
-            ? Submission() : try Submission(at: solution, labs: LabFolders(grading: asked, of: CourseLab.all()))
+        let all = try CourseLab.all()
+        let folders = LabFolders(grading: asked.isEmpty ? unnamedLabs(of: all, in: solution) : asked, of: all)
+        submission = namesPuzzles && asked.isEmpty ? Submission() : try Submission(at: solution, labs: folders)
     } catch let refusal as Refusal {
         for sentence in refusal.sentences { note("warning: \(sentence.capped)") }
         throw CommandError("grading would refuse this submission, so \(out) was not written.", status: 5)
@@ -48,4 +48,11 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     }
     print("\(out) holds \(contents.joined(separator: ", and ")). Submit this file.")
     return 0
+}
+
+/// The labs to pack if the student names none. Without a course's list, the work may be in any of the solution's labs.
+private func unnamedLabs(of all: [CourseLab], in solution: String) -> [String] {
+    let isPresent = { (lab: CourseLab) -> Bool in FileManager.default.fileExists(atPath: "\(solution)/\(lab.name)") }
+    let optional = Course.current.labs == nil ? all.filter { LabName.isOnRequest($0.name) && isPresent($0) } : []
+    return (all.filter(Course.current.grades) + optional).map(\.number)
 }

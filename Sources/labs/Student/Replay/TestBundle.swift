@@ -140,6 +140,10 @@ enum TestBundle {
         // The 6.5840 track reuses the names of other labs' tests. The course says which are meant.
         let preferred = found.filter { LabName.isOnTrack($0) == Course.current.hasTrack }
         if !preferred.isEmpty { found = preferred }
+        guard !found.isEmpty || only.isEmpty else {
+            throw CommandError(
+                "there is no test \(name) with LAB_ONLY=\(only). Set that variable to the test's lab.", status: 2)
+        }
         guard found.count == 1 else {
             let what =
                 found.isEmpty

@@ -57,7 +57,7 @@ extension Rubric {
             kinds: [.unsuitableTimeout], isGeneral: true, tests: ["testTimeOutsAreDrawnAnew"]),
         Requirement(
             "2A.10",
-            "Terms begin at zero, and each election, also after a restart, begins the next term.",
+            "Terms begin at zero, and each election, even after a restart, begins the next term.",
             kinds: [.termSkipped], isGeneral: true, tests: ["testTimeOutsAreDrawnAnew"]),
         Requirement(
             "2A.11",

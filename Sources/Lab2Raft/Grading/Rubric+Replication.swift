@@ -185,8 +185,8 @@ extension Rubric {
         Requirement(
             promptElections,
             """
-            Refusing a candidate does not reset the election timer, so outdated candidates do not delay an election by \
-            up to forty seconds.
+            Refusing a candidate does not reset the election timer, so outdated candidates cannot keep delaying an \
+            election.
             """,
             kinds: [.tooSlow], tests: ["testOutdatedServersDoNotHoldUpElections"], isMITs: true),
         Requirement(

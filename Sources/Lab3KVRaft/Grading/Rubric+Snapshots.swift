@@ -39,7 +39,7 @@ extension Rubric {
             ], isMITs: true),
         Requirement(
             "3B.4",
-            "Entries keep their indexes after a snapshot, also when all servers restart.",
+            "Entries keep their indexes after a snapshot, even when all servers restart.",
             kinds: [.wrongSubmission], tests: ["testSnapshotAllCrash"]),
         Requirement(
             "3B.5",
@@ -116,7 +116,7 @@ extension Rubric {
             kinds: [.staleSnapshotAccepted], tests: ["testSnapshotsOfAnOlderTermChangeNothing"]),
         Requirement(
             "3B.13",
-            "A server's commit index is at least the index of its snapshot, also after a restart.",
+            "A server's commit index is at least the index of its snapshot, even after a restart.",
             kinds: [.commitBelowSnapshot], isGeneral: true, tests: ["testASnapshotReachesAnIdleService"]),
         Requirement(
             "3B.14",

@@ -87,7 +87,7 @@ extension Rubric {
         Requirement(
             "3A.9",
             """
-            Every clerk has an ID that no other has, also after its machine restarts, and a clerk whose machine \
+            Every clerk has an ID that no other has, even after its machine restarts, and a clerk whose machine \
             crashes throws instead of returning.
             """,
             kinds: [.wrongValue, .notLinearizable], tests: ["testClientsRestart", "testManyClientsComeAndGo"]),
@@ -104,7 +104,7 @@ extension Rubric {
         Requirement(
             "3A.12",
             """
-            A leader that can commit answers a request within 5 s, also if others wait at the same time, an earlier \
+            A leader that can commit answers a request within 5 s, even if others wait at the same time, an earlier \
             copy was lost with its leadership, or the client has restarted.
             """,
             kinds: [.unanswered],
@@ -128,7 +128,7 @@ extension Rubric {
         Requirement(
             impatientClerks,
             """
-            A clerk soon leaves a server that does not answer, also after an outage, so it has its answer within 10 s \
+            A clerk soon leaves a server that does not answer, even after an outage, so it has its answer within 10 s \
             after its leader is cut off (and the get in `testOnePartition` within 4 s after the network heals).
             """,
             kinds: [.tooSlow], tests: ["testAnOutageMakesNoClerkPatient"],

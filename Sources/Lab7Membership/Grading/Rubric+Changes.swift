@@ -15,7 +15,7 @@ extension Rubric {
         Requirement(
             "7A.2",
             """
-            A server always uses the last membership in its log or snapshot, committed or not, also after entries are \
+            A server always uses the last membership in its log or snapshot, committed or not, even after entries are \
             removed and after a restart (section 6).
             """,
             kinds: [.wrongMembership], isGeneral: true,
@@ -99,7 +99,7 @@ extension Rubric {
         Requirement(
             "7A.14",
             """
-            A server that has just lost its vote keeps starting elections until that is committed, also after a \
+            A server that has just lost its vote keeps starting elections until that is committed, even after a \
             restart, because it may have the longest log (tests wait at least 3 s, and 30 s after the restart).
             """,
             kinds: [.noLeader, .noAgreement], tests: ["testOldVotersAreStillNeeded", "testTheLeaderBecomesALearner"]),

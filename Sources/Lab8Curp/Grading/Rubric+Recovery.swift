@@ -30,7 +30,7 @@ extension Rubric {
         Requirement(
             "8B.3",
             """
-            A witness that has answered `Collect` accepts nothing, also after a restart, until it has executed the \
+            A witness that has answered `Collect` accepts nothing, even after a restart, until it has executed the \
             marker of that leader or a newer one.
             """,
             kinds: [.wronglyAccepted], tests: ["testWitnessesAreFrozen", "testAMarkerOfThePredecessor"]),

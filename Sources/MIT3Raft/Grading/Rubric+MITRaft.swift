@@ -82,10 +82,10 @@ extension Rubric {
             kinds: [.wrongSnapshot, .notDurable],
             tests: ["testSnapshotInstallCrash", "testSnapshotInstallUnCrash", "testSnapshotInit"]),
         Requirement(
-            "MIT3D.6", "Entries keep their indexes after a snapshot, also when all servers restart.",
+            "MIT3D.6", "Entries keep their indexes after a snapshot, even when all servers restart.",
             kinds: [.wrongSubmission], tests: ["testSnapshotAllCrash"]),
         Requirement(
-            "MIT3D.7", "A server's commit index is at least the index of its snapshot, also after a restart.",
+            "MIT3D.7", "A server's commit index is at least the index of its snapshot, even after a restart.",
             kinds: [.commitBelowSnapshot], isGeneral: true, tests: ["testSnapshotInit"]),
     ]
 }

@@ -36,7 +36,7 @@ extension Rubric {
         Requirement(
             "MIT4A.2",
             """
-            All servers execute the same requests in the same order, also after a restart, and each call of `submit` \
+            All servers execute the same requests in the same order, even after a restart, and each call of `submit` \
             takes effect at most once.
             """,
             kinds: [.replicasDiverge, .executedTwice], isGeneral: true,
@@ -143,7 +143,7 @@ extension Rubric {
             """,
             kinds: [.wrongSnapshot], isGeneral: true, tests: ["testSearchCompaction"]),
         Requirement(
-            "MIT4C.7", "A server's commit index is at least the index of its snapshot, also after a restart.",
+            "MIT4C.7", "A server's commit index is at least the index of its snapshot, even after a restart.",
             kinds: [.commitBelowSnapshot], isGeneral: true, tests: ["testSnapshot"]),
     ]
 }

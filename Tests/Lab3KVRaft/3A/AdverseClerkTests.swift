@@ -3,7 +3,7 @@ import Lab3KVRaftSolution
 
 /// Lab 3A: which servers a clerk tries, in which order, and for how long.
 final class AdverseClerkTests: LabTestCase {
-    /// With two of five servers down, a clerk must go straight to the leader that answered it last, also after a leader
+    /// With two of five servers down, a clerk must go straight to the leader that answered it last, even after a leader
     /// change.
     func testClerksRememberTheLeader() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in

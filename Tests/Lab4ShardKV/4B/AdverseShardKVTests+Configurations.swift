@@ -180,7 +180,7 @@ extension AdverseShardKVTests {
     /// One server is cut off from its group and the shard master while a shard leaves and returns. Its stale replies
     /// must not lose data or return old values.
     ///
-    /// Other groups and clients can still reach it, also after it restarts and does not know what is committed. It may
+    /// Other groups and clients can still reach it, even after it restarts and does not know what is committed. It may
     /// refuse a client's key, and MIT's clerk then retries the same server, so the test disconnects a client that waits
     /// for long.
     func testAServerIsBehind() {

@@ -311,7 +311,7 @@ extension MembershipTests {
     }
 
     /// A server is down while the other members are replaced and the log is compacted. It must use the snapshot's
-    /// membership, also after a restart.
+    /// membership, even after a restart.
     func testASnapshotTellsTheMembers() {
         members(MemberServer.self, servers: 5, points: 6) { cluster in
             cluster.servers.snapshotInterval = 10

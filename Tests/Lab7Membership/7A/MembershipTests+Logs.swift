@@ -101,7 +101,7 @@ extension MembershipTests {
     }
 
     /// Two leaders append different memberships at the same index. The deposed leader must switch to the surviving one,
-    /// also when it counts votes.
+    /// even when it counts votes.
     func testTwoMembershipsAtOneIndex() {
         members(MemberServer.self, servers: 4, points: 5) { cluster in
             let leader = try await cluster.settle()

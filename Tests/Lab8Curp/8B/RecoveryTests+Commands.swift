@@ -239,7 +239,7 @@ extension RecoveryTests {
         }
     }
 
-    /// Crashes all servers while twenty completed commands are only in the leader's log. All twenty must survive, also
+    /// Crashes all servers while twenty completed commands are only in the leader's log. All twenty must survive, even
     /// after a second crash.
     ///
     /// The recovered commands are committed together, so snapshots are due before the second crash.

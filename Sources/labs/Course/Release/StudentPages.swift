@@ -94,7 +94,7 @@ struct StudentPages {
 
             In these labs you build fault-tolerant distributed systems in Swift. The tests run your servers on a
             simulated network, so every failure can be replayed exactly. You need Linux and Swift 6.3.1;
-            [the hand-out](HANDOUT.md#set-up) explains how to set them up, also on Windows and macOS.
+            [the hand-out](HANDOUT.md#set-up) explains how to set them up, including on Windows and macOS.
 
             ## Start here
 

@@ -226,20 +226,27 @@ graded "an instructor allows it" 0 "Lab2A: $points of $points points" Lab2A --so
 
 # --- A class that is long enough for the fast build: one passes, and one fails in both builds
 
-mkdir -p "$work/long"/{a,b,c,d}
-for name in a b c d; do
+# The choice depends on processor time. A hundred submissions make it clear on a fast machine too, and three are graded.
+for name in a b c later{1..97}; do
+    mkdir -p "$work/long/$name"
     cp -R Sources/Lab2Raft/Reference "$work/long/$name/Lab2Raft"
     echo "// $name" >>"$work/long/$name/Lab2Raft/Raft.swift"
 done
-sed -i 's/^    func startElection() {$/&\n        assert(core.term < 3, "planted")/' "$work/long/c/Lab2Raft/Raft.swift"
-graded "a long class" 0 "so it uses an optimised build" Lab2A --class "$work/long" --to "$work/long-grades" --seeds 400
-if grep -q "^d,$points," "$work/long-grades/scores.csv" && grep -q "Assertion failed: planted\|Fatal error: planted\|crashed" "$work/long-grades/reports/c.txt" &&
+sed -i 's/^    func startElection() {$/&\n        assert(core.term < 3, "planted")/' "$work/long/b/Lab2Raft/Raft.swift"
+: >"$log"
+"$labs" grade Lab2A --home "$home" --class "$work/long" --to "$work/long-grades" --seeds 400 >"$log" 2>&1 &
+until grep -q '^3 of 100' "$log" || ! kill -0 $! 2>/dev/null; do sleep 1; done
+kill -INT $!
+wait $!
+if grep -q "so it uses an optimised build" "$log" && ! grep "optimised build failed" "$log" &&
+    grep -q "c has $points of $points points" "$log" && grep -q crashed "$work/long-grades/reports/b.txt" &&
     ! grep -r "made other runs" "$work/long-grades/reports"; then
     passed=$((passed + 1))
     echo "ok: the fast build gives the ordinary build's grades"
 else
     failed=$((failed + 1))
-    echo "FAILED: the fast build gives other grades"
+    echo "FAILED: a long class does not use the fast build, or it gives other grades"
+    tail -n 20 "$log"
 fi
 
 # --- The processes of a build: no Swift is known that starts any, so a script stands in for the compiler

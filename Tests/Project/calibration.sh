@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # calibration.sh [--all SEEDS]: grades the variants of Tests/Project/Calibration, and checks that their points follow
 # their harm. By default it takes two seeds and the standard profile, and leaves out the classes that end in
-# -combination and the last part of the list. --all adds those, and the mit profile with one seed. If SEEDS is 10, it
-# also compares the points in strict 2 with those in the list.
+# -combination and the last part of the list. --all adds those, and the mit profile with one seed. SEEDS also adds
+# strict 2, whose points are compared with those in the list if SEEDS is 10.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 seeds=${2:-2}
 profiles=standard
 if [ "${1:-}" = --all ]; then profiles="standard mit"; fi
-if ((seeds == 10)); then profiles+=" strict-2"; fi
+if [ -n "${2:-}" ]; then profiles+=" strict-2"; fi
 work=.build/calibration
 # The zoo's scratch path has the kit built already.
 scratch=$zoo_scratch
@@ -62,11 +62,11 @@ while read -r name _ class _ released corrected; do
         row+=$(printf ', mit %3d' "$mit")
         if [[ $class =~ ^(correct|slip)$ ]] && ((mit != mit_worth)); then problem="it should have all points in mit"; fi
     fi
-    if ((seeds == 10)); then
+    if [[ $profiles == *strict* ]]; then
         read -r strict _ < <(points "$work/$name.strict-2" all)
         row+=$(printf ', strict %3d' "$strict")
         expected=${corrected:-${released:-$strict}}
-        if ((strict != expected)); then problem="strict 2 should give it $expected"; fi
+        if ((seeds == 10 && strict != expected)); then problem="strict 2 should give it $expected"; fi
     fi
     echo "$row${first:+, $first}${problem:+; error: $problem}"
     if [ -n "$problem" ]; then wrong=1; fi

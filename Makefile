@@ -51,7 +51,7 @@ docs:
 	$(DOCS_VARIABLES) swift build --build-system native --target Harness --scratch-path $(DOCS_SCRATCH)
 	$(if $(wildcard Sources/Kit/Interface/MITKit),$(DOCS_VARIABLES) \
 	    swift build --build-system native --target MITKit --scratch-path $(DOCS_SCRATCH))
-	Sources/Scripts/docs.sh $(DOCS_SCRATCH)/debug .build/docs
+	Sources/Tools/Scripts/docs.sh $(DOCS_SCRATCH)/debug .build/docs
 
 .PHONY: format
 format:
@@ -59,7 +59,7 @@ format:
 
 .PHONY: install
 install:
-	@Sources/Scripts/install.sh '$(DESTDIR)$(PREFIX)'
+	@Sources/Tools/Scripts/install.sh '$(DESTDIR)$(PREFIX)'
 
 VERSION = $(shell sed -n 's/.* let number.*"\(.*\)"/\1/p' Sources/Kit/Testing/GradePolicy/KitVersion.swift)
 DIST = quorum-$(VERSION)-linux-$(shell uname -m)
@@ -67,7 +67,7 @@ DIST = quorum-$(VERSION)-linux-$(shell uname -m)
 .PHONY: dist
 dist:
 	@rm -rf .build/dist/$(DIST)
-	@Sources/Scripts/install.sh .build/dist/$(DIST) >/dev/null
+	@Sources/Tools/Scripts/install.sh .build/dist/$(DIST) >/dev/null
 	@tar --create --gzip --owner=0 --group=0 --file .build/dist/$(DIST).tar.gz --directory .build/dist $(DIST)
 	@echo ".build/dist/$(DIST).tar.gz is ready: unpack it anywhere, and run bin/labs."
 
@@ -76,9 +76,9 @@ clean:
 	rm -rf .build
 
 # A release for students does not have this file.
--include Sources/Scripts/maintainers.mk
+-include Sources/Tools/Scripts/maintainers.mk
 
-ifeq ($(wildcard Sources/Scripts/maintainers.mk),)
+ifeq ($(wildcard Sources/Tools/Scripts/maintainers.mk),)
 .PHONY: test
 test: grade
 endif

@@ -42,7 +42,7 @@ classroom50() {
     rm -rf "$work/checkout"
     cp -R "$work/$1" "$work/checkout"
     # The student's checkout is a kit too, but its manifest must never run.
-    mkdir -p "$work/checkout/Sources/labs/Launcher"
+    mkdir -p "$work/checkout/Sources/Tools/Launcher"
     echo 'not a manifest' >"$work/checkout/Package.swift"
     env -C "$work/checkout" CLASSROOM=ds ASSIGNMENT=raft SUBMISSION_TAG=submit/1 OWNER=jo ASSIGNMENT_TYPE=individual \
         COMMIT_URL=c RELEASE_URL=l REVIEW_URL=v python3 "$work/examples/classroom50/autograder.py"

@@ -83,7 +83,7 @@ holds "the merged table keeps its grades" extends "$work/merged/scores.csv" "$st
 # --- Make targets, variables and a deprecated option
 
 while read -r target; do
-    holds "make $target is still a target" grep -q "^$target:" Makefile Sources/Scripts/maintainers.mk
+    holds "make $target is still a target" grep -q "^$target:" Makefile Sources/Tools/Scripts/maintainers.mk
 done < <(sed -n 's/^\.PHONY: //p' "$work/tree/Makefile" && printf '%s\n' install dist bench-live requirements calibration)
 while read -r variable; do
     holds "$variable is still read" grep -rqF --include='*.swift' "\"$variable\"" Package.swift Sources

@@ -133,6 +133,6 @@ holds "a compiler's warning is shown, and does not stop a release" grep -q 'Warn
 LAB_SOLUTION=reference expect 0 "linearizable" "$labs" --kit kit serve Lab3 --check --minutes 0.1
 expect 0 "Lab2A: $points of $points points" "${grade[@]}" Lab2A --home "$home" --isolate
 expect 0 "1 of 1" "$labs" --kit kit zoo kit/Tests/Lab2Raft/Bugs --only half-is-a-majority --quick
-expect 0 "Installed labs" patiently kit/Sources/Scripts/install.sh "$work/prefix"
+expect 0 "Installed labs" patiently kit/Sources/Tools/Scripts/install.sh "$work/prefix"
 QUORUM_TOOLS='' XDG_CACHE_HOME=$work/cache expect 1 "not linearizable" \
     env -C / "$work/prefix/bin/labs" check "$work/history.jsonl"

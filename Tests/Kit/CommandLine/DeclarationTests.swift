@@ -26,9 +26,9 @@ final class DeclarationTests: XCTestCase {
 
     func testEachToolReadsExactlyItsDeclaredOptions() throws {
         // The student tool holds the code that reads where a game starts, because it replays saved moves.
-        let start = code(in: ["Sources/labs/Student/Play"])
+        let start = code(in: ["Sources/Tools/StudentCommands/Play"])
         for tool in Set(Command.all.map(\.tool)) {
-            let own = code(in: ["Sources/labs/\(tool.rawValue.capitalized)"])
+            let own = code(in: ["Sources/Tools/\(tool.rawValue.capitalized)Commands"])
             let source = tool == .play ? own + start : own
             let declared = Set(Command.all.filter { $0.tool == tool }.flatMap(\.options).map(\.name))
             let undeclared = try optionsRead(by: source).subtracting(declared.union(Command.common.map(\.name)))

@@ -58,7 +58,7 @@ final class FailureProcessTests: ProcessTestCase {
     }
 
     func testTheSummaryOfALogShowsTheReport() throws {
-        let script = "\(repository)/Sources/Scripts/summarize.sh"
+        let script = "\(repository)/Sources/Tools/Scripts/summarize.sh"
         try expect([script, "whole.log", graders, test], 1, "This scenario always fails.", environment: enabled)
         try expect(file: "whole.log", contains: "Test Suite")
     }

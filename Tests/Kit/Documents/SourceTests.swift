@@ -17,7 +17,7 @@ final class SourceTests: XCTestCase {
         let benchmark = Pattern(#"^Sources/Lab\w+/Bench/(\w+Bench)\.swift$"#)
         let names = files.flatMap { benchmark.matches(in: $0.path) }.map { $0[1] }
         guard !names.isEmpty else { return ["no lab has a benchmark in its Bench folder"] }
-        let shared = files.filter { $0.isIn("Package.swift", "Sources/Kit/", "Sources/labs/") }
+        let shared = files.filter { $0.isIn("Package.swift", "Sources/Kit/", "Sources/Tools/") }
         return occurrences(of: #"\b(?:\#(names.joined(separator: "|")))\b"#, in: shared)
     }
 
@@ -63,7 +63,7 @@ final class SourceTests: XCTestCase {
         let lines = [120, 121].map { Document("A.swift", String(repeating: "é", count: $0) + "\n") }
         XCTAssertEqual(occurrences(of: longLine, in: lines).count, 1)
         XCTAssertEqual(occurrences(of: labName, in: [Document("A.swift", "let peer: RaftPeer")]), ["A.swift: Raft"])
-        let paths = ["Sources/Lab9Toy/Bench/ToyBench.swift", "Sources/labs/Bench/All.swift"]
+        let paths = ["Sources/Lab9Toy/Bench/ToyBench.swift", "Sources/Tools/BenchCommands/All.swift"]
         XCTAssertEqual(mentionsOfBenchmarks(in: paths.map { Document($0, "ToyBench()") }), ["\(paths[1]): ToyBench"])
     }
 }

@@ -257,7 +257,7 @@ const checks = {
     const prefix = fs.mkdtempSync(`${os.tmpdir()}/quorum-`);
     process.once('exit', () => fs.rmSync(prefix, { recursive: true }));
     fs.cpSync(labs, `${prefix}/bin/labs`);
-    for (const part of ['Package.swift', 'Labs', 'Sources/labs', 'Sources/Kit/Analysis/RunRecord']) {
+    for (const part of ['Package.swift', 'Labs', 'Sources/Tools', 'Sources/Kit/Analysis/RunRecord']) {
       fs.cpSync(path.join(__dirname, '../../..', part), `${prefix}/share/quorum/${part}`, { recursive: true });
     }
     fs.writeFileSync(`${prefix}/share/quorum/.checksum`, 'kit');

@@ -136,7 +136,9 @@ struct LabSearch {
         let files = listing.files.filter { file in
             let folders = file.path.dropLast()
             return file.name != "Package.swift" && !folders.contains { $0 == "Tests" || labs.lab(named: $0) != nil }
-                && !zip(folders, folders.dropFirst()).contains { $0 == "Sources" && ["Kit", "labs"].contains($1) }
+                && !zip(folders, folders.dropFirst()).contains {
+                    $0 == "Sources" && ["Kit", "Tools", "labs"].contains($1)
+                }
         }
         let holders = Set(files.filter(\.isSwift).map { Array($0.path.dropLast()) })
         var below: [[String]: [Listing.File]] = [:]

@@ -2,13 +2,13 @@ import Foundation
 
 /// Makes one build that holds all mutants of a lab.
 ///
-/// `Sources/Mutator` finds the mutants with the toolchain's SwiftSyntax. It writes a copy of the source in which each
+/// `Sources/Tools/Mutator` finds the mutants with the toolchain's SwiftSyntax. It writes a copy of the source in which each
 /// function has one body for each of its mutants, behind a switch. The mutator is compiled here, because a manifest
 /// cannot name the toolchain's libraries. Mutants that do not compile are removed, and the rest is built again.
 struct MutantMaker {
     static let home = Kit.path(".build/mutants")
     private static let mutator = home + "/mutator"
-    private static let mutatorSources = Kit.path("Sources/Mutator")
+    private static let mutatorSources = Kit.path("Sources/Tools/Mutator")
     private static let solution = home + "/solution"
     private static let scratch = home + "/build"
 

@@ -9,6 +9,8 @@ struct KitSearch {
     /// Submissions. A kit inside one is a student's copy, whose manifest and graders must not be trusted.
     var avoiding: [String] = []
 
+    /// Where a kit keeps its command line. Some released kits have the second folder.
+    static let toolFolders: [String] = ["Sources/Tools", "Sources/labs"]
     /// The path of this program.
     static let program: String = resolved(Bundle.main.executablePath ?? CommandLine.arguments[0])
     /// The folder above `bin`, if this program is installed.
@@ -26,7 +28,7 @@ struct KitSearch {
             guard Self.isKit(option) else {
                 throw CommandError(
                     "--kit \(option) is not a Quorum kit that this version of labs can use: name a folder that holds "
-                        + "Package.swift and Sources/labs/Launcher.", status: 2)
+                        + "Package.swift and Sources/Tools/Launcher.", status: 2)
             }
             return Self.resolved(option)
         }
@@ -73,9 +75,8 @@ struct KitSearch {
     }
 
     private static func isKit(_ folder: String) -> Bool {
-        ["Package.swift", "Sources/labs/Launcher"].allSatisfy {
-            FileManager.default.fileExists(atPath: "\(folder)/\($0)")
-        }
+        func has(_ path: String) -> Bool { FileManager.default.fileExists(atPath: "\(folder)/\(path)") }
+        return has("Package.swift") && toolFolders.contains { has("\($0)/Launcher") }
     }
 
     private static func resolved(_ path: String) -> String { URL(fileURLWithPath: path).resolvingSymlinksInPath().path }

@@ -18,8 +18,8 @@ struct AllowList {
         [
             "Package.swift", "Makefile", "HANDOUT.md", "LICENSE", ".editorconfig", ".gitattributes", ".gitignore",
             ".swift-format", ".devcontainer/Dockerfile", ".devcontainer/devcontainer.json",
-            ".github/workflows/labs.yml", "Tests/Hidden/NewFolders.swift", "Sources/Scripts/install.sh",
-            "Sources/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/Analysis/RunRecord/Pictures/*.png",
+            ".github/workflows/labs.yml", "Tests/Hidden/NewFolders.swift", "Sources/Tools/Scripts/install.sh",
+            "Sources/Tools/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/Analysis/RunRecord/Pictures/*.png",
             "Sources/Kit/Analysis/RunRecord/README.md", "Sources/Kit/Testing/Experiments/README.md",
             "Sources/Kit/Interface/LabKit/*.docc/*.md", "Sources/Docs/README.md", pageOfLabs,
             "Sources/Docs/untested.md", "Sources/Kit/Servers/README.md",
@@ -32,7 +32,7 @@ struct AllowList {
     /// What an installed kit also holds, because instructors grade with it.
     private static let forGrading: [String] =
         [
-            "Sources/DeprecatedNames/**.swift", "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
+            "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
             "Sources/Kit/Testing/Harness/*.docc/*.md",
         ]
         + ["api", "class-page", "grading", "package", "scenarios", "teaching"].map { "Sources/Docs/\($0).md" }
@@ -43,7 +43,7 @@ struct AllowList {
 
     /// - Parameters:
     ///   - manifest: the text of Package.swift, which names every module.
-    ///   - folders: the folders of the kit's modules and those of Sources/labs, as paths.
+    ///   - folders: the folders of the kit's modules and those of Sources/Tools, as paths.
     ///   - extraFiles: files and folders that the course adds.
     ///   - isInstalled: whether the files are for `make install`.
     init(scope: ReleaseScope, manifest: String, folders: [String], extraFiles: [String], isInstalled: Bool = false) {
@@ -51,7 +51,8 @@ struct AllowList {
         let modules = folders.filter { folder in
             let name = folder.split(separator: "/").last ?? ""
             if name == "MITKit" { return needsMITKit }
-            return ["\"\(name)\"", "\"labs/\(name)\""].contains(where: manifest.contains)
+            if name == "DeprecatedNames" { return isInstalled }
+            return manifest.contains("\"\(name)\"")
         }
         let code = modules.flatMap { module in
             ["**.swift", "*.c", "include/*.h", "**Page/*.js", "**Page/*.css", "**Page/*.html"].map { "\(module)/\($0)" }

@@ -89,9 +89,11 @@ extension Tool {
     /// Everything that a tool is made of. Comparing it takes milliseconds; asking SwiftPM takes seconds.
     private static func sources(of kit: String) -> Data {
         let files = FileManager.default
-        let paths = ["Sources/Kit", "Sources/labs"].flatMap { folder in
+        let paths = (["Sources/Kit"] + KitSearch.toolFolders).flatMap { folder in
             (files.subpaths(atPath: "\(kit)/\(folder)") ?? []).map { "\(folder)/\($0)" }
         }
+        // These are in no tool, and a release or an installed kit lacks them.
+        .filter { !["Sources/Tools/Mutator/", "Sources/Tools/DeprecatedNames/"].contains(where: $0.hasPrefix) }
         let suffixes = [".swift", ".c", ".h", ".js", ".css", ".html"]
         return (["Package.swift"] + paths.filter { suffixes.contains(where: $0.hasSuffix) }.sorted())
             .reduce(into: Data()) { $0 += Data("\0\($1)\0".utf8) + (files.contents(atPath: "\(kit)/\($1)") ?? Data()) }

@@ -53,7 +53,7 @@ private func runMutants(_ arguments: inout Arguments) throws {
     try survivors.check(verdicts, isWhole: only == nil && !isUnexplainedOnly && graders == nil)
 }
 
-/// One mutant, as `Sources/Mutator` finds it.
+/// One mutant, as `Sources/Tools/Mutator` finds it.
 struct Mutant: Codable {
     /// The value of `LAB_MUTANT`. It changes whenever the source does.
     let id: Int

@@ -13,7 +13,7 @@ if ! mkdir -p "$prefix"/{bin,libexec/quorum,share/bash-completion/completions,sh
     exit 2
 fi
 prefix=$(cd "$prefix" && pwd)
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
 # Linked statically, so that they start on a machine whose toolchain is somewhere else. swiftbuild cannot do that.
 options=(--scratch-path .build/install)

@@ -49,7 +49,7 @@ struct ReleaseSource {
 
         let modules = tracked.compactMap { file -> String? in
             // The kit's modules are one level deeper, in a folder for each job.
-            let depth = file.hasPrefix("Sources/Kit/") ? 3 : file.hasPrefix("Sources/labs/") ? 2 : nil
+            let depth = file.hasPrefix("Sources/Kit/") ? 3 : file.hasPrefix("Sources/Tools/") ? 2 : nil
             return depth.flatMap { Self.folders(above: file).dropFirst($0).first }.map { String($0.dropLast()) }
         }
         let list = AllowList(

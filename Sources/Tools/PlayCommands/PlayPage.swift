@@ -16,7 +16,7 @@ struct PlayPage {
 
     init() throws {
         func read(_ name: String) throws -> String {
-            let path = Kit.path("Sources/labs/Play/Page/\(name)")
+            let path = Kit.path("Sources/Tools/PlayCommands/Page/\(name)")
             if let text = try? String(contentsOfFile: path, encoding: .utf8) { return text }
             throw CommandError("\(path) cannot be read. Restore it from the kit's repository.", status: 2)
         }

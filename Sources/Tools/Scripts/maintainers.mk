@@ -85,7 +85,7 @@ lint:
 .PHONY: reference
 reference: check-lab
 	@$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') LAB_ONLY=$(or $(LAB),$${LAB_ONLY:-$(TRACKS)}) LAB_SOLUTION=reference \
-	    $(if $(VERBOSE),,Sources/Scripts/summarize.sh .build/reference.log) \
+	    $(if $(VERBOSE),,Sources/Tools/Scripts/summarize.sh .build/reference.log) \
 	    $(SWIFT_TEST) --build-system native --scratch-path .build/reference --filter '$(or $(LAB),$(ANY_LAB))'
 
 # --- Measurements

@@ -22,7 +22,7 @@ package struct PuzzleProgram {
         sources.add(try Data(contentsOf: URL(fileURLWithPath: Kit.path("Package.swift"))))
         let labs = try Puzzle.labs(of: puzzles).map(\.folder)
         let folders = labs.flatMap { lab in ["Contract", "Rules", "Grading", "Play"].map { "\(lab)/\($0)" } }
-        let kit = ["Sources/Kit", "Sources/labs/Weaving"].map(Kit.path)
+        let kit = ["Sources/Kit", "Sources/Tools/Weaving"].map(Kit.path)
         for folder in kit + folders + code.map(\.value) where FileManager.default.fileExists(atPath: folder) {
             try sources.add(folder: folder)
         }

@@ -14,7 +14,7 @@ struct HistoryCheck {
 
     /// Earlier releases may hold more of the kit, which does no harm.
     private static let harmless: [String] = [
-        "Sources/*.swift", "Sources/*.md", "Sources/*.json", "Sources/*.svg", "Sources/Scripts/*",
+        "Sources/*.swift", "Sources/*.md", "Sources/*.json", "Sources/*.svg", "Sources/Tools/Scripts/*",
         "Sources/Kit/Grading/Examples/*", "Labs/Lab*.swift", "Tests/Kit/*.swift", "Tests/Lab*/[0-9]*.swift",
         "Tests/Lab*/Grading/*.swift", "Labs/MIT*.swift", "Tests/MIT*/[0-9]*.swift", "README.md", Course.fileName,
         ".eslintrc.json",

@@ -50,7 +50,8 @@ maps=()
 for map in "$products"/C*.build/module.modulemap; do maps+=(-Xcc "-fmodule-map-file=$map"); done
 mkdir "$work/graphs"
 for module in Simulation Experiments GradePolicy Wire LabRPC LabKit SimulatedWorld Harness Adversary Linearizability{,Core} \
-    KeyValueClients Lab2RaftRules DeprecatedNames RunRecord MITKit $(printf '%sGrading\n' Sources/{Lab,MIT}* | cut -d / -f 2); do
+    KeyValueClients DeprecatedNames RunRecord MITKit $(printf '%s\n' Sources/*/Rules | cut -d / -f 2- | tr -d /) \
+    $(printf '%sGrading\n' Sources/{Lab,MIT}* | cut -d / -f 2); do
     "$tools/swift-symbolgraph-extract" -module-name "$module" -target "$target" -I "$products/Modules" "${maps[@]}" \
         -module-cache-path "$products/ModuleCache" -skip-synthesized-members -output-dir "$work/graphs"
 done

@@ -1,3 +1,4 @@
 // This lab's tests also use these modules.
 @_exported import KeyValueClients
 @_exported import Lab2RaftGrading
+@_exported import Lab6ReadsRules

@@ -65,11 +65,11 @@ private func callBare(_ count: Int) throws {
 
 // MARK: - The kit
 
-private final class Echo: Method, RequestHandler {
+private final class Echo: LabRPC.Method, RequestHandler {
     static let name = "Echo"
     static func describe(arguments: [UInt8]) -> String { "\(arguments)" }
     static func describe(reply: [UInt8]) -> String { "\(reply)" }
-    func answer(_ method: any Method.Type, arguments: [UInt8]) async -> [UInt8]? { arguments }
+    func answer(_ method: any LabRPC.Method.Type, arguments: [UInt8]) async -> [UInt8]? { arguments }
 }
 
 private func callOverNetwork(_ count: Int) throws {

@@ -64,12 +64,34 @@ final class ManifestTests: ProcessTestCase {
         XCTAssertEqual(built, Set(expected))
     }
 
-    func testOnlyAReleaseBuildsTheTrackUnasked() throws {
-        try expect(["sh", "-c", "rm -r kit/Sources/*/Reference"], 0)
-        try write("format = 2\n  Labs = mit 2\n", to: "kit/\(Course.fileName)")
-        XCTAssert(try manifest().names.contains("MIT2ATests"))
-        try write("", to: "kit/.checksum")
-        XCTAssertFalse(try manifest().names.contains("MIT2ATests"), "an installed kit holds all labs")
+    func testAReleaseBuildsAllOfItsLabs() throws {
+        try write("", to: "kit/.release")
+        XCTAssert(try manifest().names.isSuperset(of: ["MIT2ATests", "Lab9ATests"]))
+    }
+
+    func testALabDeclaresThatItIsElective() throws {
+        try write(#"{ "uses": [], "isElective": true }"#, to: "kit/Sources/Lab5PaxosKV/lab.json")
+        try write(#"{ "uses": [] }"#, to: "kit/Sources/Lab9Transactions/lab.json")
+        XCTAssertEqual(try manifest().names.intersection(["Lab5ATests", "Lab9ATests"]), ["Lab9ATests"])
+    }
+
+    func testAHiddenTestBringsOnlyTheLabsThatItImports() throws {
+        let code = "@testable import Lab3KVRaft\n// Unlike Lab8Curp.\nfinal class Lab2AExam {}\n"
+        try write(code, to: "kit/Tests/Hidden/Exam/Tests.swift")
+        let names = try manifest(["LAB_ONLY=Lab2"]).names
+        XCTAssertEqual(names.intersection(["Exam", "Lab3KVRaft", "Lab8Curp"]), ["Exam", "Lab3KVRaft"])
+    }
+
+    /// Visual Studio Code gives a file to the first target in this list whose path holds it.
+    func testAnEditorFindsTheTargetOfEachHiddenTest() throws {
+        let names = ["Exam", "Lab2AExam", "Quiz"]
+        for name in names { try write("import LabHarness\n", to: "kit/Tests/Hidden/\(name)/Tests.swift") }
+        let describe = ["swift", "package", "--package-path", "kit", "--manifest-cache", "none", "describe"]
+        let output = try expect(["QUORUM_EDITOR=1"] + describe, 0)
+        let paths = output.matches(of: /Path: (Tests\S+)/).map { "\($0.1)/" }
+        for folder in names.map({ "Tests/Hidden/\($0)/" }) {
+            XCTAssertEqual(paths.first(where: folder.hasPrefix), folder)
+        }
     }
 
     /// The graders see the world only through a re-export, which SwiftPM does not follow.

@@ -1,2 +1,2 @@
-// The checker itself. It is a module of its own because it is optimised, and readers and explanations need not be.
+// The checker itself. It is a module of its own because the fast build optimises it, unlike the readers.
 @_exported import LinearizabilityCore

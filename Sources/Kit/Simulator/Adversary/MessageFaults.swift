@@ -13,6 +13,7 @@ final class MessageFaults: ArrivalGate {
         let isHeld: Bool
         /// The number of the move that captured it; nil if it was kept at random.
         let move: Int?
+        let isAmongServers: Bool
     }
 
     /// Keeps a client away from some servers for a while, so that its request goes to the others.
@@ -71,10 +72,10 @@ final class MessageFaults: ArrivalGate {
         if chance(noise.loss, "loses", message) { return .lost }
         if chance(noise.delay, "delays", message) { return keep(message) }
         if !isReply, chance(noise.repetition, "repeats", message) {
-            add(Late(message: message, isHeld: false, move: nil))
+            add(message, isHeld: false, move: nil)
         }
         if let copying, copying.server == receiver, isAmongServers, !isReply {
-            add(Late(message: message, isHeld: false, move: copying.move))
+            add(message, isHeld: false, move: copying.move)
         }
         guard let current = meeting, current.server == receiver, sender != receiver else { return .delivered }
         guard isAmongServers else {
@@ -123,20 +124,31 @@ final class MessageFaults: ArrivalGate {
     /// The caller of a late request either waits for it or gives up.
     private func keep(_ message: Message, for move: Int? = nil) -> ArrivalFate {
         let isHeld = message.isReply || !chance(move == nil ? 0.5 : 0.15, "gives up", message)
-        add(Late(message: message, isHeld: isHeld, move: move))
+        add(message, isHeld: isHeld, move: move)
         return isHeld ? .held : .blocked
     }
 
-    private func add(_ entry: Late) {
-        // What a move has captured is dropped last.
-        let isOfServers = isAmongServers(entry.message)
-        let rivals = late.indices.filter { isAmongServers(late[$0].message) == isOfServers }
-        if rivals.count >= Self.capacity {
-            let spare = rivals.filter { late[$0].move == nil }
-            let dropped = late.remove(at: spare.isEmpty ? rivals[0] : spare[number(below: spare.count)])
-            if dropped.isHeld { dropped.message.lose() }
-        }
+    private func add(_ message: Message, isHeld: Bool, move: Int?) {
+        let entry = Late(message: message, isHeld: isHeld, move: move, isAmongServers: isAmongServers(message))
+        if late.count >= Self.capacity { makeRoom(for: entry) }
         late.append(entry)
+    }
+
+    /// Drops a message of the same kind if there are too many. What a move has captured is dropped last.
+    private func makeRoom(for entry: Late) {
+        var rivals: [Int] = []
+        var spare: [Int] = []
+        // This module is not optimised, and so a `while` loop is much faster than `filter`.
+        var index = 0
+        while index < late.count {
+            defer { index += 1 }
+            guard late[index].isAmongServers == entry.isAmongServers else { continue }
+            rivals.append(index)
+            if late[index].move == nil { spare.append(index) }
+        }
+        guard rivals.count >= Self.capacity else { return }
+        let dropped = late.remove(at: spare.isEmpty ? rivals[0] : spare[number(below: spare.count)])
+        if dropped.isHeld { dropped.message.lose() }
     }
 
     private func isAmongServers(_ message: Message) -> Bool {

@@ -74,7 +74,7 @@ package final class Target {
     var leaders: [Int] { servers.filter(leads).sorted { (term(of: $1), $0) < (term(of: $0), $1) } }
 
     func index(of server: Int) -> Int { server - servers[0] }
-    func contains(_ machine: Int) -> Bool { servers.indices.contains(index(of: machine)) }
+    func contains(_ machine: Int) -> Bool { machine >= servers[0] && index(of: machine) < servers.count }
     func others(than server: Int) -> [Int] { servers.filter { $0 != server } }
 
     func view(of server: Int) -> ServerView? { view?(index(of: server)) }

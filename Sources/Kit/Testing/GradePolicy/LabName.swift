@@ -1,3 +1,5 @@
+import CElectives
+
 /// The name of a lab, such as `Lab2` or `MIT4`, or of one of its parts, such as `Lab2A` or `MIT4B`.
 package struct LabName: Hashable, Sendable, CustomStringConvertible {
     /// A sequence of labs. The raw value is what their names begin with.
@@ -59,8 +61,13 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
     /// Whether a name, such as that of a lab, part, folder or test, begins with a lab of the 6.5840 track.
     package static func isOnTrack(_ name: some StringProtocol) -> Bool { LabName(startOf: name)?.track == .mit }
 
-    /// Whether a name begins with Lab 9, which came after courses had come to rely on "all labs" meaning Labs 1 to 8.
-    package static func isElective(_ name: some StringProtocol) -> Bool { lab(of: name) == "Lab9" }
+    private static let electives: [String] =
+        String(cString: quorum_elective_labs()).split(separator: ",").map(String.init)
+
+    /// Whether a name begins with an elective lab, which a course has only if it lists it.
+    package static func isElective(_ name: some StringProtocol) -> Bool {
+        lab(of: name).map(electives.contains) ?? false
+    }
 
     /// Whether a name begins with a lab that is built and graded only if a variable, a command or a course names it.
     /// Package.swift has the same rule.

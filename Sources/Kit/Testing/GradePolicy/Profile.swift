@@ -36,7 +36,7 @@ package struct Profile: Hashable, Sendable {
     /// Whether a later kit can still change this version's tests and runs.
     package var isOpen: Bool { revision == Revision.open }
 
-    /// Whether it has tests of a lab or part. Version 1 has none of the 6.5840 track, and Lab 9 needs version 3.
+    /// Whether it has tests of a lab or part. Version 1 has none of the 6.5840 track, and electives need version 3.
     package func has(part: String) -> Bool {
         LabName.isElective(part) ? revision.hasElective : revision.hasTrack || !LabName.isOnTrack(part)
     }

@@ -25,7 +25,7 @@ extension Revision {
     package var dependsOnOptimiser: Bool { self < .third }
     /// Whether the 6.5840 track has tests.
     package var hasTrack: Bool { self >= .second }
-    /// Whether Lab 9 has tests.
+    /// Whether elective labs have tests.
     package var hasElective: Bool { self >= .third }
     /// Whether a slip against a requirement that the rubric lists as advice is only a warning.
     package var hasAdvice: Bool { self >= .second }

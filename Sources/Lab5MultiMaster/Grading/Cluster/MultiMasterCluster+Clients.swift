@@ -1,4 +1,5 @@
 import Harness
+import Lab5MultiMasterRules
 import LabKit
 
 // Clients at all replicas.
@@ -40,16 +41,7 @@ extension MultiMasterCluster {
         setLinks(of: replica, areUp: false)
         let write = Write(id: RequestID(client: 99, sequence: 1), key: "given up", value: ".", isAppend: true)
         rules.order.didBegin(write)
-        let (master, patience) = (running.replica, roundTrip * 10)
-        running.platform.machine.spawn(on: master) {
-            // The result of a cancelled call does not matter.
-            await withTaskGroup(of: Void.self) { group in
-                group.addTask { try? await master.write(write) }
-                group.addTask { try? await master.synchronize() }
-                try? await master.node.clock.sleep(for: patience)
-                group.cancelAll()
-            }
-        }
+        startCalls(at: running.replica, on: running.platform.machine, write, cancelledAfter: roundTrip * 10)
         try await pass(12)
         setLinks(of: replica, areUp: true)
         let reading = read(by: replica)

@@ -73,7 +73,7 @@ extension ReadCluster {
         let reading = careful.begin("x")
         let stale = Counter()
         // While the lease lasts, each get returns in one round trip.
-        let read = { @Sendable in if try await careless.get("x", by: .lease) == "1" { stale.count += 1 } }
+        let read = leaseRead(by: careless, counting: stale)
         while try await world.ends(within: .milliseconds(40), read) {}
         heal([careful, writer])
         try await expect(reading, "2")

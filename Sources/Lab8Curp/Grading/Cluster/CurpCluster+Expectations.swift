@@ -259,23 +259,7 @@ extension CurpCluster {
     /// strings, a prefix and an extension.
     /// - Throws: `wrongValue`.
     public func expectMismatchedSwapsToFail() async throws {
-        let clerk = makeClerk()
-        try await clerk.put("kept", "b")
-        for old in ["", "a", "bb", "c"] {
-            let hasSwapped = try await clerk.compareAndSwap("kept", old: old, new: "z")
-            let value = try await clerk.get("kept")
-            guard hasSwapped || value != "b" else { continue }
-            throw LabFailure(
-                .wrongValue, section: "3.2",
-                message: """
-                    'kept' was 'b', and a clerk asked to replace it with 'z' if it equals '\(old)'. The call returned \
-                    \(hasSwapped), and the value is now '\(value)'.
-                    """,
-                question: """
-                    Does the store compare the values for equality? Does the clerk compare the result with the \
-                    expected value?
-                    """)
-        }
+        try await Swaps.expectMismatchesToFail(by: makeClerk())
     }
 
     /// Checks that a server has taken a snapshot after its log grew far beyond the limit.

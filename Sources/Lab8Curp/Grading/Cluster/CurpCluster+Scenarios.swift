@@ -231,7 +231,7 @@ extension CurpCluster {
     ) -> (hasSwapped: Task<Bool, any Error>, road: MessageRule) {
         let (clerk, machine) = makeClerkAndMachine()
         let road = messages.drop(.requests(from: [machine], to: Set(others)))
-        return (Task { try await clerk.compareAndSwap(key, old: "", new: "swapped") }, road)
+        return (Swaps.begin(at: key, by: clerk), road)
     }
 
     /// Several clients increment a counter with compare-and-swap. Each must see its own increments, and the total must
@@ -241,45 +241,7 @@ extension CurpCluster {
     ///   - attempts: the number of attempts per client.
     /// - Throws: `wrongValue` if the total is wrong, or a client misses its own increment.
     public func countTogether(clients count: Int, attempts: Int) async throws {
-        let clerks = (0..<count).map { _ in makeClerk() }
-        let swaps = try await withThrowingTaskGroup(of: Int.self) { group in
-            for clerk in clerks {
-                group.addTask {
-                    var swaps = 0
-                    for _ in 0..<attempts {
-                        let value = try await clerk.get("count")
-                        let next = (Int(value) ?? 0) + 1
-                        guard try await clerk.compareAndSwap("count", old: value, new: "\(next)") else { continue }
-                        swaps += 1
-                        let seen = try await clerk.get("count")
-                        if Int(seen) ?? 0 < next { throw Self.missed(next, seen) }
-                    }
-                    return swaps
-                }
-            }
-            return try await group.reduce(0, +)
-        }
-        let total = try await clerks[0].get("count")
-        guard total != "\(swaps)" else { return }
-        throw LabFailure(
-            .wrongValue, section: "3.2.1",
-            message: """
-                \(count) clients incremented a counter with \(swaps) successful swaps, but its final value is \
-                '\(total)'.
-                """,
-            question: """
-                Does a duplicate command return its original result? Does a command with a conflict get its result \
-                from the log?
-                """)
-    }
-
-    private static func missed(_ number: Int, _ seen: String) -> LabFailure {
-        LabFailure(
-            .wrongValue, section: "3.2",
-            message: "a client successfully swapped a counter to \(number), but its next get returned '\(seen)'.",
-            question: """
-                Does a get wait for every pending write to its key, including compare-and-swap?
-                """)
+        try await Swaps.count(with: (0..<count).map { _ in makeClerk() }, attempts: attempts)
     }
 
     /// Runs concurrent clients that read and write three keys at random.

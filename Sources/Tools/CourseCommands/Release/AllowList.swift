@@ -11,6 +11,8 @@ struct AllowList {
 
     /// What this release writes itself, unless the instructor provides it.
     static let readme: String = "README.md"
+    /// The file by which Package.swift recognises a release.
+    static let releaseMarker: String = ".release"
     /// The page in `Labs`. It is no part of the skeleton: each release rewrites its links for the labs that it holds.
     static let pageOfLabs: String = "Labs/README.md"
 
@@ -18,6 +20,7 @@ struct AllowList {
         [
             "Package.swift", "Makefile", "HANDOUT.md", "LICENSE", ".editorconfig", ".gitattributes", ".gitignore",
             ".swift-format", ".devcontainer/Dockerfile", ".devcontainer/devcontainer.json",
+            ".sourcekit-lsp/config.json",
             ".github/workflows/labs.yml", "Tests/Hidden/NewFolders.swift", "Sources/Tools/Scripts/install.sh",
             "Sources/Tools/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/Analysis/RunRecord/Pictures/*.png",
             "Sources/Kit/Analysis/RunRecord/README.md", "Sources/Kit/Testing/Experiments/README.md",
@@ -52,7 +55,7 @@ struct AllowList {
             let name = folder.split(separator: "/").last ?? ""
             if name == "MITKit" { return needsMITKit }
             if name == "DeprecatedNames" { return isInstalled }
-            return manifest.contains("\"\(name)\"")
+            return ["\"\(name)\"", "\"\(folder)\""].contains(where: manifest.contains)
         }
         let code = modules.flatMap { module in
             ["**.swift", "*.c", "include/*.h", "**Page/*.js", "**Page/*.css", "**Page/*.html"].map { "\(module)/\($0)" }
@@ -66,9 +69,10 @@ struct AllowList {
             scope.labs.flatMap(\.pages).map { "Sources/\($0)/HANDOUT.md" }
             + (scope.labs.contains(where: \.isOnTrack) ? ["Sources/Docs/mit.md"] : [])
             + (needsMITKit ? ["Sources/Kit/Interface/MITKit/*.docc/*.md"] : [])
-        patterns =
-            Self.always + code + labs + pages + scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
-            + scope.parts.map { "\(scope.graders(of: $0))/*.swift" } + (isInstalled ? Self.forGrading : [])
+        let contracts: [String] = scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
+        let graders: [String] = scope.parts.map { "\(scope.graders(of: $0))/*.swift" }
+        let grading: [String] = isInstalled ? Self.forGrading : []
+        patterns = [Self.always, code, labs, pages, contracts, graders, grading].flatMap { $0 }
         self.extraFiles = extraFiles.map { $0.trimmingCharacters(in: ["/"]) }
     }
 

@@ -20,7 +20,9 @@ struct HistoryCheck {
         ".eslintrc.json",
     ]
 
-    private static let generated: [String] = [AllowList.readme, Course.fileName, KitVersion.commitFile]
+    private static let generated: [String] = [
+        AllowList.readme, AllowList.releaseMarker, Course.fileName, KitVersion.commitFile,
+    ]
 
     let proof: ReleaseProof
     /// What students can still read in the history, although it does not stop the release.

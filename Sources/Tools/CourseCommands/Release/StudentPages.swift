@@ -64,6 +64,7 @@ struct StudentPages {
         try release.write(
             "\(manifest)\n// This line makes SwiftPM notice a new release: \(fingerprint)\n",
             to: "Package.swift")
+        try release.write("This is a release, so Package.swift builds all of its labs.\n", to: AllowList.releaseMarker)
     }
 
     private static func section(on puzzles: [Int]) -> String {

@@ -2,7 +2,7 @@ import Foundation
 
 /// Makes one build that holds all mutants of a lab.
 ///
-/// `Sources/Tools/Mutator` finds the mutants with the toolchain's SwiftSyntax. It writes a copy of the source in which each
+/// `Tools/Mutator` finds the mutants with the toolchain's SwiftSyntax. It writes a copy of the source in which each
 /// function has one body for each of its mutants, behind a switch. The mutator is compiled here, because a manifest
 /// cannot name the toolchain's libraries. Mutants that do not compile are removed, and the rest is built again.
 struct MutantMaker {

@@ -1,3 +1,5 @@
+import LinearizabilitySearch
+
 /// Looks for an order in which the operations on a text may have taken effect, if each write has a token of its own: in
 /// O(n log n) and the bytes read.
 /// - Returns: the outcome, which is never `exhausted`.

@@ -83,6 +83,7 @@ package struct ScreenPolicy: Sendable {
         ("LabHarness", "is part of the graders"), ("Simulation", "is part of the graders"),
         ("LabRPC", "is part of the graders"), ("SimulatedWorld", "is part of the graders"),
         ("Linearizability", "is part of the graders"), ("LinearizabilityCore", "is part of the graders"),
+        ("LinearizabilitySearch", "is part of the graders"),
         ("Glibc", "is an operating system call, which labs may not use"),
         ("Dispatch", "starts threads: use Task and node.clock"),
         ("FoundationNetworking", "uses the real network"), ("Distributed", "uses the real network"),

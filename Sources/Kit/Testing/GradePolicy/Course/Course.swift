@@ -105,7 +105,7 @@ package struct Course: Equatable, Sendable {
     /// Whether it lists a lab or part of the 6.5840 track.
     package var hasTrack: Bool { labs?.contains(where: LabName.isOnTrack) ?? false }
 
-    /// Whether it lists Lab 9 or a part of it.
+    /// Whether it lists an elective lab or a part of one.
     package var hasElective: Bool { labs?.contains(where: LabName.isElective) ?? false }
 
     /// Whether a name begins with a lab that is graded only on request, and the course makes no such request.

@@ -68,7 +68,7 @@ struct TestCommand {
     /// The value of `LAB_ONLY`: that of this process, unless it leaves out the test's lab.
     private var builtLabs: String? {
         guard let only = environment["LAB_ONLY"], !only.isEmpty else {
-            // The 6.5840 track and Lab 9 are built only on request.
+            // The 6.5840 track and elective labs are built only on request.
             let part = TestName(filter).coursePart
             return LabName.isOnRequest(part) ? LabName.lab(of: part) : nil
         }

@@ -2,12 +2,14 @@ import LabKit
 
 /// Adapts a clerk to a history of gets, puts and appends. A missing key reads as the empty string, so a put of the
 /// empty string becomes a delete.
+///
+/// It must be optimised, or the runs of versions 1 and 2 of the profiles change.
 public actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
     /// The client's machine.
     public nonisolated let node: Node
-    let clerk: Clerk
+    package let clerk: Clerk
 
-    init(_ clerk: Clerk) {
+    package init(_ clerk: Clerk) {
         node = clerk.node
         self.clerk = clerk
     }

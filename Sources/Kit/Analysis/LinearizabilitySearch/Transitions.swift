@@ -1,5 +1,5 @@
 /// What is known of a model: each state that was met has a number, the first one 0, and its latest answers are kept.
-struct Transitions {
+package struct Transitions {
     private struct Answer {
         var state: Int32 = -1
         var effect: Int32 = -1
@@ -27,17 +27,5 @@ struct Transitions {
             answers[place] = Answer(state: Int32(state), effect: Int32(effect), next: Int32(ask(state, effect) ?? -1))
         }
         return answers[place].next < 0 ? nil : Int(answers[place].next)
-    }
-}
-
-extension Model {
-    /// Numbers the states in the order in which they are reached.
-    @inlinable
-    public func numberedStep(_ effects: [(input: Input, output: Output?)]) -> (_ state: Int, _ effect: Int) -> Int? {
-        var states = Numbering<State>()
-        _ = states.number(of: initialState)
-        return { state, effect in
-            step(states.values[state], effects[effect].input, effects[effect].output).map { states.number(of: $0) }
-        }
     }
 }

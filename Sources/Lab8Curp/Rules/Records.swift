@@ -1,30 +1,32 @@
-import Harness
+import SimulatedWorld
 import LabKit
 
 /// Checks that a witness records no conflicting commands, and keeps each accepted command until it is executed or a
 /// newer view begins (CURP paper, section 3.2.2).
-struct Records {
+package struct Records {
     /// The commands that each witness has accepted, with their views.
     private var told: [Int: [CommandID: (command: CurpCommand, view: View)]] = [:]
 
     /// How often each witness has accepted something.
-    private(set) var acceptances: [Int: Int] = [:]
+    package private(set) var acceptances: [Int: Int] = [:]
+
+    package init() {}
 
     /// Notes that a witness has accepted a command.
-    mutating func witness(_ witness: Int, didAccept command: CurpCommand, in view: View) {
+    package mutating func witness(_ witness: Int, didAccept command: CurpCommand, in view: View) {
         told[witness, default: [:]][command.id] = (command, view)
         acceptances[witness, default: 0] += 1
     }
 
     /// The commands that a witness accepted in its current view but no longer has on record.
-    func missing(in state: CurpState, of witness: Int) -> [CommandID] {
+    package func missing(in state: CurpState, of witness: Int) -> [CommandID] {
         let kept = Set(state.commands.map(\.id))
         return (told[witness] ?? [:]).filter { $0.value.view == state.view && !kept.contains($0.key) }.map(\.key)
     }
 
     /// Checks a witness's record.
     /// - Parameter isExecuted: whether any server has executed a command.
-    mutating func check(
+    package mutating func check(
         _ state: CurpState, of witness: Int, isExecuted: (CommandID) -> Bool
     ) throws(LabFailure) {
         for (place, command) in state.commands.enumerated() {
@@ -56,7 +58,7 @@ struct Records {
 
     /// The failure for a witness that has lost a command.
     /// - Parameter fact: what is wrong. It follows "It" in the report.
-    func lost(_ command: CurpCommand, by witness: Int, _ fact: String) -> LabFailure {
+    package func lost(_ command: CurpCommand, by witness: Int, _ fact: String) -> LabFailure {
         LabFailure(
             .lostRecord, nodes: [witness], section: "3.2.2",
             message: """

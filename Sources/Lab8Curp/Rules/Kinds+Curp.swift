@@ -1,4 +1,4 @@
-import Harness
+import SimulatedWorld
 
 extension LabFailure.Kind {
     /// A client completed a command that was on too few records for a new leader to recover it.

@@ -1,13 +1,15 @@
 import LabKit
 
 /// A clerk with a fixed read mode, which gives it the same interface as the clerks of other labs.
+///
+/// It must be optimised, or the runs of versions 1 and 2 of the profiles change.
 public actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
     /// The client's machine.
     public nonisolated let node: Node
     private let clerk: Clerk
     private let mode: ReadMode
 
-    init(_ clerk: Clerk, mode: ReadMode) {
+    package init(_ clerk: Clerk, mode: ReadMode) {
         node = clerk.node
         self.clerk = clerk
         self.mode = mode

@@ -11,7 +11,7 @@
 /// * of pending operations with the same effect and answer only the one that must return first is tried;
 /// * of two configurations that differ only in which operations without a return took effect, one that used fewer of
 ///   them can do all that the other can.
-struct Search {
+package struct Search {
     private let window: Window
     private let effectOf: [Int]
     /// For each effect, whether several operations have it.
@@ -43,7 +43,7 @@ struct Search {
     private var path: [Int] = []
 
     /// What came of it.
-    enum Result {
+    package enum Result {
         case found([Int])
         /// The longest beginning of an order, and how many operations in the order of their returns are in it.
         case none(longest: [Int], rank: Int)
@@ -53,11 +53,11 @@ struct Search {
     }
 
     /// Every operation that returned is certain.
-    init(_ history: NumberedHistory) {
+    package init(_ history: NumberedHistory) {
         self.init(history, Relaxation(of: history))
     }
 
-    init(_ history: NumberedHistory, _ relaxation: Relaxation) {
+    package init(_ history: NumberedHistory, _ relaxation: Relaxation) {
         effectOf = relaxation.effectOf
         let isCertain = relaxation.isCertain
         window = Window(history, isCertain: isCertain, optional: relaxation.candidates)
@@ -79,7 +79,7 @@ struct Search {
     /// - Parameters:
     ///   - transitions: what is known of the model, and will be afterwards.
     ///   - steps: how often the model may be asked; what is left comes back in it.
-    mutating func run(_ transitions: inout Transitions, steps: inout Int) -> Result {
+    package mutating func run(_ transitions: inout Transitions, steps: inout Int) -> Result {
         var seen = SeenConfigurations(returnedWords: returnedWords, openWords: openWords)
         // The longest path so far, how far it went, and how much of it the present one still has in common.
         var longest: [Int] = []

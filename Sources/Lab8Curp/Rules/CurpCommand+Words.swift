@@ -1,4 +1,4 @@
-import Harness
+import SimulatedWorld
 import LabKit
 import RunRecord
 
@@ -7,11 +7,11 @@ extension CurpCommand: OneLineConvertible {
     public var oneLine: String {
         switch operation {
         case .get: "get '\(key)'"
-        case .put(let value): "put \(Harness.oneLine(bytes: Array(value.utf8))) at '\(key)'"
-        case .append(let text): "append \(Harness.oneLine(bytes: Array(text.utf8))) to '\(key)'"
+        case .put(let value): "put \(SimulatedWorld.oneLine(bytes: Array(value.utf8))) at '\(key)'"
+        case .append(let text): "append \(SimulatedWorld.oneLine(bytes: Array(text.utf8))) to '\(key)'"
         case .delete: "delete '\(key)'"
         case .compareAndSwap(let old, let new):
-            "replace \(Harness.oneLine(bytes: Array(old.utf8))) by \(Harness.oneLine(bytes: Array(new.utf8))) at "
+            "replace \(SimulatedWorld.oneLine(bytes: Array(old.utf8))) by \(SimulatedWorld.oneLine(bytes: Array(new.utf8))) at "
                 + "'\(key)'"
         }
     }
@@ -27,7 +27,7 @@ extension View: OneLineConvertible {
 
 extension CurpState {
     /// The state as variables of a run's record.
-    var variables: [(name: String, value: RecordValue)] {
+    package var variables: [(name: String, value: RecordValue)] {
         [
             ("view", .text(view == .none ? "none" : "(term \(view.term), membership \(view.membership))")),
             ("frozenFor", .number(frozenFor)), ("record", .list(commands.map { .text($0.oneLine) })),

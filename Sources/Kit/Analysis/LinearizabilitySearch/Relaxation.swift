@@ -1,6 +1,6 @@
 /// Which operations of a history are certain. Of the others reads say nothing, and updates may have taken effect at any
 /// time since their call, or not at all.
-struct Relaxation {
+package struct Relaxation {
     let isCertain: [Bool]
     /// The updates that aren't certain, as they were called.
     let optional: [Int]
@@ -8,7 +8,7 @@ struct Relaxation {
     let effectOf: [Int]
     /// For each effect, whether optional operations may have it again and again. That explains too much, but is far
     /// easier to search: what can't be explained even so can't be explained.
-    var isRepeatable: [Bool]
+    package var isRepeatable: [Bool]
 
     /// All that returned are certain.
     init(of history: NumberedHistory) {
@@ -16,7 +16,7 @@ struct Relaxation {
         self.init(of: history, isCertain: history.ends.map { $0 != nil }, isRepeatable: isRepeatable)
     }
 
-    init(of history: NumberedHistory, isCertain: [Bool], isRepeatable: [Bool]) {
+    package init(of history: NumberedHistory, isCertain: [Bool], isRepeatable: [Bool]) {
         self.isCertain = isCertain
         optional = history.called.filter { !isCertain[$0] && !history.isReadOnly[$0] }
         effectOf = isCertain.indices.map { isCertain[$0] ? history.effectOf[$0] : history.lostEffectOf[$0] }
@@ -35,7 +35,7 @@ struct Relaxation {
     }
 
     /// The repeatable effects that happen more often in an order than there are operations for.
-    func overused(in path: [Int], of history: NumberedHistory) -> [Int] {
+    package func overused(in path: [Int], of history: NumberedHistory) -> [Int] {
         // For each effect, how many of the optional operations are spent: others before them have other effects.
         var spent = Array(repeating: 0, count: isRepeatable.count)
         var limits = Array(repeating: Int.max, count: path.count + 1)

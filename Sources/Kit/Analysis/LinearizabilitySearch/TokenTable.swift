@@ -2,7 +2,7 @@
 ///
 /// A flat open-addressing table. The hash of a token grows byte by byte (Fowler, Noll and Vo), so that looking for a
 /// token of any length at the beginning of a value takes one walk.
-struct TokenTable {
+package struct TokenTable {
     private var bytes: [UInt8] = []
     /// Where each token begins in `bytes`, and where the last one ends.
     private var starts = [0]
@@ -18,7 +18,7 @@ struct TokenTable {
     ///   - areJoined: whether values are made of several tokens; if not, a value is one token.
     /// - Returns: nil if some value could be understood in two ways: two tokens are equal, or one is the beginning of
     ///   another and values are made of several.
-    init?(_ tokens: [String], areJoined: Bool) {
+    package init?(_ tokens: [String], areJoined: Bool) {
         self.areJoined = areJoined
         var size = 1024
         while size < tokens.count * 2 { size *= 2 }
@@ -34,7 +34,7 @@ struct TokenTable {
     ///   - offset: how many bytes of the value were understood already.
     ///   - value: its bytes.
     /// - Returns: the token's number and where it ends; nil if no token stands there.
-    func token(at offset: Int, of value: UnsafeBufferPointer<UInt8>) -> (number: Int, end: Int)? {
+    package func token(at offset: Int, of value: UnsafeBufferPointer<UInt8>) -> (number: Int, end: Int)? {
         var hash = TokenTable.emptyHash
         var end = offset
         while end < value.count, end - offset + 1 < hasLength.count {

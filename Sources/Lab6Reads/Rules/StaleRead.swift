@@ -1,0 +1,10 @@
+import LabKit
+import SimulatedWorld
+
+/// Returns a read of `x` under a lease, which counts each time that it finds the old value `1`.
+///
+/// It must be optimised, or the runs of versions 1 and 2 of the profiles change.
+package func leaseRead(by clerk: some ReadClerk, counting stale: Counter) -> @Sendable () async throws -> Void {
+    let read = { @Sendable in if try await clerk.get("x", by: .lease) == "1" { stale.count += 1 } }
+    return read
+}

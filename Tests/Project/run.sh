@@ -26,7 +26,7 @@ stages=(
     # From `docs` on, the left lane builds other things in .build/reference. It also adds folders to Tests/Hidden, so the
     # right one works on snapshots.
     "quick tests requirements determinism manifest package docs bench reference isolated hidden portable play
-        puzzles compatibility | variables course toy"
+        puzzles compatibility | variables course editor toy"
     # The right lane grades in GRADE_HOME. `cheats` would blame a submission for the processes and mounts of any other
     # step that grades or serves.
     "profiles marks zoo search reports poor calibration steps fast | installed scores cheats serve swiftbuild"
@@ -37,7 +37,7 @@ declare -A suites=(
     [check]="build drift quick"
     [test]="build lint drift tests requirements"
     [test-builds]="build determinism manifest package docs bench reference isolated hidden portable play puzzles
-        compatibility variables course toy profiles marks zoo search reports poor calibration steps fast installed
+        compatibility variables course editor toy profiles marks zoo search reports poor calibration steps fast installed
         scores cheats serve swiftbuild"
     [test-all]=${all[*]/quick/}
 )

@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# The real sourcekit-lsp reports type errors and completes names in every lab, whatever LAB_ONLY says.
+# Needs the release that the step `course` makes.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+client=$PWD/Tests/Project/editor.js
+work=$PWD/.build/editor
+if ! command -v node >/dev/null; then
+    echo "skipped: node is not installed"
+    exit 0
+fi
+rm -rf "$work"
+mkdir -p "$work/clone"
+git archive "$(snapshot)" | tar --extract --directory "$work/clone"
+export LAB_ONLY=Lab1
+
+(cd "$work/clone" && node "$client" Labs/*/)
+(cd "$work/clone" && LAB_SOLUTION=reference node "$client" Sources/{Lab2Raft,Lab9Transactions}/Reference)
+git clone --quiet .build/course/students "$work/release"
+(cd "$work/release" && node "$client" Labs/*/)

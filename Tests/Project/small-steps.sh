@@ -124,4 +124,8 @@ step_reference() {
     expect 0 "all: $points of $points points" "${make[@]}" reference LAB=Lab2 SEEDS=1
     holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 20
     holds "its log has the rest" grep -qF 'testReElection ' .build/reference.log
+    expect 0 "Lab2A" env LAB_SOLUTION=reference "$products/labs" compare Lab2A --seeds 1
+    holds "labs compare builds only that lab" test "$(for program in "$graders" .build/reference/compared/reference/*.xctest; do
+        "$program" --list-tests
+    done | grep / | cut -c 1-4 | sort -u)" = Lab2
 }

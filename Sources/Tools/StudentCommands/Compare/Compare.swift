@@ -10,8 +10,10 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     let note = ProgressNote()
     defer { note.end() }
     if options.graders == nil { try TestBundle.check(options.name) }
-    let other = try TestBundle.build(options.other, for: options.lab, note)
-    let bundles = (try options.graders ?? TestBundle.build(for: options.name, note), other)
+    let labs = TestBundle.labs(of: options.name)
+    let other = try TestBundle.build(options.other, for: labs, note)
+    let own = try options.graders ?? TestBundle.build(for: options.name, with: TestBundle.limit(to: labs), note)
+    let bundles = (own, other)
     Interruption.watch()
     if let seed = options.seed { return try compareRuns(options, bundles, seed: seed, note) }
 
@@ -82,9 +84,6 @@ struct CompareOptions {
                 "\(name) is not a lab. Name a lab such as Lab2, or add --seed S to compare runs of a test.", status: 2)
         }
     }
-
-    /// The lab, or nil if the test's name does not identify it.
-    var lab: String? { name.split(separator: ".").compactMap(LabName.lab).first }
 
     /// The display name of the other solution.
     var otherName: String {

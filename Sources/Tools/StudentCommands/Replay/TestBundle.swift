@@ -50,6 +50,20 @@ enum TestBundle {
         return ["LAB_ONLY": Set(meant.compactMap(LabName.lab)).sorted().joined(separator: ",")]
     }
 
+    /// The labs that a lab's, part's or test's name can mean, such as `Lab2`; empty if that is not known. Where several
+    /// labs have a test of that name, `LAB_ONLY` or else the course's track decides.
+    static func labs(of name: String) -> [String] {
+        let all = Set(parts(of: name).compactMap(LabName.lab)).sorted()
+        let asked = all.filter { lab in only.split(separator: ",").contains { lab.hasPrefix($0) || $0.hasPrefix(lab) } }
+        let taught = all.filter { LabName.isOnTrack($0) == Course.current.hasTrack }
+        return [asked, taught].first { !$0.isEmpty } ?? all
+    }
+
+    /// The variables that build only these labs, if there are any.
+    static func limit(to labs: [String]) -> [String: String] {
+        labs.isEmpty ? request(for: nil) : ["LAB_ONLY": labs.joined(separator: ",")]
+    }
+
     /// The lab or part that a name begins with, or else the parts that have a test of that name.
     private static func parts(of name: String) -> [String] {
         let test = TestName(name)
@@ -72,9 +86,9 @@ enum TestBundle {
     /// scratch path of the student's own graders and overwrites those, so a caller that needs both calls this first.
     /// - Parameters:
     ///   - solution: `reference`, the folder of a solution, or graders that are built already.
-    ///   - lab: such as `Lab2`; nil if it isn't known.
+    ///   - labs: such as `Lab2`; empty if they are not known.
     /// - Throws: `CommandError` if there is no such solution, or with status 3 if it doesn't build.
-    static func build(_ solution: String, for lab: String?, _ note: ProgressNote) throws -> String {
+    static func build(_ solution: String, for labs: [String], _ note: ProgressNote) throws -> String {
         if solution.hasSuffix(".xctest") { return solution }
         if solution == "reference", try !CourseLab.hasReference() {
             throw CommandError(
@@ -84,14 +98,15 @@ enum TestBundle {
         guard solution == "reference" || FileManager.default.fileExists(atPath: solution) else {
             throw CommandError("there is no folder \(solution) here; write --with reference, or --with DIR.", status: 2)
         }
-        var fingerprint = try CourseLab.fingerprint(of: CourseLab.all().filter { lab == nil || $0.number == lab })
+        var fingerprint = try CourseLab.fingerprint(
+            of: CourseLab.all().filter { labs.isEmpty || labs.contains($0.number) })
         if solution != "reference" { try fingerprint.add(folder: solution) }
         fingerprint.add(Data("\(isRelease) \(only)".utf8))
         let kept = "\(scratch)/compared/\(solution.split(separator: "/").last ?? "")"
         let bundle = "\(kept)/\(fingerprint).xctest"
         let files = FileManager.default
         if files.fileExists(atPath: bundle) { return bundle }
-        var environment = request(for: lab)
+        var environment = limit(to: labs)
         environment["LAB_SOLUTION"] = try variable(solution)
         let built = try build("the graders with \(solution)", environment: environment, note)
         try? files.removeItem(atPath: kept)

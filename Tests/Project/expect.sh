@@ -59,6 +59,9 @@ copy_reference() {
 worth() { awk -v lab="$1" 'index($1, lab) == 1 { points += $3; tests++ } END { print points, tests }' "$profile_file"; }
 profile_file=$PWD/Tests/Project/Profiles/version-3.txt
 
+# digests RESULTS: the digest of a search covers only its first run, so the calls and bytes stand for the others.
+digests() { sed -E 's/.*("bytes":[0-9]+).*("digest":"[0-9a-z]+").*("rpcs":[0-9]+).*("test":"[^"]+").*/\4 \1 \2 \3/' "$1" | sort; }
+
 # extends TABLE STORED: a class's table is the stored one, with the newer columns at the end.
 extends() { sed -E 's/,(profile,severity,status,notes|strict 1,,[a-z ]+,)\r$/\r/' "$1" | cmp - "$2"; }
 

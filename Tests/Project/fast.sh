@@ -15,14 +15,12 @@ borrow_build
 run() {
     LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$2 "$1" "$("$1" --list-tests | grep -E '^(Lab|MIT)[0-9]' | paste -s -d ,)" >"$2.log" 2>&1
 }
-# runs FILE: the digest of a search covers only its first run, so the calls and bytes stand for the others.
-runs() { sed -E 's/.*("bytes":[0-9]+).*("digest":"[0-9a-z]+").*("rpcs":[0-9]+).*("test":"[^"]+").*/\4 \1 \2 \3/' "$1" | sort; }
 
 expect 0 "Build complete" env LAB_SOLUTION=reference LAB_ONLY=Lab,MIT swift build --build-system native --build-tests \
     -c release -Xswiftc -enable-testing --scratch-path .build/reference/fast
 holds "the reference passes in the fast build" run "$fast" "$work/fast.jsonl"
 if [ -s "${RESULTS:-}" ]; then cp "$RESULTS" "$work/ordinary.jsonl"; else run "$project_graders" "$work/ordinary.jsonl"; fi
-holds "both builds make the same $(wc -l <"$work/fast.jsonl") runs" diff <(runs "$work/ordinary.jsonl") <(runs "$work/fast.jsonl")
+holds "both builds make the same $(wc -l <"$work/fast.jsonl") runs" diff <(digests "$work/ordinary.jsonl") <(digests "$work/fast.jsonl")
 
 mkdir "$work/asserts"
 cp -R Sources/Lab2Raft/Reference "$work/asserts/Lab2Raft"

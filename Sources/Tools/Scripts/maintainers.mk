@@ -34,6 +34,8 @@ help::
 	@echo "                        Run the reference with many seeds"
 	@echo "make determinism [LAB=Lab2] [PAIRS=200]"
 	@echo "                        Check that runs repeat exactly, in debug and release builds"
+	@echo "make toolchains [LAB=Lab2]"
+	@echo "                        Check that Swift 6.2 and emulated ARM make the same runs"
 	@echo "make requirements [LAB=Lab2] [WRITE=1]"
 	@echo "                        Check the requirements; WRITE updates the pages' tables"
 	@echo "make profiles           Show how points and runs differ from the published versions"
@@ -128,6 +130,11 @@ determinism:
 	    --graders .build/reference/debug/QuorumPackageTests.xctest
 	@echo "release:" && .build/reference/debug/labs determinism $(LAB:%=--lab %) --pairs $(or $(PAIRS),200) \
 	    --graders .build/soak/release/QuorumPackageTests.xctest
+
+.PHONY: toolchains
+toolchains: check-lab
+	$(BUILD_GRADERS)
+	Tests/Project/toolchains.sh $(LAB)
 
 # The labs' bugs, or a folder of your own.
 ZOO ?= $(wildcard $(FOLDERS:%=Tests/%/Bugs) $(FOLDERS:%=Sources/%/BugZoo))

@@ -30,6 +30,12 @@ final class GradersProgramTests: XCTestCase {
         XCTAssertEqual(ran.status, status)
     }
 
+    func testObjectsAreFoundWhereSwift64PutsThem() throws {
+        let folder = "\(root)/out/Intermediates.noindex/Quorum.build/Debug/Lab2Raft-t.build/Objects-normal"
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        XCTAssertEqual(BuildLayout(.swiftbuild, scratch: root).objects(of: "Lab2Raft"), folder)
+    }
+
     func testOneBundle() throws {
         let path = try program(.native, bundles: ["QuorumPackageTests"]).path
         try assertRuns(path, "--list-tests", printing: tests)

@@ -249,7 +249,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     }
 
     package func answer(
-        _ method: any Method.Type, arguments: [UInt8], willBegin: @escaping () -> Void,
+        _ method: any LabRPC.Method.Type, arguments: [UInt8], willBegin: @escaping () -> Void,
         didAnswer: @escaping ([UInt8]?) -> Void
     ) {
         requestCount += 1

@@ -30,6 +30,9 @@ enum GlobalExecutorHook {
             }
         }
         symbol.assumingMemoryBound(to: Hook?.self).pointee = hook
+        #if compiler(<6.3)
+            TimerHooks.install()
+        #endif
         return true
     }()
 }

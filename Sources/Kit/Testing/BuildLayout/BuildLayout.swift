@@ -55,6 +55,10 @@ package struct BuildLayout: Equatable, Sendable {
         let products = products(isRelease: isRelease)
         guard system == .swiftbuild else { return "\(products)/\(target).build" }
         let configuration = URL(fileURLWithPath: products).lastPathComponent
-        return "\(scratch)/out/Intermediates.noindex/Quorum.build/\(configuration)/\(target).build/Objects-normal"
+        // Swift 6.4 marks the folder as that of a target or of a product.
+        let folders = ["", "-t", "-p"].map {
+            "\(scratch)/out/Intermediates.noindex/Quorum.build/\(configuration)/\(target)\($0).build/Objects-normal"
+        }
+        return folders.first { FileManager.default.fileExists(atPath: $0) } ?? folders[0]
     }
 }

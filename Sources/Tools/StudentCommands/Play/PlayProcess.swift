@@ -72,6 +72,14 @@ final class PlayProcess {
         let unused = ["LAB_REPLAY", "LAB_RESULTS", "LAB_TRACE", "LAB_PICTURES", "LAB_EVENTS"]
         process.environment = ProcessInfo.processInfo.environment.filter { !unused.contains($0.key) }
             .merging(["LAB_PLAYING": "1", "LAB_JOBS": "1", "LAB_SEEDS": "1"]) { $1 }.merging(variables) { $1 }
+        #if os(macOS)
+            let platform = try Shell.run(["xcrun", "--sdk", "macosx", "--show-sdk-platform-path"]).output
+            let developer = platform.trimmingCharacters(in: .whitespacesAndNewlines) + "/Developer"
+            // The puzzles' engine links XCTest, and SwiftPM gives only test bundles a path to it.
+            process.environment?["DYLD_FRAMEWORK_PATH"] =
+                "\(developer)/Library/Frameworks:\(developer)/Library/PrivateFrameworks"
+            process.environment?["DYLD_LIBRARY_PATH"] = "\(developer)/usr/lib"
+        #endif
         (process.standardInput, process.standardOutput, process.standardError) = (input, output, errors)
         try process.run()
         let started = (process, input.fileHandleForWriting, output.fileHandleForReading, log)

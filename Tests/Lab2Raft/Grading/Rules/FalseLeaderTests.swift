@@ -126,7 +126,7 @@ extension Request {
     }
 }
 
-private protocol Plain: Method {}
+private protocol Plain: LabRPC.Method {}
 
 extension Plain {
     static var name: String { String(describing: Self.self) }

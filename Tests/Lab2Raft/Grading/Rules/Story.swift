@@ -95,7 +95,7 @@ struct Story {
     }
 }
 
-private enum Question: Method {
+private enum Question: LabRPC.Method {
     static var name: String { "Question" }
     static func describe(arguments: [UInt8]) -> String { "" }
     static func describe(reply: [UInt8]) -> String { "" }

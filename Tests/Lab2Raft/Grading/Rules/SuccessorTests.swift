@@ -63,22 +63,22 @@ final class SuccessorTests: XCTestCase {
 
 extension Request {
     /// One that S0 sends in term 1.
-    fileprivate static func of(_ method: any Method.Type) -> Self { Self(sender: 0, method: method) { [1] } }
+    fileprivate static func of(_ method: any LabRPC.Method.Type) -> Self { Self(sender: 0, method: method) { [1] } }
 }
 
-private enum Heartbeat: Method {
+private enum Heartbeat: LabRPC.Method {
     static var name: String { "Heartbeat" }
     static func describe(arguments: [UInt8]) -> String { "" }
     static func describe(reply: [UInt8]) -> String { "" }
 }
 
-private enum Question: Method {
+private enum Question: LabRPC.Method {
     static var name: String { "Question" }
     static func describe(arguments: [UInt8]) -> String { "" }
     static func describe(reply: [UInt8]) -> String { "" }
 }
 
-private enum TimeoutNow: Method {
+private enum TimeoutNow: LabRPC.Method {
     static var name: String { "TimeoutNow" }
     static func describe(arguments: [UInt8]) -> String { "" }
     static func describe(reply: [UInt8]) -> String { "" }

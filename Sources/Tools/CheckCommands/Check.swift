@@ -3,8 +3,8 @@ import Linearizability
 import Serializability
 
 /// `labs check`: whether the histories in files are linearizable, or satisfy an isolation level.
-/// - Returns: the status to exit with: 0 if all are, 1 if one is not, 2 if a file can't be understood, 4 if the budget
-///   ran out; 2 comes before 1, and 1 before 4.
+/// - Returns: the status to exit with: 0 if all are, 1 if one is not, 2 if a file can't be understood, 4 if one is
+///   undecided; 2 comes before 1, and 1 before 4.
 package func check(_ arguments: inout Arguments) throws -> Int32 {
     let options = try CheckOptions(&arguments)
     let results = options.files.map { file in
@@ -34,7 +34,14 @@ struct CheckOptions {
     let pages: [String: URL]
 
     init(_ arguments: inout Arguments) throws {
-        isolation = try arguments.choice("--isolation")
+        var rest: Arguments = arguments
+        // Elle's name for the same level.
+        if try rest.option("--isolation") == "strong-serializable" {
+            isolation = .strictSerializable
+            arguments = rest
+        } else {
+            isolation = try arguments.choice("--isolation")
+        }
         for name in ["--model", "--keys", "--initial", "--nil-reads"] where isolation != nil {
             guard try arguments.option(name) != nil else { continue }
             throw CommandError("\(name) does not apply to transactions; leave out \(name) or --isolation.", status: 2)

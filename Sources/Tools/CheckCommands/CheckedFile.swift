@@ -42,6 +42,8 @@ struct CheckedFile: Encodable {
     private(set) var partitions: Int?
     private(set) var isolation: String?
     private(set) var transactions: Int?
+    /// How many of them are known to have committed, and to have failed.
+    private(set) var committed, failed: Int?
     private(set) var milliseconds: Double?
     private(set) var steps: Int?
     /// The most memory that the process held while it checked this file.
@@ -113,12 +115,14 @@ struct CheckedFile: Encodable {
         let limits = options.reading.limits
         let history = try TransactionFile(try Self.content(of: file, limits), limits: limits)
         transactions = history.transactions.count
+        committed = history.transactions.count { $0.outcome == .committed }
+        failed = history.transactions.count { $0.outcome == .aborted }
         (skipped, warnings) = (history.skipped, history.warnings(at: level))
         let start = ContinuousClock.now
         let result = try history.verdict(at: level, budget: options.budget)
         milliseconds = (ContinuousClock.now - start) / .milliseconds(1)
         verdict = result.word
-        if case .undecided = result { warnings?.append(IsolationVerdict.adviceIfUndecided) }
+        if case .undecided(let advice) = result { warnings?.append(advice) }
         if case .violated(let found) = result {
             anomaly = Finding(
                 name: found.name, words: found.explanation, drawing: found.drawing,
@@ -162,6 +166,7 @@ struct CheckedFile: Encodable {
         milliseconds = (clock.now - start) / .milliseconds(1)
         self.steps = budget - steps
         operations = history.count
+        if history.allSatisfy({ $0.end == nil }) { warnings?.append("No operation succeeded, so nothing was checked.") }
         partitions = Set(history.map { object.partition(of: $0.input) }).count
         let explanation = Explanation(of: verdict, history, object, unit: times)
         switch verdict {
@@ -230,7 +235,10 @@ struct CheckedFile: Encodable {
         let peak = peakBytes ?? processPeakBytes ?? 0
         let time = String(format: "%.1f ms", milliseconds ?? 0)
         let memory = String(format: "%.1f MB", Double(peak) / 1_048_576) + (peakBytes == nil ? " so far" : "")
-        if let transactions { return "\(transactions) transaction\(transactions == 1 ? "" : "s"), \(time), \(memory)" }
+        if let transactions, let committed, let failed {
+            return "\(transactions) transaction\(transactions == 1 ? "" : "s"), \(committed) committed, "
+                + "\(failed) failed, \(transactions - committed - failed) unknown, \(time), \(memory)"
+        }
         return "\(model ?? "no model needed"), \(operations) operation\(operations == 1 ? "" : "s"), "
             + "\(partitions) partition\(partitions == 1 ? "" : "s"), \(time), \(steps ?? 0) steps, \(memory)"
     }

@@ -29,6 +29,7 @@ final class CheckProcessTests: ProcessTestCase {
                 "0 :ok :txn [[:r 1 nil] [:append 2 1] [:append 3 1]]",
                 "1 :ok :txn [[:r 2 nil] [:append 1 1] [:append 3 2]]",
             ],
+            "failed.txt": ["0 :invoke :txn [[:r 1]]", "1 :invoke :txn [[:r 1]]", "0 :fail :txn nil"],
             "empty": [],
             "folder/empty": [],
         ]
@@ -42,6 +43,7 @@ final class CheckProcessTests: ProcessTestCase {
                 (["good.jsonl"], 0, "good.jsonl: linearizable"),
                 (["good.log"], 0, "good.log: linearizable"),
                 (["good.txt"], 0, "good.txt: linearizable"),
+                (["good.txt"], 0, "nothing was checked"),
                 (["bad.jsonl"], 1, "it must see everything"),
                 (["--budget", "3", "long.jsonl"], 4, "undecided"),
                 (["empty"], 0, "empty: linearizable (no model needed, 0 operations"),
@@ -95,6 +97,8 @@ final class CheckProcessTests: ProcessTestCase {
                 (["--isolation", "serializable", "good.log"], 2, "good.log:1: "),
                 (["--isolation", "serializable", "--model", "lock", "skew.txt"], 2, "--model does not apply"),
                 (["--isolation", "strong", "skew.txt"], 2, "read-committed or snapshot-isolation"),
+                (["--isolation", "strong-serializable", "skew.txt"], 1, "strict-serializable violated"),
+                (["--isolation", "serializable", "failed.txt"], 4, "0 committed, 1 failed, 1 unknown"),
                 (["skew.txt"], 2, "pass --isolation"),
             ])
         try expect(file: "skew.html", contains: "<svg")

@@ -46,7 +46,25 @@ final class TransactionFileTests: XCTestCase {
 
     func testValuesThatOnlyLookAlikeDiffer() throws {
         let value = "[[:append 1 1] [:append 1 \"1\"] [:append 1 \"\u{c5}\"] [:append 1 \"\u{212b}\"]]"
-        XCTAssertEqual(try file(["0 :invoke :txn \(value)"]).verdict(at: .serializable, budget: 1).word, "satisfied")
+        XCTAssertEqual(try file(["0 :ok :txn \(value)"]).verdict(at: .serializable, budget: 1).word, "satisfied")
+    }
+
+    func testAHistoryWithoutACommitIsUndecided() throws {
+        let invoke = "0 :invoke :txn [[:append 1 1]]"
+        for lines in [[invoke], [invoke, "0 :fail :txn nil"], [invoke, "0 :info :txn nil"]] {
+            for level in IsolationLevel.allCases {
+                let verdict = try file(lines).verdict(at: level, budget: 100)
+                XCTAssertEqual(verdict.word, "undecided")
+                XCTAssert(verdict.page(title: "", level: level).contains("nothing was checked"))
+            }
+        }
+    }
+
+    func testOnlyACommittedReadNeedsAResult() throws {
+        let invoke = "0 :invoke :txn [[:r 1]]"
+        let history = try file([invoke, "0 :fail :txn [[:r 1]]", invoke, "0 :ok :txn [[:r 1 [2]]]"])
+        XCTAssertEqual(history.transactions.last?.operations, [.read(key: "1", list: ["2"])])
+        XCTAssertThrowsError(try file([invoke, "0 :ok :txn [[:r 1]]"]))
     }
 
     func testCompletionsAloneSayNothingAboutRealTime() throws {

@@ -7,7 +7,7 @@ extension IsolationVerdict {
         let body =
             switch self {
             case .satisfied: "<p>The history has no anomaly that this level forbids.</p>"
-            case .undecided: "<p>\(Self.adviceIfUndecided)</p>"
+            case .undecided(let advice): "<p>\(advice)</p>"
             case .violated(let anomaly):
                 "<h2>Anomaly: \(anomaly.name)</h2>\n<p>\(escapedHTML(anomaly.explanation))</p>\n"
                     + anomaly.figures.map { "<figure>\($0.svg)</figure>" }.joined(separator: "\n")

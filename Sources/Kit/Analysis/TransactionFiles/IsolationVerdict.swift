@@ -4,11 +4,20 @@ import Serializability
 package enum IsolationVerdict {
     case satisfied
     case violated(Anomaly)
-    case undecided
+    case undecided(advice: String)
 
-    package static let adviceIfUndecided: String =
-        "The budget ran out in the search for an order of appends that nobody read. Raise --budget, or end the history "
-        + "with a read of every key."
+    static var outOfBudget: IsolationVerdict {
+        .undecided(
+            advice:
+                "The budget ran out in the search for an order of appends that nobody read. Raise --budget, or end the "
+                + "history with a read of every key.")
+    }
+
+    static var nothingCommitted: IsolationVerdict {
+        .undecided(
+            advice:
+                "No transaction is known to have committed, so nothing was checked. Record a history with :ok events.")
+    }
 
     package var word: String {
         switch self {

@@ -19,9 +19,10 @@ struct OperationReader {
                     + "[[:append 3 1] [:r 4 nil]], or leave out --isolation.")
         }
         return try items.map { item throws(HistoryFileError) in
-            guard case .sequence(let parts) = item, parts.count == 3, !parts[1].isNull else {
-                throw Self.notAnOperation(item, event)
-            }
+            guard case .sequence(var parts) = item else { throw Self.notAnOperation(item, event) }
+            // Only a committed read needs a result.
+            if parts.count == 2, event.kind != .ok { parts.append(.null) }
+            guard parts.count == 3, !parts[1].isNull else { throw Self.notAnOperation(item, event) }
             let key = Self.text(parts[1])
             switch (parts[0].name, parts[2]) {
             case ("append", let value) where !value.isNull: return .append(key: key, value: Self.text(value))

@@ -27,12 +27,13 @@ package struct TransactionFile: JepsenEventReader {
         do {
             if let anomaly = try findAnomaly(in: transactions, at: level, budget: budget) { return .violated(anomaly) }
         } catch {
-            guard case .repeatedAppend(let key, let value, let first, let second) = error else { return .undecided }
+            guard case .repeatedAppend(let key, let value, let first, let second) = error else { return .outOfBudget }
             throw HistoryFileError(
                 line: lines[second],
                 reason: "\(quoted(value)) is appended to key \(quoted(key)) here and on line \(lines[first]); append "
                     + "each value to a key only once, so that reads show who wrote it.")
         }
+        guard transactions.contains(where: { $0.outcome == .committed }) else { return .nothingCommitted }
         if level == .strictSerializable, let firstUninvoked {
             throw firstUninvoked.error(
                 "there are no invocations, so real time cannot be checked; add them, or use --isolation serializable.")

@@ -208,6 +208,29 @@ holds "it has a snapshot" test "$(field snapshot_bytes)" -gt 0
 holds "by default, APPEND answers OK" says +OK ask 1 "APPEND digits ."
 stop
 
+# --- A follower that has lost an entry which it had acknowledged
+
+start Lab3 --data "$work/lost" --restart 0s --timeout 60s
+holds "a write" says +OK ask 0 "SET a 1"
+eventually "there is a leader" find_leader
+follower=$(((leader + 1) % 3))
+has_caught_up() { says "$(ask "$leader" INFO | grep commit_index)" ask "$follower" INFO; }
+cp "$work/lost/S$follower/journal" "$work/journal"
+holds "the write that it will lose" says +OK ask "$leader" "SET a 2"
+eventually "the follower has it" has_caught_up
+term=$(ask "$leader" INFO | grep term:)
+mv "$work/journal" "$work/lost/S$follower/journal"
+kill -9 "${started[follower]}"
+holds "the others go on" says +OK ask "$leader" "SET a 3"
+# A busy machine can cause an election, which ends the stall before it is reported.
+is_reported() { grep "S$follower is stuck at commit index" "$work/cluster.log" || ! says "$term" ask "$leader" INFO; }
+eventually "the follower says that it is stuck" is_reported
+kill -9 "${started[leader]}"
+eventually "a new leader takes a write" says +OK ask "$follower" "SET a 4"
+eventually "there is a leader" find_leader
+eventually "the follower catches up" has_caught_up
+stop
+
 # --- The next start has the data, unless something is wrong with it
 
 # The start of a record, in place of the zeros at the end of the file.

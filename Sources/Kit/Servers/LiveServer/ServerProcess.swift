@@ -9,6 +9,7 @@ final class ServerProcess {
     private let disk: GroupCommit
     private let name: String
     private let grace: LeaderGrace
+    private let stallWatch: StallWatch
     private let setup: Service.Setup
     /// Nil for a gateway.
     private let server: Service.Server?
@@ -23,6 +24,7 @@ final class ServerProcess {
         }
         disk = GroupCommit(journal)
         let transport = Transport(settings: settings, loop: loop, disk: disk)
+        stallWatch = StallWatch(settings: settings, loop: loop, transport: transport)
         func makeSetup(disk: GroupCommit?) -> Service.Setup {
             let node = Node(platform: LivePlatform(settings: settings, loop: loop, transport: transport, disk: disk))
             let peers = settings.addresses.indices.map { Peer(from: node, to: $0, name: "S\($0)") }
@@ -54,6 +56,7 @@ final class ServerProcess {
 
     private func updateRole() {
         guard let status = server?.status() else { return }
+        stallWatch.update(status, disk: disk)
         grace.isFollower = status.role == "follower"
         guard status.role == "leader", status.term != announcedTerm else { return }
         announcedTerm = status.term

@@ -16,6 +16,10 @@ final class Transport: @unchecked Sendable {
 
     let handlers: Handlers = Handlers()
     let grace: LeaderGrace
+    /// Counts the requests of other servers, without those of clerks.
+    var serverRequests: Int = 0
+    /// Delays the replies to those requests.
+    var extraReplyDelay: Duration = .zero
     private let settings: ServerSettings
     private let loop: EventLoop
     private let disk: GroupCommit
@@ -71,8 +75,13 @@ final class Transport: @unchecked Sendable {
             guard case .request(let id, let method, let arguments) = frame else {
                 throw ProtocolError("a reply arrived where a request was expected")
             }
-            if id.isMultiple(of: 2) { grace.noteRequest(on: channel?.connection) }
-            answer(method, arguments, from: channel?.connection, delay: settings.delay) { [weak channel] in
+            var delay: Duration = settings.delay
+            if id.isMultiple(of: 2) {
+                grace.noteRequest(on: channel?.connection)
+                serverRequests += 1
+                delay += extraReplyDelay
+            }
+            answer(method, arguments, from: channel?.connection, delay: delay) { [weak channel] in
                 channel?.send(.reply(id: id, result: $0))
             }
         }

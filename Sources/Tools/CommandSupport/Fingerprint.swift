@@ -14,13 +14,18 @@ package struct Fingerprint: CustomStringConvertible {
         add(bytes: Array(data))
     }
 
-    /// All files of a folder, with their names.
+    /// The visible files of a folder, with their names.
     package mutating func add(folder: String) throws {
-        for name in try FileManager.default.subpathsOfDirectory(atPath: folder).sorted() {
+        for name in try Self.paths(in: folder) {
             add(Data(name.utf8))
             // A subfolder has no contents to read, so only its name counts.
             if let data = FileManager.default.contents(atPath: folder + "/" + name) { add(data) }
         }
+    }
+
+    /// The paths below a folder, in order. Hidden ones, such as Finder's `.DS_Store`, are never compiled.
+    package static func paths(in folder: String) throws -> [String] {
+        try FileManager.default.subpathsOfDirectory(atPath: folder).filter { !"/\($0)".contains("/.") }.sorted()
     }
 
     private mutating func add(bytes: [UInt8]) {

@@ -51,9 +51,16 @@ package struct Puzzle {
             throw CommandError("\(file) needs a line '\(name): \(form)' above its edits.", status: 2)
         }
         func words(_ name: String) throws -> String { try field(name) { $0 } }
-        (self.number, self.file, hints) = (number, file, hintNames.compactMap { fields[$0] })
-        (name, topic, about, goal) = (try words("Name"), try words("Topic"), try words("About"), try words("Goal"))
-        (harm, rule, source) = (try words("Harm"), try words("Rule"), try words("Source"))
+        self.number = number
+        self.file = file
+        hints = hintNames.compactMap { fields[$0] }
+        name = try words("Name")
+        topic = try words("Topic")
+        about = try words("About")
+        goal = try words("Goal")
+        harm = try words("Harm")
+        rule = try words("Rule")
+        source = try words("Source")
         part = try field("Part", "Lab2C") { LabName($0)?.description }
         servers = try field("Servers", "3") { Int($0).flatMap { (1...9).contains($0) ? $0 : nil } }
         shortest = try field("Shortest", "5") { Int($0) }
@@ -74,11 +81,24 @@ package struct Puzzle {
     }
 
     /// The folder with the correct code of each of those labs, by the lab's name.
-    package static func code(of puzzles: [Puzzle]) throws -> [String: String] {
+    /// - Parameter edition: one of `PuzzleEditions`; nil for the kit's own code.
+    package static func code(of puzzles: [Puzzle], in edition: String? = nil) throws -> [String: String] {
         let labs = try labs(of: puzzles)
-        guard try CourseLab.hasReference() else {
-            return Dictionary(uniqueKeysWithValues: labs.map { ($0.name, Kit.path("\(releasedCode)/\($0.name)")) })
+        guard edition == nil, try CourseLab.hasReference() else {
+            let folder: String = edition.map { "\($0)/\(releasedCode)" } ?? Kit.path(releasedCode)
+            return Dictionary(uniqueKeysWithValues: labs.map { ($0.name, "\(folder)/\($0.name)") })
         }
         return try CourseLab.references(for: labs.map(\.number)).filter { labs.map(\.name).contains($0.key) }
+    }
+
+    /// The last of some parts that its code solves. An extended lab counts for every lab that adds to it.
+    package func lastSolved(of parts: [String], in catalogue: TestCatalogue) throws -> String? {
+        let shown: [CourseLab] = try Self.labs(of: [self])
+        let extended: [String] = shown.flatMap(\.replacements.values)
+        let solved: [CourseLab] = try CourseLab.all().filter { lab in
+            shown.contains { lab.codeFolders.contains($0.name) }
+                || lab.replacements.values.contains(where: extended.contains)
+        }
+        return parts.last { part in solved.contains { $0.name == catalogue.folders[part] } }
     }
 }

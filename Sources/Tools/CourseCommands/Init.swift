@@ -21,7 +21,7 @@ func initialise(_ arguments: inout Arguments) throws {
         guard name == nil, track == nil, labs.isEmpty else {
             throw CommandError("\(path) already exists. Edit it, or delete it to start again.", status: 2)
         }
-        return print("\(path) is valid. \(Course.current.overview(in: catalogue))")
+        return print("\(path) is valid. \(try Course.current.overview(in: catalogue))")
     }
     guard name?.contains(where: \.isNewline) != true, name?.allSatisfy(\.isWhitespace) != true else {
         throw CommandError("--name must be one line of text.", status: 2)
@@ -40,17 +40,31 @@ func initialise(_ arguments: inout Arguments) throws {
         throw CommandError("the course file would be invalid: \(error)", status: 2)
     }
     try text.write(toFile: path, atomically: true, encoding: .utf8)
-    print("Wrote \(path). \(course.overview(in: catalogue))")
+    print("Wrote \(path). \(try course.overview(in: catalogue))")
     print("Edit and commit it. labs init checks it, and labs release --to DIR writes the students' repository.")
 }
 
 extension Course {
-    fileprivate func overview(in catalogue: TestCatalogue) -> String {
+    /// A sentence for each part that puzzles wait for.
+    func puzzleNotes(in catalogue: TestCatalogue) throws -> [String] {
+        var waiting: [String: [String]] = [:]
+        for puzzle in puzzles.isEmpty ? [] : try Puzzle.all() where puzzles[puzzle.number] != nil {
+            guard let part = try puzzle.lastSolved(of: parts(of: catalogue.parts), in: catalogue) else { continue }
+            waiting[part, default: []].append("\(puzzle.number)")
+        }
+        return waiting.sorted { $0.key < $1.key }.map { part, numbers in
+            "these puzzles are held back until \(part) is released, because their code solves it: "
+                + "\(numbers.joined(separator: ", ")). Students then get that code, so set them after its deadline."
+        }
+    }
+
+    fileprivate func overview(in catalogue: TestCatalogue) throws -> String {
         let parts = parts(of: catalogue.parts).map { part in partPoints[part].map { "\(part) (\($0) points)" } ?? part }
         let profile = effectiveProfile
+        let notes: [String] = try unusedHiddenTests(in: catalogue) + puzzleNotes(in: catalogue)
         let overview =
             "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label)."
-            + unusedHiddenTests(in: catalogue).map { "\nnote: \($0)" }.joined()
+            + notes.map { "\nnote: \($0)" }.joined()
         guard profile.isOpen else { return overview }
         let final = Profile.all.last { $0.name == profile.name && !$0.isOpen && (labs ?? []).allSatisfy($0.has) }
         return overview + "\nnote: \(profile.label) is still open, so a later kit can change its tests."

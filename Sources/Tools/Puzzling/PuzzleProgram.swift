@@ -12,12 +12,13 @@ package struct PuzzleProgram {
 
     /// Covers everything that decides what a move does.
     package let fingerprint: String
-    private var path: String { "\(Kit.root)/\(Self.home)/programs/\(fingerprint)" }
+    private let path: String
 
     /// Builds it, unless it was built from the same sources before.
+    /// - Parameter edition: one of `PuzzleEditions`; nil for the kit's own code.
     /// - Throws: `CommandError`, with status 3 if it does not build.
-    package init(_ puzzles: [Puzzle]) throws {
-        let code = try Puzzle.code(of: puzzles).sorted { $0.key < $1.key }
+    package init(_ puzzles: [Puzzle], in edition: String? = nil) throws {
+        let code = try Puzzle.code(of: puzzles, in: edition).sorted { $0.key < $1.key }
         var sources = Fingerprint()
         sources.add(try Data(contentsOf: URL(fileURLWithPath: Kit.path("Package.swift"))))
         let labs = try Puzzle.labs(of: puzzles).map(\.folder)
@@ -28,6 +29,9 @@ package struct PuzzleProgram {
         }
         for puzzle in puzzles { sources.add(Data("\(puzzle.number) \(puzzle.change)".utf8)) }
         fingerprint = sources.description
+        // A build empties its folder, and grading needs several editions at once.
+        let folder: String = edition.map { "editions/\(URL(fileURLWithPath: $0).lastPathComponent)" } ?? "programs"
+        path = "\(Kit.root)/\(Self.home)/\(folder)/\(fingerprint)"
         guard !FileManager.default.isExecutableFile(atPath: path) else { return }
         var correct = SourceTree()
         for (lab, folder) in code { try correct.replace(lab, with: folder) }

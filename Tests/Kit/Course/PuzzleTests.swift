@@ -15,13 +15,16 @@ final class PuzzleTests: XCTestCase {
     }
 
     /// The files that a release of a course has, and what it says about its puzzles.
-    private func release(_ course: Course, through last: String? = nil) throws -> (files: [String], notes: [String]) {
+    private func release(_ course: Course, through last: String? = nil, earlier: [String] = []) throws -> (
+        files: [String], notes: [String]
+    ) {
         let scope = try ReleaseScope(
             course: course, through: last, catalogue: TestCatalogue(kit: repository),
             labs: CourseLab.all(in: repository))
         let source = try ReleaseSource(
             kit: repository, scope: scope, course: course, earlier: [], unpackingInto: folder(with: [:]))
-        let (puzzles, students) = (try ReleasedPuzzles(course, from: source), try ReleaseFolder(folder(with: [:])))
+        let puzzles = try ReleasedPuzzles(course, from: source, earlier: earlier)
+        let students = try ReleaseFolder(folder(with: [:]))
         try puzzles.write(to: students)
         return ((source.files + students.files).filter { $0.contains("Puzzles/") }, puzzles.notes)
     }
@@ -41,7 +44,7 @@ final class PuzzleTests: XCTestCase {
         }
     }
 
-    func testAReleaseHasOnlyThePuzzlesThatAreSetAndNoSolution() throws {
+    func testAReleaseHasOnlyThePuzzlesThatAreSetAndTheirCode() throws {
         try XCTSkipUnless(Git(folder: repository).hasCommittedKit, "needs git's history")
         XCTAssertEqual(try release(course()).files, [])
         let (files, notes) = try release(course("1 = 2", "10 = 5"), through: "Lab2")
@@ -50,8 +53,60 @@ final class PuzzleTests: XCTestCase {
         XCTAssert(files.contains(code + "RaftCore.swift"))
         XCTAssertFalse(files.contains(code + "Raft+Lease.swift"), "a puzzle of Lab 2 must not reveal Lab 6")
         XCTAssertEqual(notes.count, 2)
-        XCTAssert(notes.first?.contains("a complete solution of Lab2Raft") == true)
-        XCTAssertEqual(notes.last, "note: puzzle 10 is left out, because Lab3A is not released.")
+        XCTAssert(notes.last?.contains("a complete solution of Lab2Raft") == true)
+        XCTAssertEqual(notes.first, "note: puzzle 10 is held back, because Lab3A is not released.")
+    }
+
+    func testAPuzzleIsHeldBackWhileItsCodeSolvesAnUnreleasedPart() throws {
+        try XCTSkipUnless(Git(folder: repository).hasCommittedKit, "needs git's history")
+        let course = try course("1 = 2")
+        let (files, notes) = try release(course, through: "Lab2A")
+        XCTAssertEqual(files, [])
+        XCTAssertEqual(notes, ["note: puzzle 1 is held back, because its code solves Lab2C, which is not released."])
+        let file = "Sources/Puzzles/01.edit"
+        XCTAssert(try release(course, through: "Lab2B", earlier: [file]).files.contains(file), "Students have it.")
+    }
+
+    func testInitNamesThePartThatAPuzzleWaitsFor() throws {
+        let cases: [(puzzle: Int, labs: [String], part: String)] = [
+            (1, ["Lab2", "Lab4"], "Lab2C"), (1, ["Lab2", "MIT3A"], "MIT3A"), (10, ["Lab3", "Lab4"], "Lab3B"),
+            (15, ["Lab5"], "Lab5A"), (20, ["Lab6", "Lab7A"], "Lab7A"),
+        ]
+        for (puzzle, labs, part) in cases {
+            var course = try course("\(puzzle) = 1")
+            course.labs = labs
+            let notes = try course.puzzleNotes(in: TestCatalogue(kit: repository))
+            XCTAssert(notes.count == 1 && notes[0].contains("until \(part) is released"), "\(notes)")
+        }
+    }
+
+    func testEachReleasedVersionOfThePuzzlesIsRecordedOnce() throws {
+        let file = "\(Puzzle.releasedCode)/Lab2Raft/Raft.swift"
+        let git = Git(folder: try folder(with: [file: "", "README.md": ""]))
+        try git.run("init", "--quiet")
+        for text in ["old", "new", nil, "old"] {
+            unlink("\(git.folder)/\(file)")
+            try text?.write(toFile: "\(git.folder)/\(file)", atomically: true, encoding: .utf8)
+            try git.run("add", "--all")
+            try git.runAsAuthor("commit", "--quiet", "--message", "A release")
+        }
+        let editions = try folder(with: [:])
+        let new = try PuzzleEditions.record(from: git, in: editions)
+        XCTAssertEqual(try new.map { try String(contentsOfFile: "\($0)/\(file)", encoding: .utf8) }, ["old", "new"])
+        XCTAssertEqual(try PuzzleEditions.record(from: git, in: editions), [])
+    }
+
+    func testFindersFilesDoNotChangeAFingerprint() throws {
+        let extras: [[String: String]] = [
+            [:], [".DS_Store": "1", "A/.DS_Store": "2", "A/._B.swift": "3"], ["A/C": ""],
+        ]
+        let prints = try extras.map { extra in
+            var fingerprint = Fingerprint()
+            try fingerprint.add(folder: folder(with: extra.merging(["A/B.swift": "b"]) { $1 }))
+            return fingerprint.description
+        }
+        XCTAssertEqual(prints[0], prints[1])
+        XCTAssertNotEqual(prints[0], prints[2])
     }
 
     func testReleaseAlsoCannotNamePuzzlesOrTheirSolutions() throws {

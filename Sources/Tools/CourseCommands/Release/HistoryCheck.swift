@@ -26,7 +26,8 @@ struct HistoryCheck {
     /// What students can still read in the history, although it does not stop the release.
     let notes: [String]
 
-    init(_ history: [Git.Version], of release: ReleaseFolder, leaks check: LeakCheck) throws {
+    init(_ history: [Git.Version], of release: ReleaseFolder, leaks check: LeakCheck, addsPuzzles: Bool = false) throws
+    {
         let (source, published) = (check.source, check.published)
         var seen: Set<[String]> = []
         let versions = history.filter { !AllowList.isOfPuzzle($0.path) && seen.insert([$0.path, $0.blob]).inserted }
@@ -34,7 +35,8 @@ struct HistoryCheck {
         let contents = try release.git.contents(of: Set(versions.filter { !isKits($0) }.map(\.blob)))
         let leftOut = Set(source.leftOut)
         var (leaks, notes): ([Leak], [String]) = ([], [])
-        if history.contains(where: { AllowList.isOfPuzzle($0.path) }) {
+        let hasPuzzles: Bool = history.contains { AllowList.isOfPuzzle($0.path) }
+        if hasPuzzles {
             notes.append("note: the history holds puzzles, so students can read the solutions that came with them.")
         }
         for version in versions {
@@ -61,7 +63,8 @@ struct HistoryCheck {
             notes + withdrawn.sorted().map { "note: \($0) is withdrawn, but students can read it in the history." }
         let naming = check.naming(leaks.map(\.version.path), if: "If students may keep all of these files")
         proof = ReleaseProof(
-            claim: "its history holds no solution, hidden test or changed skeleton that the course file does not name",
+            claim: "its history holds no solution, hidden test or changed skeleton that the course file does not name"
+                + (hasPuzzles || addsPuzzles ? ", except for the solutions in the puzzles" : ""),
             problems: leaks.map(\.line),
             advice: Self.recovery(from: leaks, in: release) + (leaks.allSatisfy(\.canBeNamed) ? naming : []))
     }

@@ -29,9 +29,9 @@ func release(_ arguments: inout Arguments) throws {
         for line in columns(source.leftOutSummary) { print("  " + line) }
         let leaks = try LeakCheck(
             source, keeping: keepsSkeleton ? release.releasedLabs : [], needsEveryName: course.format ?? 1 >= 2)
-        let past = try HistoryCheck(history, of: release, leaks: leaks)
-        let puzzles = try ReleasedPuzzles(course, from: source)
-        for line in leaks.listing + past.notes + puzzles.notes { print(line) }
+        let puzzles = try ReleasedPuzzles(course, from: source, earlier: history.map(\.path))
+        let past = try HistoryCheck(history, of: release, leaks: leaks, addsPuzzles: !puzzles.numbers.isEmpty)
+        for line in leaks.listing + past.notes { print(line) }
         // Nothing is written before these pass, so a leak never reaches the folder.
         guard pass(leaks.proof, past.proof) else {
             throw CommandError("a check failed, so nothing was written to \(folder).")
@@ -47,9 +47,12 @@ func release(_ arguments: inout Arguments) throws {
             throw CommandError("a check failed, so \(folder) is not committed. Do not hand it out.")
         }
         try release.commit("Release the labs through \(scope.parts[scope.parts.count - 1])")
+        for edition in try PuzzleEditions.record(from: release.git) {
+            print("Wrote \(edition). Commit it: labs grade repeats the students' moves on that code.")
+        }
         print("\(folder) is ready, with the commit \(try release.git.run("log", "-1", "--format=%h %s"))")
-        // The build's output has pushed these off the screen.
-        for line in puzzles.warnings { print(line) }
+        // These come last, where the build's output cannot push them off the screen.
+        for line in puzzles.notes { print(line) }
     } catch is Interruption.Notice {
         throw CommandError("interrupted, so \(folder) is not committed. Do not hand it out.", status: 130)
     }

@@ -28,7 +28,7 @@ extension GradeRecord.Basis {
     /// The names and contents of the source files in some folders. Pages and editors' backups change no verdict.
     static func code(in kit: String, _ folders: [String]) throws -> [Data] {
         try folders.flatMap { folder in
-            try FileManager.default.subpathsOfDirectory(atPath: "\(kit)/\(folder)").sorted().flatMap { name -> [Data] in
+            try Fingerprint.paths(in: "\(kit)/\(folder)").flatMap { name -> [Data] in
                 guard [".swift", ".c", ".h", ".json"].contains(where: name.hasSuffix),
                     let data = FileManager.default.contents(atPath: "\(kit)/\(folder)/\(name)")
                 else { return [] }

@@ -10,20 +10,53 @@ struct PuzzleGrading: SheetMaker {
 
     let options: GradeOptions
     let exam: Exam
-    private let puzzles: [Puzzle]
-    private let program: PuzzleProgram
+    /// Each version of a puzzle that students may have played, newest first.
+    private var versions: [(puzzle: Puzzle, program: PuzzleProgram)] = []
 
     var usualExam: Exam { exam }
 
     init(_ options: GradeOptions) throws {
         let (all, points) = (try Puzzle.all(), Course.current.puzzles)
-        puzzles = all.filter { points[$0.number] != nil }
+        let puzzles: [Puzzle] = all.filter { points[$0.number] != nil }
         guard puzzles.count == points.count else {
             throw CommandError(
                 "this kit has no puzzles. Grade in the course's clone, or name it with --kit.", status: 2)
         }
         let tests = puzzles.map { Exam.Test(name: Course.test(ofPuzzle: $0.number), points: points[$0.number] ?? 0) }
-        (self.options, exam, program) = (options, Exam(tests: tests), try PuzzleProgram(all))
+        self.options = options
+        exam = Exam(tests: tests)
+        for edition in PuzzleEditions.all() { try add(edition) }
+        let unreleased: [Puzzle] = puzzles.filter { puzzle in !versions.contains { $0.puzzle.number == puzzle.number } }
+        guard !unreleased.isEmpty else { return }
+        if try CourseLab.hasReference() {
+            note(
+                "note: \(PuzzleEditions.folder) lacks \(counted(unreleased.count, "puzzle")) of the course, so today's "
+                    + "code is used. If students played a release, repeat labs release to record it.")
+        }
+        let program: PuzzleProgram = try PuzzleProgram(all)
+        versions += unreleased.map { ($0, program) }
+    }
+
+    private mutating func add(_ edition: String) throws {
+        do {
+            let all: [Puzzle] = try Puzzle.all(in: edition)
+            let set: [Puzzle] = all.filter { Course.current.puzzles[$0.number] != nil }
+            guard !set.isEmpty else { return }
+            let program: PuzzleProgram = try PuzzleProgram(all, in: edition)
+            versions += set.map { ($0, program) }
+        } catch {
+            try Interruption.check()
+            throw CommandError(
+                "\(edition) cannot be used. If it is damaged, delete it and repeat labs release.\n"
+                    + ((error as? CommandError)?.message ?? error.localizedDescription), status: 2)
+        }
+    }
+
+    /// Why moves solve no version of a puzzle; nil if they solve one.
+    private func objection(to moves: [String], inPuzzle number: Int) throws -> String? {
+        let objections: [String?] = try versions.filter { $0.puzzle.number == number }
+            .map { try $0.program.objection(to: moves, in: $0.puzzle) }
+        return objections.contains(nil) ? nil : objections[0]
     }
 
     /// Refuses a damaged file of moves, so that a dry run shows it too.
@@ -41,15 +74,16 @@ struct PuzzleGrading: SheetMaker {
     }
 
     func basis() -> GradeRecord.Basis {
-        let clusters = puzzles.map { "\($0.number) \($0.part) \($0.servers)" }.joined(separator: ", ")
+        let programs: String = Set(versions.map(\.program.fingerprint)).sorted().joined(separator: " ")
+        let clusters = versions.map(\.puzzle).map { "\($0.number) \($0.part) \($0.servers)" }.joined(separator: ", ")
         return GradeRecord.Basis(
-            submission: "", tests: clusters, kit: program.fingerprint, seeds: "", limits: "", rules: "")
+            submission: "", tests: clusters, kit: programs, seeds: "", limits: "", rules: "")
     }
 
     func speedUp(for left: Int) {}
 
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet {
-        // A folder of grades passes the profile and the cap on to its next assignment.
+        // A folder of grades passes the profile on to its next assignment.
         var sheet = ScoreSheet(
             name, exam: exam, seeds: 1, notes: [], profile: options.profile, safetyCap: options.safetyCap)
         sheet.kit = .current
@@ -62,14 +96,14 @@ struct PuzzleGrading: SheetMaker {
         case .failure(let refusal): sheet.obstacle = .refused(refusal.sentences)
         case .success(let submission):
             let entries = try Self.progress(in: submission).entries
-            for puzzle in puzzles {
+            for number in Course.current.puzzles.keys.sorted() {
                 var objection: String? = "No solution was handed in."
-                if let moves = entries[puzzle.number]?.solution {
-                    objection = try program.objection(to: moves, in: puzzle)
+                if let moves = entries[number]?.solution {
+                    objection = try self.objection(to: moves, inPuzzle: number)
                 }
                 // Ctrl-C also ends the engine, which must not count against the student.
                 try Interruption.check()
-                sheet.enter([Course.test(ofPuzzle: puzzle.number): .puzzle(objection: objection)])
+                sheet.enter([Course.test(ofPuzzle: number): .puzzle(objection: objection)])
             }
         }
         sheet.isComplete = true

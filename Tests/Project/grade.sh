@@ -75,6 +75,30 @@ graded "a forced run" 0 "because --regrade was passed" "${stale[@]}" --build-sec
 printf '[points]\nLab2A = 30\n' >"$work/points.ini"
 LAB_COURSE=$work/points.ini graded "other points" 0 "0 graded, 1 unchanged" "${stale[@]}" --build-seconds 900
 
+# --- One command at a time changes a folder. After SIGKILL, `interrupted` below needs the lock to be free.
+
+# waits ARGUMENT...: labs waits while another process holds the folder, and then succeeds.
+waits() {
+    exec 8>>"$work/stale-grades/.lock"
+    flock 8
+    : >"$log"
+    "$labs" "$@" >"$log" 2>&1 8>&- &
+    until grep -q '^waiting for another labs command' "$log" || ! kill -0 $! 2>/dev/null; do sleep 0.1; done
+    # The command must read the folder only after its wait.
+    printf 'student,assignment,kind,value,reason\nbob,all,score,1,before %s\n' "$1" >"$work/stale-grades/adjustments.csv"
+    exec 8>&-
+    if wait $! && grep -q "before $1" "$log"; then
+        passed=$((passed + 1))
+        echo "ok: labs $1 waits for the folder"
+    else
+        failed=$((failed + 1))
+        echo "FAILED: labs $1 does not wait for the folder"
+        tail -n 20 "$log"
+    fi
+}
+waits merge "$work/stale-grades" --to "$work/stale-grades"
+waits grade "${stale[@]}" --home "$home"
+
 # --- Wrong usage
 
 graded "no solution" 2 "pass either --solution DIR" Lab2A

@@ -58,3 +58,24 @@ holds "the class page names the unsolved puzzle" grep -q puzzle2 Grades/class.ht
 course '1 = 4' '2 = 3' '3 = 5' '4 = 1' 'deadline = 2027-02-09 23:59'
 expect 0 "stale: Puzzles lacks 1 test" "$labs" merge Grades --to Grades
 expect 0 "labs pack by 2027-02-09" "$labs" puzzles --progress alice/puzzles.json
+
+# An option belongs to one assignment.
+mkdir Capped
+cp -R "$top"/Tests/Project/Compatibility/Facts/* Capped
+sed -i 's/"safetyCap" : 75/"safetyCap" : 50/' Capped/records/*.json
+holds "the first assignment has another cap" grep -q '"safetyCap" : 50' Capped/records/al.json
+expect 0 "4 graded" "$labs" grade Puzzles --class Class --to Capped
+holds "the next one does not inherit it" grep -q '"safetyCap" : 75' Capped/records/Puzzles/bob.json
+
+# Students played a release whose puzzle 1 was today's puzzle 2, on code that has changed since.
+released=ReleasedPuzzles/first/Sources/Puzzles
+mkdir -p "$released/Code" erin
+cp -R "$top/Sources/Lab2Raft/Reference" "$released/Code/Lab2Raft"
+cp "$top/Sources/Puzzles/02.edit" "$released/01.edit"
+sed -i 's/\bQuorum\b/Majority/g; s/\bRaftCore\b/OldCore/g' "$released/01.edit" "$released"/Code/Lab2Raft/*.swift
+sed 's/"1":/"4":/; s/"2":/"1":/' Class/bob/puzzles.json >erin/puzzles.json
+course '1 = 2'
+expect 0 "erin: 2 of 2 points" "$labs" grade Puzzles --solution erin
+rm -r ReleasedPuzzles
+expect 0 "erin: 0 of 2 points" "$labs" grade Puzzles --solution erin
+holds "grading says which code it uses" grep -q "so today's code is used" output

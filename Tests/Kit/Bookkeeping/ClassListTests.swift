@@ -17,7 +17,7 @@ final class ClassListTests: FolderTestCase {
         for name in ["ann/Raft.swift", "ann.zip", "bob.7z", "carl.pdf", ".DS_Store", "__MACOSX/._a", "roster.csv"] {
             try put(name)
         }
-        try shell(#"ln -s nowhere dora; mkfifo eve; mkdir "$(printf 'M\374ller')""#)
+        try shell(#"ln -s nowhere dora; mkfifo eve; mkdir "$(printf 'M\374ller')"; cd M*ller; touch a.pdf"#)
         let list = try ClassList(folder, besides: ["\(folder)/roster.csv"])
         XCTAssertEqual(list.entries.map(\.name), ["Müller", "ann", "ann.zip", "bob", "carl.pdf", "dora", "eve"])
         XCTAssertEqual(list.skipped.count, 3)

@@ -49,6 +49,7 @@ class ClassTestCase: FolderTestCase {
         for entry in list.entries {
             basis.submission = try source(of: entry)
             var blank = ScoreSheet(entry.name, exam: exam, seeds: 1, notes: [])
+            blank.safetyCap = options.course.safetyCap ?? records.implicitSafetyCap(of: assignment) ?? blank.safetyCap
             blank.showsReplay = showsReplay
             _ = try records.update(
                 blank, by: entry.author, of: assignment, on: basis, usual: usual, format: format, isForced: isForced

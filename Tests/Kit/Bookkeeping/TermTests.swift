@@ -13,8 +13,8 @@ final class TermTests: ClassTestCase {
         var graded: [String: Int] = [:]
         var roster: [String: Row] = [:]
         var hasTeams: Bool = false
-        /// The earliest day on which each student's work is known to have been as it is now.
-        var times: [String: (work: Int, day: Int)] = [:]
+        /// The days on which rosters have shown each student's work. PropertyTests checks this rule without a model.
+        var times: [String: [(work: Int, day: Int)]] = [:]
         /// The day that counts, which is the roster's until a newer one shows the work.
         var days: [String: Int] = [:]
         var extended: Set<String> = []
@@ -123,11 +123,11 @@ final class TermTests: ClassTestCase {
         lab.graded = lab.handedIn
         for (student, work) in lab.graded {
             guard let day = lab.roster[student]?.lastPush else { continue }
-            let known = lab.times[student].flatMap { $0.work == work ? $0.day : nil }
+            let known = lab.times[student]?.first { $0.work == work }?.day
             // New work cannot have come in at the time of the old.
-            let isStale = known == nil && day <= lab.times[student]?.day ?? 0
+            let isStale = known == nil && day <= lab.times[student]?.last?.day ?? 0
             lab.days[student] = min(day, known ?? day)
-            if !isStale { lab.times[student] = (work, min(day, known ?? day)) }
+            if !isStale { lab.times[student, default: []].append((work, day)) }
         }
         term[name] = lab
         part = name

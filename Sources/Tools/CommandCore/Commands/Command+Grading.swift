@@ -16,7 +16,7 @@ extension Command {
             Option("--to OUT", "Write the class's grades into this folder."),
             Option("--dry-run", "Only read and match the submissions. Builds nothing, and writes only --matching."),
             Option("--regrade", "Run the tests again, even if nothing has changed."),
-            roster, rosterColumn, matching, teams, overwrite, adjustments, feedbackArchive,
+            roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
             Option("--replay-commands", "Show students how to replay each failed public test. This reveals seeds."),
             Option("--out FILE", "Write one submission's report here, again after each test."),
             Option(
@@ -67,7 +67,7 @@ extension Command {
         options: [
             Option("--to OUT", "Write the combined grades into this folder."),
             Option("--assignment PARTS", "Write the gradebook for this assignment only, such as Lab2A or Lab3A+Lab3B."),
-            roster, rosterColumn, matching, teams, overwrite, adjustments, feedbackArchive,
+            roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
         ])
 
     private static let roster: Option = Option(
@@ -81,6 +81,8 @@ extension Command {
         "--teams", "Count a student's submission for everybody with the same Team on the roster.")
     private static let overwrite: Option = Option(
         "--overwrite", "Also replace the numbers in the gradebook that labs did not write.")
+    private static let resetTimes: Option = Option(
+        "--reset-times", "Forget the submission times of this assignment's earlier rosters.")
     private static let adjustments: Option = Option(
         "--adjustments FILE", "Apply these extensions, excuses and changes of points (default OUT/adjustments.csv).")
     private static let feedbackArchive: Option = Option(

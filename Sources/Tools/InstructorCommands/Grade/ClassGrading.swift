@@ -14,7 +14,7 @@ struct ClassGrading {
     /// Grades every submission whose record no longer holds. One that cannot be graded does not stop the others.
     /// - Returns: whether all have full points.
     func grade() throws -> Bool {
-        // Read again, because another shard may have written here while this one waited for the build folder.
+        // Read again, because the preview has entered this command's options into the first copy.
         let (folder, options) = (try GradesFolder(out), grading.options)
         for sentence in folder.unreadable { note("note: \(sentence), so it gives no grade") }
         let parts = Set(grading.exam.tests.map(\.part))

@@ -9,6 +9,7 @@ extension ClassOptions {
         (column, matching) = (try arguments.option("--roster-column"), try arguments.option("--matching"))
         adjustments = try arguments.option("--adjustments")
         (sharesWithTeams, overwrites) = (arguments.flag("--teams"), arguments.flag("--overwrite"))
+        resetsTimes = arguments.flag("--reset-times")
         writesFeedbackArchive = arguments.flag("--feedback-archive")
         roster = try arguments.option("--roster").map(Roster.init)
     }

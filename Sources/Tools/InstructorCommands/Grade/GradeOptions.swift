@@ -75,6 +75,10 @@ struct GradeOptions {
         }
         let namedHidden = given.values["--hidden"] ?? []
         for lab in named where lab != Course.puzzlePart { try Kit.check(lab: lab, hidden: namedHidden) }
+        if case .all(_, let out?, _) = subject {
+            let writesMatching: Bool = forClass.matching != nil && FileManager.default.fileExists(atPath: out)
+            if !isDryRun || writesMatching { try FolderLock.acquire(out) { note($0) } }
+        }
         grades = if case .all(_, let out?, _) = subject { try GradesFolder(out) } else { nil }
         if let grades {
             let labs = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !namedHidden.isEmpty)
@@ -117,7 +121,11 @@ struct GradeOptions {
             let (old, new) = (profile.label, Profile(profile.name).label)
             throw CommandError("the profile \(old) has no tests of \(part). Pass --profile '\(new)'.", status: 2)
         }
-        safetyCap = namedCap ?? earlier?.safetyCap ?? Profile.defaultSafetyCap
+        if own == nil, profile.name != Profile.chosen.name {
+            note("note: \(assignment.title) uses \(profile.label), like the last assignment. --profile names another.")
+        }
+        let storedCap: Int? = grades?.implicitSafetyCap(of: assignment)
+        safetyCap = namedCap ?? storedCap ?? Profile.defaultSafetyCap
         // This comes last, because it may write a file. A rate of few runs says little.
         let choice = SeedChoice(
             count: seedCount, file: seedsFile, usual: scoring == .byRate ? 200 : Course.current.seeds,
@@ -196,7 +204,7 @@ struct GradeOptions {
             ("--roster", options.roster != nil), ("--adjustments", options.adjustments != nil),
             ("--feedback-archive", options.writesFeedbackArchive), ("--roster-column", options.column != nil),
             ("--matching", options.matching != nil), ("--teams", options.sharesWithTeams),
-            ("--overwrite", options.overwrites),
+            ("--overwrite", options.overwrites), ("--reset-times", options.resetsTimes),
         ]
         guard let option = given.first(where: \.1)?.0 else { return }
         throw CommandError("\(option) needs a whole class: pass it with --class, or to labs merge.", status: 2)

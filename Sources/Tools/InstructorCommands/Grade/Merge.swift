@@ -15,6 +15,7 @@ func merge(_ arguments: inout Arguments) throws {
         for folder in folders where !FileManager.default.fileExists(atPath: "\(folder)/records") {
             throw CommandError("\(folder) holds no records of labs grade --class.", status: 2)
         }
+        try FolderLock.acquire(out) { note($0) }
         let grades = try GradesFolder(out)
         try grades.checkThatAllWereRead()
         for folder in folders where absolute(folder) != absolute(out) { try grades.merge(GradesFolder(folder)) }

@@ -13,6 +13,8 @@ struct SeedChoice {
     let earlier: Int?
     let isDryRun: Bool
 
+    private static let defaultCount: Int = 10
+
     /// The seeds of a file, which is created if it does not exist, or new ones.
     func seeds(for subject: GradeOptions.Subject) throws -> [UInt64] {
         var path = file
@@ -23,11 +25,10 @@ struct SeedChoice {
                     "--shard needs --seeds-file FILE, the same for all shards: create it first, one seed per line.",
                     status: 2)
             }
-            try FileManager.default.createDirectory(atPath: out, withIntermediateDirectories: true)
             path = file ?? "\(out)/seeds"
         }
         guard let path, FileManager.default.fileExists(atPath: path) else {
-            let seeds = SeedList.drawn(count ?? usual ?? 10)
+            let seeds = SeedList.drawn(count ?? usual ?? Self.defaultCount)
             if let path, !isDryRun { try SeedList.write(seeds, to: path) }
             return seeds
         }
@@ -43,7 +44,8 @@ struct SeedChoice {
         guard file == nil, count == nil else { return Array(stored.prefix(count ?? .max)) }
         // Another assignment in the same folder may have drawn more seeds since.
         let seeds = Array(stored.prefix(earlier ?? .max))
-        if let wanted = usual ?? (seeds.count < stored.count ? stored.count : nil), wanted != seeds.count {
+        let wanted: Int = usual ?? (earlier == nil ? Self.defaultCount : stored.count)
+        if wanted != seeds.count {
             note("note: the class keeps its \(counted(seeds.count, "seed")). To use \(wanted), pass --seeds \(wanted).")
         }
         return seeds

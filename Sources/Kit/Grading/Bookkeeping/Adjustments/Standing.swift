@@ -17,6 +17,7 @@ struct Standing {
     private(set) var lateLine: String?
     /// What the result depends on besides the score, for finding the cause of a change.
     let inputs: [String: String]
+    static let adjustmentsInput: String = "the adjustments"
 
     /// - Parameters:
     ///   - time: when it was submitted; nil if neither the download nor the roster says.
@@ -29,7 +30,7 @@ struct Standing {
         (self.student, self.rows, self.policy) = (student, rows, policy)
         let terms = [policy.deadline?.description, policy.penalty?.description, zone?.identifier]
         inputs = [
-            "the adjustments": rows.map { "\($0.change)" }.joined(separator: ", "),
+            Self.adjustmentsInput: rows.map { "\($0.change)" }.joined(separator: ", "),
             "the deadline or the late policy": (terms + [policy.grace, policy.limit].map { $0?.description })
                 .map { $0 ?? "-" }.joined(separator: ", "),
         ].merging(time.map { ["the submission time": $0.description] } ?? [:], uniquingKeysWith: +)

@@ -55,6 +55,8 @@ package struct ClassList {
                 skipped.append("\(name.debugDescription) is named by an option of this command.")
             } else if Disk.status(of: path + "/\(GradescopeMetadata.fileName)".utf8) != nil, name.hasSuffix("_export") {
                 throw Refusal("\(directory)/\(name)", "is a whole Gradescope export: name that folder with --class.")
+            } else if Disk.isFolder(path), Self.isBlank(path) {
+                skipped.append("\(name.debugDescription) holds no work, so it counts as no submission.")
             } else {
                 items.append(Item(name: name, path: path, parsed: UploadName(name), isFolder: Disk.isFolder(path)))
             }
@@ -74,6 +76,17 @@ package struct ClassList {
         skipped += items.filter(\.parsed.isReceipt).map { "\($0.name.debugDescription) is a receipt of Blackboard." }
         let groups = Dictionary(grouping: items) { $0.parsed.prefix ?? "/" + $0.name }.sorted { $0.key < $1.key }
         try add(Self.confirmed(groups.map(\.value), by: roster, mentions: { mentions }), authors: authors)
+    }
+
+    /// Whether a folder has at most empty notes, as course systems make for a student who handed in nothing.
+    private static func isBlank(_ path: [UInt8]) -> Bool {
+        guard let status = Disk.status(of: path) else { return false }
+        if status.st_mode & S_IFMT == S_IFDIR {
+            return Disk.names(in: path)?.allSatisfy { isBlank(path + [UInt8(ascii: "/")] + $0) } ?? false
+        }
+        let name: String = Disk.name(path).lowercased()
+        // An empty note may have a byte order mark or a line ending.
+        return name.hasSuffix("/.ds_store") || status.st_size <= 3 && listSuffixes.contains(where: name.hasSuffix)
     }
 
     /// Splits the groups of files whose common author is in doubt. Names such as `lab_2_4711_alice.zip` and

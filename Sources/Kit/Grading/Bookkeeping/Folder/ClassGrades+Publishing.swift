@@ -20,7 +20,10 @@ extension ClassGrades {
     /// Writes the matching of the chosen assignments.
     package func writeMatching() throws {
         guard chosenGrades.contains(where: { $0.facts.roster != nil }) else { return }
-        for (_, file) in matchings.sorted(by: { $0.key < $1.key }) { try file.write() }
+        for (path, file) in matchings.sorted(by: { $0.key < $1.key }) {
+            let isLost: Bool = path == folder.ownFile(GradesFolder.copy(ofOwn: MatchingFile.name))
+            try file.write(to: isLost ? "\(folder.path)/\(MatchingFile.name)" : path)
+        }
     }
 
     /// Stores the facts and the changes, and writes the reports, the tables and the feedback.
@@ -49,19 +52,20 @@ extension ClassGrades {
             report += filled?[grades.assignment.key] ?? []
         }
         try writeMatching()
-        try writeReportsAndChanges()
+        try writeReports()
         try folder.writeTable(ClassTable(all.flatMap(tableRecords)).csv, as: "scores")
         if let gradebook {
-            try setAside("gradebook", ".csv")
+            try setAside("gradebook", ".csv", for: Data(gradebook.csv.utf8))
             try folder.writeTable(gradebook.csv, as: "gradebook")
             report[report.count - 1] += "; import \(folder.path)/gradebook.csv"
             report.insert(contentsOf: gradebook.report, at: 0)
         }
         if let feedback {
-            try setAside("feedback", ".zip")
+            try setAside("feedback", ".zip", for: feedback)
             try GradesFolder.write(feedback, to: "\(folder.path)/feedback.zip")
         }
         report += staleLines(exported: gradebook?.columns.map(\.grades.assignment.key) ?? [])
+        try logChanges()
         try folder.save()
         let regraded = folder.regraded.sorted { $0.key < $1.key }
             .map { "\(counted($0.value, "submission")) graded again, because \($0.key)" }
@@ -72,28 +76,36 @@ extension ClassGrades {
         return table + lines.map { $0.capped.replacing("\n", with: " ") }
     }
 
-    private func writeReportsAndChanges() throws {
-        var rows: [[String]] = []
-        let time = Timestamp(Date()).description
+    private func writeReports() throws {
         for grades in all {
             let assignment = grades.assignment
             // The report of an older record is in an unknown format, and stays unless adjustments must be shown.
             for record in grades.records where record.format != nil || record.sheet.adjustedResult != nil {
                 try folder.writeReport(of: record)
             }
-            rows += (changes[assignment.key] ?? []).map {
-                [time, assignment.title, $0.submission, $0.old, $0.new, $0.cause, $0.student]
-            }
-            folder.state.lists[assignment.key] = GradeList(grades)
-            if isChosen(assignment) { folder.facts[assignment.key]?.receipts = grades.times.receipts }
+            folder.state.lists[assignment.key] = lists[assignment.key]
+            if isChosen(assignment) { folder.facts[assignment.key]?.times = grades.times.receipts }
             try folder.keepCopies(of: grades.facts)
         }
-        guard !rows.isEmpty else { return }
+    }
+
+    private func logChanges() throws {
+        let time = Timestamp(Date()).description
+        let rows: [[String]] = all.map(\.assignment).flatMap { assignment in
+            (changes[assignment.key] ?? []).map {
+                [time, assignment.title, $0.submission, $0.old, $0.new, $0.cause, $0.student] + $0.cells
+            }
+        }
         let file = "\(folder.path)/changes.csv"
-        // Earlier versions had no column for the student.
-        let header = CSV.text(of: [["time", "assignment", "submission", "old", "new", "cause", "student"]])
-        let earlier = (FileManager.default.contents(atPath: file) ?? Data()).drop { $0 != 0x0a }.dropFirst()
-        try GradesFolder.write(Data(header.utf8) + earlier + CSV.text(of: rows).utf8, to: file)
+        let log: Data = FileManager.default.contents(atPath: file) ?? Data()
+        let new: Data = Data(CSV.text(of: rows).utf8)
+        // The same changes cannot happen twice in a row, so a command that was then stopped has logged them.
+        let ends = [log, new].map { CSV.rows(in: $0).suffix(rows.count).map { $0.dropFirst() } }
+        guard ends[0] != ends[1] else { return }
+        // Earlier versions had fewer columns.
+        let header: String = "time,assignment,submission,old,new,cause,student,old in gradebook,new in gradebook\r\n"
+        let earlier = log.drop { $0 != 0x0a }.dropFirst()
+        try GradesFolder.write(Data(header.utf8) + earlier + new, to: file)
     }
 
     /// A removed submission stays in the table until its author hands in another.
@@ -110,10 +122,10 @@ extension ClassGrades {
     }
 
     /// Keeps the file of other assignments, which may not have been uploaded yet.
-    private func setAside(_ name: String, _ suffix: String) throws {
+    private func setAside(_ name: String, _ suffix: String, for new: Data) throws {
         let keys = chosen.map(\.key).joined(separator: "-")
         guard let earlier = folder.state.contents.updateValue(keys, forKey: name + suffix), earlier != keys,
-            let data = FileManager.default.contents(atPath: "\(folder.path)/\(name)\(suffix)")
+            let data = FileManager.default.contents(atPath: "\(folder.path)/\(name)\(suffix)"), data != new
         else { return }
         let kept = try folder.archive(data, as: "\(name)-\(earlier.prefix(200))", suffix: suffix)
         folder.notices.append("kept: the \(name) of \(earlier) is now \(kept)")

@@ -11,6 +11,8 @@ package struct ClassGrades {
     private(set) var all: [AssignmentGrades] = []
     /// By the assignment's key. Nil for one that was never listed.
     private(set) var changes: [String: [GradeList.Change]] = [:]
+    /// By the assignment's key.
+    private(set) var lists: [String: GradeList] = [:]
     /// With the proposals of the chosen assignments, by their paths.
     private(set) var matchings: [String: MatchingFile] = [:]
     /// A line for each input that was not used, or not at hand.
@@ -47,7 +49,7 @@ package struct ClassGrades {
                 matching: paths.matching.flatMap { matchings[$0] },
                 adjustments: paths.adjustments.flatMap { adjustments[$0] })
             all.append(grades)
-            changes[assignment.key] = folder.state.lists[assignment.key].map(GradeList(grades).changes)
+            compare(grades, adjustedBy: paths.adjustments)
             if let path = paths.adjustments { strangers[path, default: []].append(grades.strangers) }
             if let path = paths.matching, isChosen(assignment) {
                 matchings[path]?.update(assignment, with: grades.match, of: submissions)
@@ -60,13 +62,26 @@ package struct ClassGrades {
         }
     }
 
+    /// Finds what has changed since an assignment was last listed.
+    private mutating func compare(_ grades: AssignmentGrades, adjustedBy path: String?) {
+        let last: GradeList? = folder.state.lists[grades.assignment.key]
+        var premises: Premises = last?.premises ?? Premises()
+        if let path { notes += premises.check(grades, from: path, last: last) }
+        var list: GradeList = GradeList(grades)
+        list.premises = premises
+        lists[grades.assignment.key] = list
+        changes[grades.assignment.key] = last.map(list.changes)
+    }
+
     func isChosen(_ assignment: Assignment) -> Bool { chosen.contains { $0.key == assignment.key } }
 
     /// A line for each changed grade.
     package func changeLines(_ word: String) -> [String] {
         all.map(\.assignment).flatMap { assignment in
             (changes[assignment.key] ?? []).map {
-                "\(word): \(assignment.title) of \($0.student): \($0.old) -> \($0.new) (\($0.cause))".capped
+                let cells: String = $0.isScaled ? "; in the gradebook, \($0.cells.joined(separator: " -> "))" : ""
+                return "\(word): \(assignment.title) of \($0.student): \($0.old) -> \($0.new) (\($0.cause))\(cells)"
+                    .capped
             }
         }
     }
@@ -93,7 +108,7 @@ package struct ClassGrades {
     {
         guard facts.earlier == nil else { return (nil, nil) }
         func file(_ named: StoredPath?, _ name: String) throws -> String? {
-            guard let path = try named.map(folder.locate) else { return folder.ownFile(name) }
+            guard let path = try named.map(folder.locate) else { return folder.locate(own: name) }
             if let own = folder.ownFile(name), isChosen(assignment),
                 Disk.resolved(Array(own.utf8)) != Disk.resolved(Array(path.utf8))
             {

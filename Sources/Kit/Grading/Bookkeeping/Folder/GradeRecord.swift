@@ -21,10 +21,12 @@ package struct GradeRecord: Codable, Equatable, Sendable {
             (self.seeds, self.limits, self.rules) = (seeds, limits, rules)
         }
 
+        static let submissionInput: String = "the submission"
+
         /// Each of them, by what the instructor calls it.
         var inputs: [String: String] {
             [
-                "the submission": submission, "the tests": tests, "the kit": kit, "the seeds": seeds,
+                Self.submissionInput: submission, "the tests": tests, "the kit": kit, "the seeds": seeds,
                 "the limits": limits, "the profile or the options": rules,
             ]
         }

@@ -31,6 +31,7 @@ extension GradesFolder {
         let sharesColumn = options.roster != nil && Set(chosen.map(\.title)).count < chosen.count
         if chosen.count > 1,
             sharesColumn || options.roster?.system == .moodle || options.column != nil || options.writesFeedbackArchive
+                || options.resetsTimes
         {
             throw ClassProblem(
                 sentence: "the grades are of several assignments: pass --assignment with "
@@ -61,6 +62,7 @@ extension GradesFolder {
         let given = [
             ("--roster-column", options.column != nil), ("--matching", options.matching != nil),
             ("--teams", options.sharesWithTeams), ("--overwrite", options.overwrites),
+            ("--reset-times", options.resetsTimes),
             ("--feedback-archive", options.writesFeedbackArchive && facts.earlier != nil),
         ]
         if options.roster == nil, facts.roster == nil, let option = given.first(where: \.1)?.0 {
@@ -71,9 +73,11 @@ extension GradesFolder {
         {
             throw ClassProblem(sentence: "--teams needs a column Team in \(roster.path): add one.")
         }
+        noteOptions(keptIn: facts, of: assignment, despite: options)
+        if options.resetsTimes { facts.times = nil }
         func stored(_ file: String) -> StoredPath { StoredPath(file, from: path) }
         facts.column = options.column ?? facts.column
-        facts.sharesWithTeams = options.sharesWithTeams || facts.sharesWithTeams
+        facts.sharesWithTeams = options.sharesWithTeams || facts.sharesWithTeams == true
         facts.matching = options.matching.map(stored) ?? facts.matching
         facts.adjustments = options.adjustments.map(stored) ?? facts.adjustments
         if let values = options.testOptions {
@@ -81,6 +85,19 @@ extension GradesFolder {
             facts.paths = values.filter { ClassOptions.pathOptions.contains($0.key) }.mapValues { $0.map(stored) }
         }
         return facts
+    }
+
+    /// An option that was passed by mistake must not go on applying unseen.
+    private func noteOptions(keptIn kept: Facts, of assignment: Assignment, despite options: ClassOptions) {
+        if kept.sharesWithTeams == true, !options.sharesWithTeams {
+            notices.append(
+                "kept: \(assignment.title) keeps --teams. To drop it, set sharesWithTeams to false in "
+                    + factsPath(assignment.key))
+        }
+        let files = [(kept.matching, options.matching), (kept.adjustments, options.adjustments)]
+        for case (let file?, nil) in files where facts[assignment.key] == nil {
+            notices.append("kept: \(assignment.title) uses \(file.absolute), like the last assignment")
+        }
     }
 
     // MARK: - The instructor's files
@@ -100,12 +117,26 @@ extension GradesFolder {
         return copy
     }
 
+    /// The same for a file in this folder; nil if there has never been one.
+    func locate(own name: String) -> String? {
+        guard ownFile(name) == nil, let copy = ownFile(Self.copy(ofOwn: name)) else { return ownFile(name) }
+        notices.append(
+            "missing: \(path)/\(name) is gone, so its copy \(copy) applies. To drop its rows, leave only its header.")
+        return copy
+    }
+
     func keepCopies(of facts: Facts) throws {
+        for name in [MatchingFile.name, Adjustments.fileName] {
+            guard let data = FileManager.default.contents(atPath: "\(path)/\(name)") else { continue }
+            try Self.write(data, to: "\(path)/\(Self.copy(ofOwn: name))")
+        }
         for file in [facts.matching, facts.adjustments].compactMap(\.self) where facts.earlier == nil {
             guard let data = FileManager.default.contents(atPath: try file.resolved(from: path)) else { continue }
             try Self.write(data, to: "\(path)/\(Self.copy(of: file))")
         }
     }
+
+    static func copy(ofOwn name: String) -> String { "history/copies/\(name)" }
 
     private static func copy(of file: StoredPath) -> String {
         "history/copies/\(String(crc32(file.absolute.utf8), radix: 16)).csv"

@@ -47,6 +47,8 @@ extension GradesFolder {
         try other.checkThatAllWereRead()
         for assignment in other.assignments {
             try mergeFacts(of: assignment, from: other)
+            // Once the records are copied, a repeated command could not tell whose facts are the later ones.
+            try save()
             for record in other.allRecords(of: assignment) {
                 let own = self.record(of: record.sheet.name, in: assignment)
                 let isOlder = own?.checked ?? 0 > record.checked ?? 0
@@ -61,6 +63,7 @@ extension GradesFolder {
                 if record.format == nil { try copyReport(of: record, from: other) }
             }
         }
+        notices += other.notices
         state.exports.merge(other.state.exports)
         state.roster = state.roster ?? other.state.roster
     }
@@ -71,8 +74,8 @@ extension GradesFolder {
         func moved(_ path: String) -> StoredPath { StoredPath(path, from: self.path) }
         // A file of this folder's own wins over the other's.
         func file(_ named: StoredPath?, _ name: String) throws -> StoredPath? {
-            guard named != nil || ownFile(name) == nil else { return nil }
-            return try (named.map(other.locate) ?? other.ownFile(name)).map(moved)
+            guard named != nil || locate(own: name) == nil else { return nil }
+            return try (named.map(other.locate) ?? other.locate(own: name)).map(moved)
         }
         theirs.matching = try file(theirs.matching, MatchingFile.name)
         theirs.adjustments = try file(theirs.adjustments, Adjustments.fileName)
@@ -82,8 +85,8 @@ extension GradesFolder {
         var (merged, rest) = isLater ? (theirs, own) : (own, theirs)
         merged.roster = merged.roster ?? rest.roster
         merged.column = merged.column ?? rest.column
-        merged.sharesWithTeams = merged.sharesWithTeams || rest.sharesWithTeams
-        merged.receipts.merge(rest.receipts) { later, _ in later }
+        merged.sharesWithTeams = merged.sharesWithTeams == true || rest.sharesWithTeams == true
+        merged.times = (merged.times ?? [:]).merging(rest.times ?? [:]) { later, _ in later }
         merged.matching = own.matching ?? theirs.matching
         merged.adjustments = own.adjustments ?? theirs.adjustments
         merged.earlier?.outcomes.merge(rest.earlier?.outcomes ?? [:]) { later, _ in later }

@@ -68,11 +68,13 @@ package final class GradesFolder {
         }
         for key in stored.keys.sorted() {
             guard let data = FileManager.default.contents(atPath: factsPath(key)) else { continue }
-            guard let own = try? JSONDecoder().decode(Facts.self, from: data) else {
+            guard var own = try? JSONDecoder().decode(Facts.self, from: data) else {
                 throw ClassProblem(
                     sentence: "\(factsPath(key)) is damaged: restore it, or delete it and grade \(key) again with its "
                         + "roster and options.")
             }
+            own.times = own.times ?? own.receipts?.mapValues { [$0] }
+            own.receipts = nil
             facts[key] = own
         }
         let data = FileManager.default.contents(atPath: statePath)
@@ -86,7 +88,7 @@ package final class GradesFolder {
         }
     }
 
-    private func factsPath(_ key: String) -> String { "\(path)/facts/\(key).json" }
+    func factsPath(_ key: String) -> String { "\(path)/facts/\(key).json" }
 
     // MARK: - Reading
 
@@ -122,6 +124,11 @@ package final class GradesFolder {
         (assignment.map { [$0] } ?? assignments).flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
     }
 
+    /// The cap of an assignment's sheets, unless it came from an option or a course file, which may have changed.
+    package func implicitSafetyCap(of assignment: Assignment) -> Int? {
+        state.lists[assignment.key]?.rules.safetyCap == nil ? latestSheet(of: assignment)?.safetyCap : nil
+    }
+
     /// The folder with an assignment's reports.
     package func reportsPath(of assignment: Assignment) -> String {
         let isAtTop = stored[assignment.key]?.values.allSatisfy { !$0.file.contains("/") } ?? true
@@ -149,9 +156,9 @@ package final class GradesFolder {
         if archiving || old == nil, let data = FileManager.default.contents(atPath: recordPath) {
             try archive(data, as: "\(key)/\(Self.fileName(name))", suffix: ".json")
         }
-        try Self.write(JSONSheet.encode(record), to: recordPath)
         stored[key, default: [:]][name] = Stored(file: file, record: record)
         if record.isRemoved { try writeReport(of: record) }
+        try Self.write(JSONSheet.encode(record), to: recordPath)
     }
 
     /// Writes the report of a stored submission, or deletes it if that was removed.
@@ -206,8 +213,11 @@ package final class GradesFolder {
     @discardableResult
     func archive(_ data: Data, as name: String, suffix: String) throws -> String {
         var number = 1
-        while FileManager.default.fileExists(atPath: "\(path)/history/\(name).\(number)\(suffix)") { number += 1 }
-        let target = "\(path)/history/\(name).\(number)\(suffix)"
+        var target: String { "\(path)/history/\(name).\(number)\(suffix)" }
+        // A command that was stopped may have made this copy already.
+        while FileManager.default.fileExists(atPath: target), FileManager.default.contents(atPath: target) != data {
+            number += 1
+        }
         try Self.write(data, to: target)
         return target
     }
@@ -220,8 +230,12 @@ package final class GradesFolder {
         return String(crc32(Data(name.utf8)), radix: 16)
     }
 
+    /// Lets a test stop a command before any of its writes.
+    nonisolated(unsafe) static var willWrite: () throws -> Void = {}
+
     static func write(_ data: Data, to path: String) throws {
         guard FileManager.default.contents(atPath: path) != data else { return }
+        try willWrite()
         let url = URL(fileURLWithPath: path)
         do {
             try FileManager.default.createDirectory(

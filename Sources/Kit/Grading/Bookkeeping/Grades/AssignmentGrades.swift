@@ -14,6 +14,8 @@ struct AssignmentGrades {
     /// The grade of each student who has a submission or an adjustment, with what it follows from.
     private(set) var listed: [ListedGrade] = []
     private(set) var times: SubmissionTimes
+    /// The adjustments that apply, by the student's name.
+    private(set) var adjustments: [String: [Adjustments.Row]] = [:]
     /// The rows for all assignments whose student this roster lacks, with the reason, by their line.
     private(set) var strangers: [Int: String] = [:]
     /// A line for each thing that the instructor should check.
@@ -37,12 +39,12 @@ struct AssignmentGrades {
             let corrections = try matching?.corrections(of: assignment, among: submissions, in: roster)
             match = RosterMatch(
                 roster, submissions, title: assignment.title, corrections: corrections?.students ?? [:],
-                sharesWithTeams: facts.sharesWithTeams)
+                sharesWithTeams: facts.sharesWithTeams == true)
             report = roster.report + (corrections?.report ?? [])
         } else {
             match = RosterMatch(withoutRoster: submissions)
         }
-        times = SubmissionTimes(match, receipts: facts.receipts, rules: rules)
+        times = SubmissionTimes(match, receipts: facts.times ?? [:], rules: rules)
         for submission in submissions {
             sheets[submission.name] = submission.record.map(rules.sheet)
             sheets[submission.name]?.outcomes = nil
@@ -75,6 +77,7 @@ struct AssignmentGrades {
         let student = match.roster.students[index].shown
         let own = match.submissions[index] ?? []
         guard !own.isEmpty || !rows.isEmpty || facts.earlier != nil else { return [] }
+        adjustments[student] = rows
         var all: [Outcome] = []
         var inputs: [String: String] = [:]
         for submission in own.isEmpty ? [nil] : own.map(Optional.some) {
@@ -82,6 +85,7 @@ struct AssignmentGrades {
             let total = sheet?.totals.total
             let earned = sheet?.status == .graded ? total?.earned : nil
             var found = ListedGrade.inputs(of: submission?.record, sheet: sheet, isEarlier: facts.earlier != nil)
+            found[GradeRecord.Basis.submissionInput] = submission?.source
             if let earlier = facts.earlier {
                 let kept = earlier.outcomes[submission?.name ?? ""]?.first {
                     $0.student == student && !$0.steps.isEmpty

@@ -14,6 +14,8 @@ package struct ClassOptions {
     package var sharesWithTeams: Bool = false
     /// Whether numbers that somebody else entered in the gradebook are replaced.
     package var overwrites: Bool = false
+    /// Whether the submission times of earlier rosters are forgotten.
+    package var resetsTimes: Bool = false
     package var writesFeedbackArchive: Bool = false
     /// False for a shard, which lacks most of the students that the adjustments name.
     package var isWholeClass: Bool = true

@@ -10,7 +10,7 @@ struct CourseRules: Codable, Equatable {
     private var points: [String: Int?] = [:]
     private var scales: [String: Int] = [:]
     /// Nil to leave each sheet's own.
-    private var safetyCap: Int?
+    private(set) var safetyCap: Int?
 
     /// No deadline, and no points.
     init() {}
@@ -20,7 +20,8 @@ struct CourseRules: Codable, Equatable {
     ///   - cap: the safety cap that the assignment was graded with instead of the course's, if any.
     ///   - last: the rules that applied before. They supply the points of hidden tests that are not at hand.
     init(_ course: Course, for assignment: Assignment, records: [GradeRecord], cap: Int?, last: CourseRules?) {
-        safetyCap = cap ?? course.safetyCap
+        // The sheets may still hold a cap that has been withdrawn.
+        safetyCap = cap ?? course.safetyCap ?? (last?.safetyCap == nil ? nil : Profile.defaultSafetyCap)
         policy = (assignment.sections.compactMap { course.latePolicies[$0] } + [course.latePolicy])
             .reduce(LatePolicy()) { $0.completed(by: $1) }
         zone = course.timeZone

@@ -3,7 +3,7 @@ import Grading
 
 /// What was true when an assignment was graded. Only a command about that assignment changes it.
 struct Facts: Codable, Equatable {
-    /// When a roster first showed a submission's present contents.
+    /// A time that a roster gave for one version of a submission.
     struct Receipt: Codable, Equatable {
         /// The digest of the sources.
         let source: String?
@@ -23,9 +23,11 @@ struct Facts: Codable, Equatable {
     var roster: CSVTable?
     /// The title of the gradebook's column; nil for the default.
     var column: String?
-    var sharesWithTeams: Bool = false
-    /// By the submission's name.
-    var receipts: [String: Receipt] = [:]
+    var sharesWithTeams: Bool?
+    /// By the submission's name, in the order of the commands that stored them.
+    var times: [String: [Receipt]]?
+    /// An earlier version stored one for each submission. They become `times` when the folder is read.
+    var receipts: [String: Receipt]?
     /// Nil for the folder's own file.
     var matching, adjustments: StoredPath?
     /// The values of the options with which the tests ran, such as `--allow`. A flag has none.

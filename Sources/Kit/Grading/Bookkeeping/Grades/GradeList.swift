@@ -3,6 +3,9 @@ struct GradeList: Codable {
     /// A difference in one student's grade.
     struct Change {
         let student, submission, old, new, cause: String
+        /// The old and the new grade in the gradebook's units.
+        let cells: [String]
+        let isScaled: Bool
     }
 
     var grades: [ListedGrade]
@@ -11,8 +14,16 @@ struct GradeList: Codable {
     let hasRoster: Bool
     /// They go on applying where the course file is not at hand.
     let rules: CourseRules
+    /// The maximum of the gradebook's column. Nil without a roster, and in the lists of an earlier version.
+    private let worth: Double?
+    /// Nil in the lists of an earlier version.
+    var premises: Premises?
 
     init(_ grades: AssignmentGrades) {
+        // The gradebook reports a column that is not clear.
+        let column = try? GradeColumn(
+            in: grades.match.roster, named: grades.facts.column, assignment: grades.assignment)
+        worth = grades.facts.roster == nil ? nil : column?.worth ?? grades.maxima.last.map(Double.init)
         self.grades = grades.listed
         submissions = grades.submissions.map(\.name)
         hasRoster = grades.facts.hasRoster
@@ -37,11 +48,17 @@ struct GradeList: Codable {
         }
         pairs += olds.map { ($0, nil) } + news.map { (nil, $0) }
         let common = Set(submissions).intersection(before.submissions)
-        return pairs.filter { $0.old?.value != $0.new?.value && $0.new?.isPending != true }.map { old, new in
-            Change(
+        // If the earlier maximum is not known, a column that scales the points is taken to have kept its own.
+        let scales: Bool = grades.contains { $0.maximum ?? worth != worth }
+        let oldWorth: Double? = before.worth ?? (scales ? worth : nil)
+        return pairs.compactMap { old, new -> Change? in
+            let cells: [String?] = [old?.cell(worth: oldWorth), new?.cell(worth: worth)]
+            guard old?.value != new?.value || cells[0] != cells[1], new?.isPending != true else { return nil }
+            return Change(
                 student: (new ?? old)?.student ?? "",
-                submission: (new ?? old)?.submissions.joined(separator: " and ") ?? "", old: old?.text ?? "no grade",
-                new: new?.text ?? "no grade", cause: Self.cause(old, new, common: common))
+                submission: (new ?? old)?.submissions.joined(separator: " and ") ?? "", old: old?.shown ?? "no grade",
+                new: new?.shown ?? "no grade", cause: Self.cause(old, new, common: common),
+                cells: cells.map { $0 ?? "no grade" }, isScaled: cells != [old, new].map { $0?.cell(worth: nil) })
         }.sorted { ($0.student, $0.submission) < ($1.student, $1.submission) }
     }
 
@@ -53,7 +70,9 @@ struct GradeList: Codable {
             return new?.submissions.isEmpty ?? true ? "it is no longer in the class folder" : "the submission changed"
         }
         guard let old, let new else { return "the adjustments or the roster changed" }
+        if old.value == new.value { return "the gradebook's maximum changed" }
         let changed = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
+        if changed.isEmpty, new.submissions.isEmpty { return "the points changed" }
         return changed.isEmpty ? "the tests ran again" : changed.joined(separator: " and ") + " changed"
     }
 }

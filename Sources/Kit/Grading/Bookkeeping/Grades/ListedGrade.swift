@@ -32,6 +32,18 @@ struct ListedGrade: Codable, Equatable {
         text = earned + (outcome.flatMap { [value] in value == earned ? nil : ", adjusted to \($0.resultText)" } ?? "")
     }
 
+    private var numbers: [Double] { value?.split(separator: " of ").compactMap { Double($0) } ?? [] }
+
+    /// Nil unless the grade is a number of points.
+    var maximum: Double? { numbers.count == 2 && numbers[1] > 0 ? numbers[1] : nil }
+
+    /// The text, which names the maximum even if nothing was earned.
+    var shown: String { text + (maximum.flatMap { text.contains(" of ") ? nil : " of \(decimalText($0))" } ?? "") }
+
+    /// The grade in a gradebook's column.
+    /// - Parameter worth: the column's maximum; nil if it takes the points as they are.
+    func cell(worth: Double?) -> String? { maximum.map { decimalText(numbers[0] * ((worth ?? $0) / $0)) } ?? value }
+
     /// The inputs of a submission's score.
     /// - Parameter isEarlier: whether the result is one that an earlier version stored.
     static func inputs(of record: GradeRecord?, sheet: ScoreSheet?, isEarlier: Bool) -> [String: String] {

@@ -3,7 +3,7 @@ import GradePolicy
 /// Finds when work came in and until when it was due, in the download, the stored receipts and the roster.
 struct SubmissionTimes {
     /// Those that were stored, and those that the roster adds.
-    private(set) var receipts: [String: Facts.Receipt]
+    private(set) var receipts: [String: [Facts.Receipt]]
     private let match: RosterMatch
     private let rules: CourseRules
     private let students: Set<String>
@@ -12,8 +12,9 @@ struct SubmissionTimes {
     private let hasOverrides: Bool
     private var lines: [String] = []
     private var withoutTime: Int = 0
+    private var overridesRoster: Bool = false
 
-    init(_ match: RosterMatch, receipts: [String: Facts.Receipt], rules: CourseRules) {
+    init(_ match: RosterMatch, receipts: [String: [Facts.Receipt]], rules: CourseRules) {
         self.match = match
         self.receipts = receipts
         self.rules = rules
@@ -31,7 +32,12 @@ struct SubmissionTimes {
         let advice =
             "no time: the download does not say when \(counted(withoutTime, "student")) submitted, so the deadline is "
             + "not applied to them. Give the time of late work in \(Adjustments.fileName), with the kind submitted."
-        return lines.filter { seen.insert($0).inserted } + (withoutTime > 0 ? [advice] : [])
+        let doubt: String =
+            "check: the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
+            + "wrong, repeat this command with --reset-times. If the work was only handed in again, do nothing, or "
+            + "settle its time in \(Adjustments.fileName), with the kind submitted."
+        let distinct: [String] = lines.filter { seen.insert($0).inserted }
+        return distinct + (overridesRoster ? [doubt] : []) + (withoutTime > 0 ? [advice] : [])
     }
 
     /// - Parameter rows: the student's adjustments, which win over the roster.
@@ -58,35 +64,45 @@ struct SubmissionTimes {
     }
 
     /// A roster shows only a student's last activity, which may be work on a later lab. So the earliest time that any
-    /// roster gave for the same sources counts.
+    /// roster gave for the same sources counts. Returning to a roster withdraws the times that were given since.
     private mutating func time(of submission: Submitted, isNeeded: Bool) throws -> Timestamp? {
         if let time = submission.author.time { return isNeeded ? Timestamp(time) : nil }
         let authors = (match.authors[submission.name] ?? []).map { match.roster.students[$0] }
             .sorted { $0.shown < $1.shown }
         guard let author = authors.first else { return nil }
         // The time of another student is void if the matching has been corrected, but not if that student has left.
-        let receipt = receipts[submission.name].flatMap { receipt in
+        let valid: [Facts.Receipt] = (receipts[submission.name] ?? []).filter { receipt in
             authors.map(\.shown).contains(where: receipt.authors.contains) || students.isDisjoint(with: receipt.authors)
-                ? receipt : nil
         }
-        let known = receipt?.source == submission.source ? receipt?.time : nil
+        var known: [Facts.Receipt] = valid.filter { $0.source == submission.source }
         let times = try authors.compactMap { author in
-            try timestamp(timeColumn.map { author.cells[$0] } ?? "", of: author, isNeeded: isNeeded && known == nil)
+            try timestamp(timeColumn.map { author.cells[$0] } ?? "", of: author, isNeeded: isNeeded && known.isEmpty)
         }
-        guard let time = times.min(by: { isAfter($1, $0) }) else { return known }
-        if let known, isAfter(time, known) {
-            if isNeeded { lines.append("kept: the work of \(author.shown) has not changed since \(known)") }
-            return known
-        }
-        // A time from before the change says nothing about the new sources, so it is not stored for them.
-        if let receipt, known == nil, !isAfter(time, receipt.time) {
+        let shown: Timestamp? = earliest(times)
+        if let index = known.firstIndex(where: { $0.time == shown }) {
+            receipts[submission.name]?.removeAll(where: known[(index + 1)...].contains)
+            known.removeSubrange((index + 1)...)
+        } else if let shown, known.isEmpty, let first = earliest(valid.map(\.time)),
+            isAfter(first, shown) || valid.map(\.time).contains(shown)
+        {
+            // A time from before the change says nothing about the new sources, so it is not stored for them.
             let advice = "pass a newer --roster, or give its time in \(Adjustments.fileName), with the kind submitted"
-            if isNeeded { lines.append("old time: the work of \(author.shown) has changed since \(time); \(advice)") }
-            return time
+            if isNeeded { lines.append("old time: the work of \(author.shown) has changed since \(shown); \(advice)") }
+        } else if let shown {
+            receipts[submission.name, default: []].append(
+                Facts.Receipt(source: submission.source, authors: authors.map(\.shown), time: shown))
         }
-        receipts[submission.name] = Facts.Receipt(source: submission.source, authors: authors.map(\.shown), time: time)
+        guard let time = earliest(times + known.map(\.time)) else { return nil }
+        if isNeeded, time != shown {
+            overridesRoster = true
+            lines.append(
+                "kept: the work of \(author.shown) has not changed since \(time), although the roster shows "
+                    + (shown?.description ?? "no time"))
+        }
         return time
     }
+
+    private func earliest(_ times: [Timestamp]) -> Timestamp? { times.min { isAfter($1, $0) } }
 
     private func isAfter(_ first: Timestamp, _ second: Timestamp) -> Bool {
         first.minutes(after: second, in: rules.zone) ?? 0 > 0

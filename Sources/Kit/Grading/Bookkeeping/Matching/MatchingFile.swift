@@ -28,7 +28,7 @@ struct MatchingFile {
     init(_ path: String) throws {
         self.path = path
         guard FileManager.default.fileExists(atPath: path) else { return }
-        let advice = "with the columns submission and student: restore it, or delete the file to start again."
+        let advice = "with the columns submission and student: restore it, or delete the file to get the last one back."
         let table = try CSVTable(path, kind: "the matching", withoutHeader: advice, isKnown: Self.header.contains)
         let columns = try Self.header.map { try table.column([$0]) }
         guard columns[1] != nil, columns[2] != nil else {
@@ -92,17 +92,19 @@ struct MatchingFile {
             let matches = match.matches[submission.name] ?? []
             let proposed = matches.flatMap(\.students).map { match.roster.students[$0].shown }.joined(separator: "; ")
             let old = earlier[submission.name]
+            let correction: String? = old.flatMap {
+                $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil
+            }
+            // A correction must stay one even while a roster happens to agree with it.
             return Row(
                 assignment: assignment.title, submission: submission.name,
-                student: old.flatMap { $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil }
-                    ?? proposed,
-                proposed: proposed,
+                student: correction ?? proposed, proposed: correction == proposed ? old?.proposed ?? "" : proposed,
                 evidence: matches.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
                 others: old?.others ?? otherTitles.map { _ in "" })
         }
     }
 
-    func write() throws {
+    func write(to path: String) throws {
         let cells = rows.map { [$0.assignment, $0.submission, $0.student, $0.proposed, $0.evidence] + $0.others }
         try GradesFolder.write(Data(("\u{feff}" + CSV.text(of: [Self.header + otherTitles] + cells)).utf8), to: path)
     }

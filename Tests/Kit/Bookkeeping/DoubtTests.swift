@@ -1,0 +1,120 @@
+import Foundation
+import GradePolicy
+import XCTest
+
+@testable import Bookkeeping
+
+/// A fact names what it was about, and the instructor learns when that changes.
+final class DoubtTests: ClassTestCase {
+    private let course: String = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\n"
+    private var doubts: [String] { output.filter { $0.hasPrefix("check: ") } }
+
+    private func adjust(_ rows: String) throws {
+        try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\n" + rows)
+    }
+
+    func testATypedTimeBelongsToOneSubmission() throws {
+        try useCourse(course)
+        try useRoster(canvas())
+        try adjust("jdoe,Lab2A,submitted,2027-02-09 08:00,shown in Canvas")
+        try grade(["doejo_LATE_12_1_a.zip": "22"])
+        try grade(["doejo_LATE_12_2_a.zip": "22"])
+        XCTAssertEqual(doubts, [], "The work is the same.")
+        let doubt = "adjustments.csv:2: the row was written for another submission"
+        try preview(["doejo_LATE_12_3_a.zip": "30"])
+        assertSaid(doubt)
+        try grade()
+        try merge([], to: grades)
+        assertSaid(doubt)
+        try adjust("jdoe,Lab2A,submitted,2027-02-09 08:00,the first upload counts")
+        try grade()
+        XCTAssertEqual(doubts, [])
+    }
+
+    func testATypedScoreBelongsToOneMaximum() throws {
+        try useCourse(course)
+        try useRoster(canvas())
+        try adjust("aroe,Lab2A,score,30,oral exam")
+        try grade(["doejo_12_1_a.zip": "30"])
+        options.course.partPoints["Lab2A"] = 60
+        try merge([], to: grades)
+        assertSaid(
+            "adjusted to 30 of 30 -> no submission, adjusted to 30 of 60 (the points changed)",
+            "in the gradebook, 30 -> 15", "written for a maximum of 30 points, not 60")
+        XCTAssertEqual(try lines("Grades/changes.csv").last?.suffix(6), ",30,15")
+        options.course.partPoints = [:]
+        try merge([], to: grades)
+        XCTAssertEqual(doubts, [])
+        try useRoster(canvas().replacing("30.00", with: "10.00"))
+        try merge([], to: grades)
+        assertSaid("(the gradebook's maximum changed); in the gradebook, 30 -> 10")
+    }
+
+    func testLostAdjustmentsAndCorrectionsStillApply() throws {
+        try useRoster("Username\nal\n")
+        try adjust("al,Lab2A,points,-5,style")
+        try put("Grades/matching.csv", "submission,student\nx,al")
+        try grade(["x/a": "30"])
+        try shell("rm Grades/adjustments.csv Grades/matching.csv")
+        try merge([grades], to: "\(folder)/Merged")
+        XCTAssertEqual(try values(of: "Lab2A", in: "\(folder)/Merged"), ["al": "25 of 30"])
+        try merge([], to: grades)
+        assertSaid("adjustments.csv is gone", "matching.csv is gone", "no earlier grade of Lab2A changed")
+        XCTAssert(try text("Grades/matching.csv").contains("x,al"))
+        try adjust("")
+        XCTAssertEqual(try values(of: "Lab2A"), ["al": "30 of 30"])
+    }
+
+    func testAStoredOptionIsNamedAndCanBeDropped() throws {
+        try useRoster("Username,Team\nal,red\njo,red\n")
+        options.sharesWithTeams = true
+        try grade(["al/a": "30"])
+        options.sharesWithTeams = false
+        try grade()
+        assertSaid("Lab2A keeps --teams")
+        try shell("sed -i.old /sharesWithTeams/d Grades/facts/Lab2A.json")
+        XCTAssertEqual(try values(of: "Lab2A"), ["al": "30 of 30"])
+    }
+
+    func testAWithdrawnCapNoLongerApplies() throws {
+        try useCourse("safety-cap = 10")
+        try grade(["al/a": "30"])
+        try useCourse("seeds = 1")
+        for _ in 1...2 { try merge([], to: grades) }
+        XCTAssertEqual(try current().all[0].records[0].sheet.safetyCap, Profile.defaultSafetyCap)
+    }
+
+    func testAFileFromAnotherAssignmentIsNamed() throws {
+        try put("term.csv", "student,assignment,kind,value,reason\n")
+        options.adjustments = "\(folder)/term.csv"
+        try grade(["al/a": "30"])
+        options.adjustments = nil
+        part = "Lab2B"
+        try grade()
+        assertSaid("Lab2B uses \(folder)/term.csv, like the last assignment")
+    }
+
+    func testAFolderWithoutWorkIsNoSubmission() throws {
+        try useRoster("Username\nal\ned\njo\n")
+        try grade(["al/a": "30", "ed/lab.zip": "", "jo/comments.txt": "", "jo/files/.DS_Store": "Bud1"])
+        assertSaid("no submission: jo", "no grade: ed: refused")
+    }
+
+    /// The code of 292e62c9 wrote this folder. Its roster is a later export, so Al's penalty rests on a stored time.
+    func testAStoredFolderWithFactsKeepsItsGrades() throws {
+        let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Facts").standardized.path
+        try FileManager.default.copyItem(atPath: stored, toPath: grades)
+        try useCourse(course)
+        XCTAssertEqual(try values(of: "Lab2A"), ["al": "19 of 30", "ed": "25 of 30", "jo": "24 of 30"])
+        options.course.partPoints["Lab2A"] = 60
+        try preview(["al/a": "22", "jo/a": "0"])
+        assertSaid("written for another submission", "written for a maximum of 30 points, not 60")
+        options.course.partPoints = [:]
+        for _ in 1...2 { try grade(["al/a": "22", "jo/a": "30"]) }
+        XCTAssertFalse(doubts.contains { $0.contains("was written for") })
+        for file in ["gradebook.csv", "scores.csv", "changes.csv"] {
+            XCTAssert(
+                FileManager.default.contentsEqual(atPath: "\(grades)/\(file)", andPath: "\(stored)/\(file)"), file)
+        }
+    }
+}

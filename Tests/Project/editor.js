@@ -37,7 +37,7 @@ server.stdout.on('data', data => {
 /** @param {string} folder */
 async function check(folder) {
     const file = fs.readdirSync(folder).filter(name => name.endsWith('.swift')).map(name => path.join(folder, name))
-        .find(name => fs.readFileSync(name, 'utf8').includes('import LabKit'));
+        .find(name => /import (Lab|MIT)Kit/.test(fs.readFileSync(name, 'utf8')));
     const mistake = 'func typed(node: Node) -> Int { node.clock }';
     const text = fs.readFileSync(file, 'utf8') + mistake;
     const textDocument = { uri: pathToFileURL(file).href };

@@ -7,12 +7,11 @@ extension CurpCommand: OneLineConvertible {
     public var oneLine: String {
         switch operation {
         case .get: "get '\(key)'"
-        case .put(let value): "put \(SimulatedWorld.oneLine(bytes: Array(value.utf8))) at '\(key)'"
-        case .append(let text): "append \(SimulatedWorld.oneLine(bytes: Array(text.utf8))) to '\(key)'"
+        case .put(let value): "put \(quoted(value)) at '\(key)'"
+        case .append(let text): "append \(quoted(text)) to '\(key)'"
         case .delete: "delete '\(key)'"
         case .compareAndSwap(let old, let new):
-            "replace \(SimulatedWorld.oneLine(bytes: Array(old.utf8))) by \(SimulatedWorld.oneLine(bytes: Array(new.utf8))) at "
-                + "'\(key)'"
+            "replace \(quoted(old)) by \(quoted(new)) at '\(key)'"
         }
     }
 }
@@ -35,3 +34,5 @@ extension CurpState {
         ]
     }
 }
+
+private func quoted(_ text: String) -> String { oneLine(bytes: Array(text.utf8)) }

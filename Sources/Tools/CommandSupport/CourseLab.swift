@@ -8,6 +8,7 @@ package struct CourseLab {
         let mutantsAreHuntedBy: [String]?
         let randomTests: [String]?
         let contracts: [String]?
+        let alsoSolves: [String]?
         let isWarmUp: Bool?
         let hasCode: Bool?
         let pages: [String]?
@@ -21,6 +22,8 @@ package struct CourseLab {
     package let uses: [String]
     /// Other labs whose Contract folders it needs. A release includes these folders.
     package let contracts: [String]
+    /// Parts of later labs whose work is partly in its reference.
+    let alsoSolves: [String]
     /// Whether its tests are worth nothing, so that grading leaves it out.
     package let isWarmUp: Bool
     /// Whether it has a folder in a solution. If not, its tests grade the labs that it uses.
@@ -66,7 +69,8 @@ package struct CourseLab {
                 throw CommandError("\(path) is not of the form { \"uses\": [\"Lab2Raft\"] }.", status: 2)
             }
             return CourseLab(
-                name: name, uses: file.uses, contracts: file.contracts ?? [], isWarmUp: file.isWarmUp ?? false,
+                name: name, uses: file.uses, contracts: file.contracts ?? [], alsoSolves: file.alsoSolves ?? [],
+                isWarmUp: file.isWarmUp ?? false,
                 hasCode: file.hasCode ?? true, pages: file.pages ?? [], replacements: file.referenceUses ?? [:],
                 additions: file.addsTo ?? [:], randomTests: file.randomTests ?? [],
                 hunters: file.mutantsAreHuntedBy)

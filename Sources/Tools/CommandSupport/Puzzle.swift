@@ -99,6 +99,8 @@ package struct Puzzle {
             shown.contains { lab.codeFolders.contains($0.name) }
                 || lab.replacements.values.contains(where: extended.contains)
         }
-        return parts.last { part in solved.contains { $0.name == catalogue.folders[part] } }
+        return parts.last { part in
+            solved.contains { $0.name == catalogue.folders[part] || $0.alsoSolves.contains(part) }
+        }
     }
 }

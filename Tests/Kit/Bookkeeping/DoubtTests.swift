@@ -50,6 +50,24 @@ final class DoubtTests: ClassTestCase {
         assertSaid("(the gradebook's maximum changed); in the gradebook, 30 -> 10")
     }
 
+    func testATypedScoreIsQuestionedWhenWorkArrivesOrItExceedsTheMaximum() throws {
+        try useRoster("Username\nal\ned\n")
+        try adjust("ed,Lab2A,score,0,nothing handed in\nal,Lab2A,score,300,oral exam")
+        try grade(["al/a": "22"])
+        assertSaid("adjustments.csv:3: the score is above the maximum of 30")
+        XCTAssertEqual(doubts.count, 1)
+        try grade(["al/a": "22", "ed/a": "30"])
+        assertSaid("adjustments.csv:2: the row was written for another submission")
+    }
+
+    func testGradingWithoutTheCourseFileSaysThatTheDeadlineIsLost() throws {
+        try useCourse(course)
+        try grade(["al/a": "22"])
+        options.course = Course()
+        try grade()
+        assertSaid("there is no course file here, so Lab2A loses its deadline")
+    }
+
     func testLostAdjustmentsAndCorrectionsStillApply() throws {
         try useRoster("Username\nal\n")
         try adjust("al,Lab2A,points,-5,style")

@@ -47,7 +47,9 @@ final class PuzzleTests: XCTestCase {
     func testAReleaseHasOnlyThePuzzlesThatAreSetAndTheirCode() throws {
         try XCTSkipUnless(Git(folder: repository).hasCommittedKit, "needs git's history")
         XCTAssertEqual(try release(course()).files, [])
-        let (files, notes) = try release(course("1 = 2", "10 = 5"), through: "Lab2")
+        var withoutSnapshots = try course("1 = 2", "10 = 5")
+        withoutSnapshots.labs = ["Lab2", "Lab3A"]
+        let (files, notes) = try release(withoutSnapshots, through: "Lab2")
         let code = "Sources/Puzzles/Code/Lab2Raft/"
         XCTAssertEqual(files.filter { !$0.hasPrefix(code) }, ["Sources/Puzzles/01.edit"])
         XCTAssert(files.contains(code + "RaftCore.swift"))
@@ -62,7 +64,7 @@ final class PuzzleTests: XCTestCase {
         let course = try course("1 = 2")
         let (files, notes) = try release(course, through: "Lab2A")
         XCTAssertEqual(files, [])
-        XCTAssertEqual(notes, ["note: puzzle 1 is held back, because its code solves Lab2C, which is not released."])
+        XCTAssertEqual(notes, ["note: puzzle 1 is held back, because its code solves Lab3B, which is not released."])
         let file = "Sources/Puzzles/01.edit"
         XCTAssert(try release(course, through: "Lab2B", earlier: [file]).files.contains(file), "Students have it.")
     }

@@ -1,7 +1,22 @@
 import GradePolicy
 
-/// What each adjustment was written for: a time for one submission, and points for one maximum.
+/// What each adjustment was written for: a time for one submission, and points also for one maximum.
 struct Premises: Codable {
+    private enum Premise: CaseIterable {
+        case submission, maximum
+
+        /// Nil if the row does not rest on it.
+        func value(for row: Adjustments.Row, in grade: ListedGrade) -> String? {
+            let source: String? = grade.inputs[GradeRecord.Basis.submissionInput]
+            return switch (self, row.change) {
+            case (.submission, .submitted), (.submission, .points): source
+            case (.submission, .score): source ?? "none"
+            case (.maximum, .score), (.maximum, .points): grade.maximum.map(decimalText)
+            default: nil
+            }
+        }
+    }
+
     /// By the student and the row's contents, so that editing a row confirms it.
     private var values: [String: String] = [:]
 
@@ -9,40 +24,44 @@ struct Premises: Codable {
     /// - Parameters:
     ///   - path: that of the adjustments.
     ///   - last: the grades that were listed before.
-    /// - Returns: a line for each row whose premise no longer holds.
+    /// - Returns: a line for each row that is in doubt.
     mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?) -> [String] {
         var lines: [String] = []
         for grade in grades.listed {
             for row in grades.adjustments[grade.student] ?? [] {
-                guard let now = Self.premise(of: row, in: grade) else { continue }
-                let key: String = "\(grade.student): \(row.change), \(row.reason)"
-                let then: String = values[key] ?? Self.unrecorded(row, of: grade.student, in: last) ?? now
-                values[key] = then
-                guard then != now else { continue }
-                let premise: String =
-                    row.change.isTime ? "another submission" : "a maximum of \(then) points, not \(now)"
-                lines.append(
-                    "check: \(path):\(row.line): the row was written for \(premise). It still applies to "
-                        + "\(grades.assignment.title) of \(grade.student): correct it, or edit its reason to keep it."
-                )
+                let start: String = "check: \(path):\(row.line):"
+                let effect: String = "It still applies to \(grades.assignment.title) of \(grade.student)"
+                lines += Premise.allCases.compactMap { outdated($0, of: row, in: grade, last: last) }.map {
+                    "\(start) the row was written for \($0). \(effect): correct it, or edit its reason to keep it."
+                }
+                if case .score(let score) = row.change, let maximum = grade.maximum, score > maximum {
+                    lines.append("\(start) the score is above the maximum of \(decimalText(maximum)). \(effect).")
+                }
             }
         }
         return lines
     }
 
-    private static func premise(of row: Adjustments.Row, in grade: ListedGrade) -> String? {
-        switch row.change {
-        case .submitted: grade.inputs[GradeRecord.Basis.submissionInput]
-        case .score, .points: grade.maximum.map(decimalText)
-        case .extended, .extendedTo, .excused: nil
-        }
+    /// Describes what a row was written for, if that has changed.
+    private mutating func outdated(
+        _ premise: Premise, of row: Adjustments.Row, in grade: ListedGrade, last: GradeList?
+    ) -> String? {
+        guard let now = premise.value(for: row, in: grade) else { return nil }
+        let key: String = "\(premise) of \(grade.student): \(row.change), \(row.reason)"
+        let earlier: ListedGrade? = Self.grade(of: grade.student, withUnrecorded: row, in: last)
+        let then: String = values[key] ?? earlier.flatMap { premise.value(for: row, in: $0) } ?? now
+        values[key] = then
+        guard then != now else { return nil }
+        return premise == .submission ? "another submission" : "a maximum of \(then) points, not \(now)"
     }
 
-    /// An earlier version recorded no premises, but its list shows what a row last applied to.
-    private static func unrecorded(_ row: Adjustments.Row, of student: String, in list: GradeList?) -> String? {
-        guard list?.premises == nil, let grade = list?.grades.first(where: { $0.student == student }),
-            grade.inputs[Standing.adjustmentsInput]?.contains("\(row.change)") == true
-        else { return nil }
-        return premise(of: row, in: grade)
+    /// A list without premises still shows what a row last applied to.
+    private static func grade(of student: String, withUnrecorded row: Adjustments.Row, in list: GradeList?)
+        -> ListedGrade?
+    {
+        guard let list, list.premises == nil else { return nil }
+        return list.grades.first {
+            $0.student == student && $0.inputs[Standing.adjustmentsInput]?.contains("\(row.change)") == true
+        }
     }
 }

@@ -142,6 +142,11 @@ package struct ClassGrades {
             notes.append("kept: no course file here has \(assignment.title), so it keeps its points and its deadline")
             return last
         }
+        if course.format == nil, last?.policy.deadline != nil {
+            notes.append(
+                "missing: there is no course file here, so \(assignment.title) loses its deadline and late penalties. "
+                    + "To keep them, restore \(Course.fileName) and repeat this command.")
+        }
         let others = course.latePolicies.filter { assignment.overlaps($0.key) && $0.value.deadline != nil }.keys
             .filter { !assignment.sections.contains($0) }.sorted().joined(separator: " and ")
         if !others.isEmpty, isChosen(assignment) {

@@ -94,6 +94,9 @@ extension GradesFolder {
                 "kept: \(assignment.title) keeps --teams. To drop it, set sharesWithTeams to false in "
                     + factsPath(assignment.key))
         }
+        if let column = kept.column, options.column == nil {
+            notices.append("kept: \(assignment.title) keeps --roster-column \(column.debugDescription)")
+        }
         let files = [(kept.matching, options.matching), (kept.adjustments, options.adjustments)]
         for case (let file?, nil) in files where facts[assignment.key] == nil {
             notices.append("kept: \(assignment.title) uses \(file.absolute), like the last assignment")

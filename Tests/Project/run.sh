@@ -69,9 +69,10 @@ mkdir "$copies"
 : >"$outcomes"
 
 # skips LOG: prints what a step skipped, and why. A fixture is no skip, because another test runs it in a child process.
+# Nor is a grader that the profile or the course leaves out.
 skips() {
     grep -aE '^skipped: |: Test skipped' "$1" | sed -E 's/.*: (\S+) : Test skipped/skipped: \1/' |
-        grep -vE ' - (run by \w+Tests|runs in a process that another test starts)$'
+        grep -vE ' - (run by \w+Tests|runs in a process that another test starts|it is not in the (course|profile .*))$'
 }
 
 # show_progress STEP: says what the step is doing, until it reads the step's status. Returns that status.

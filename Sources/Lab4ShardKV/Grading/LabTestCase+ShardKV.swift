@@ -21,10 +21,13 @@ extension LabTestCase {
         isTimed: Bool = false, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
         line: UInt = #line, _ body: @escaping @Sendable (ShardCluster<Solution>) async throws -> Void
     ) {
+        let mistake: String? =
+            extraServers < -2 ? "'extraServers' is \(extraServers), but must be at least -2." : nil
         grade(
             ShardCluster<Solution>.self,
             .init(extraServers: extraServers, maxRaftState: maxRaftState, isTimed: isTimed),
-            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
+            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, mistake: mistake, file: file, line: line,
+            body)
     }
 }
 

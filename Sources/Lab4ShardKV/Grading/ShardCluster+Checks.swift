@@ -96,6 +96,7 @@ extension ShardCluster {
     /// Checks that no server keeps more than it needs. Call it when no client is waiting.
     /// - Parameter count: the number of clients so far, each of which wrote to one shard.
     public func expectBoundedMemory(clients count: Int) throws {
+        try world.require("clients", count, atLeast: 0)
         for group in groupNumbers {
             for server in 0..<self[group].size {
                 guard let state = self[group].look(at: server, { $0.inspect() }) else { continue }

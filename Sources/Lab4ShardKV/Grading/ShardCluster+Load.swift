@@ -13,6 +13,8 @@ extension ShardCluster {
     /// Puts random values at the keys `0`, `1` and so on.
     /// - Returns: the values, by key.
     public func fill(_ count: Int = 10, by client: KVClient<Clerk>, length: Int = 20) async throws -> [String] {
+        try world.require("count", count, atLeast: 0)
+        try world.require("length", length, atLeast: 0)
         var values: [String] = []
         for key in 0..<count {
             values.append(word(length))
@@ -70,6 +72,7 @@ extension ShardCluster {
     /// Lets ten clients keep putting, appending and getting random keys while `body` runs. Their history is checked at
     /// the end of the run.
     public func useRandomKeys(pause: Duration = .milliseconds(300), while body: () async throws -> Void) async throws {
+        try world.require("pause", pause, atLeast: .zero)
         let clients = (0..<10).map { _ in makeClient() }
         _ = try await inParallel(clients, while: body) { place, client, isOver in
             var number = 0

@@ -103,6 +103,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
             a get, or was a write executed twice?
             """
         administrator = master.makeAdministrator()
+        master.checkTargetsOfMoves { [weak self] in self?.check(groups: [$0], in: "move(shard:to:)") }
     }
 
     /// Starts checking the invariants of Raft and of Lab 4.
@@ -131,7 +132,20 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     public var world: World { master.world }
 
     /// The servers of a group.
-    public subscript(group: Int) -> ReplicaGroup<Server> { groups[group]! }
+    public subscript(group: Int) -> ReplicaGroup<Server> {
+        if let servers = groups[group] { return servers }
+        _ = world.accepts(false, absence(of: group), in: "cluster[group]")
+        // Any group will do, because the run ends after this step.
+        return self[Self.firstGroup]
+    }
+
+    private func check(groups named: [Int], in call: StaticString = #function) {
+        for group in named { world.check(groups[group] != nil, absence(of: group), in: call) }
+    }
+
+    private func absence(of group: Int) -> String {
+        "there is no group \(group). The groups are \(Self.firstGroup) to \(Self.firstGroup + groups.count - 1)."
+    }
 
     /// Creates a client on its own machine.
     public func makeClient() -> KVClient<Clerk> { clients.make() }
@@ -160,26 +174,29 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
 
     // MARK: - Configurations
 
-    /// Adds groups to the configuration.
+    /// Adds groups to the configuration. It waits only for the shard master.
     public func join(_ groups: Int...) async throws { try await join(groups) }
 
-    /// Adds groups to the configuration.
+    /// Adds groups to the configuration. It waits only for the shard master.
     public func join(_ groups: [Int]) async throws {
+        check(groups: groups)
         try await administrator.join(names(of: groups))
     }
 
-    /// Removes groups from the configuration.
+    /// Removes groups from the configuration. It waits only for the shard master.
     public func leave(_ groups: Int...) async throws {
         try await leave(groups)
     }
 
-    /// Removes groups from the configuration.
+    /// Removes groups from the configuration. It waits only for the shard master.
     public func leave(_ groups: [Int]) async throws {
+        check(groups: groups)
         try await administrator.leave(groups)
     }
 
     /// Returns the shards that a group owns in the latest configuration.
     public func shards(of group: Int) async throws -> [Int] {
+        check(groups: [group])
         let shards = try await administrator.query().shards
         return shards.indices.filter { shards[$0] == group }
     }
@@ -187,12 +204,34 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// Returns the shard of a numeric key, such as those that `fill` writes.
     public func shard(of key: Int) -> Int { ShardConfig().shard(of: "\(key)") }
 
-    /// Waits up to about two seconds until every present group has applied the latest configuration.
+    /// Waits up to about two seconds until every present group has applied the latest configuration. Its shards may
+    /// still be on their way.
     public func settle() async throws {
         let latest = try await administrator.query()
         for _ in 0..<100 where latest.groups.keys.contains(where: { reached(by: $0) < latest.number }) {
             try await sleep(for: .milliseconds(20))
         }
+    }
+
+    /// Waits until every shard is served by the group that owns it in the latest configuration. The run fails if that
+    /// takes longer than the limit.
+    public func waitForShards(within limit: Duration = .seconds(30)) async throws {
+        let latest: ShardConfig = try await administrator.query()
+        func missingShards() -> [Int] {
+            latest.shards.indices.filter { shard in
+                guard let owner = groups[latest.shards[shard]] else { return false }
+                let states: [ShardKVState] = (0..<owner.size).compactMap { owner.look(at: $0) { $0.inspect() } }
+                return !states.contains { $0.configuration.number >= latest.number && $0.serves.contains(shard) }
+            }
+        }
+        try await world.wait(within: limit) { missingShards().isEmpty }
+        guard let shard = missingShards().first else { return }
+        throw LabFailure(
+            .unanswered, nodes: self[latest.shards[shard]].numbers,
+            message: """
+                shard \(shard) has not reached group \(latest.shards[shard]) after \(limit.inSeconds) s. \(situation)
+                """,
+            question: "Does a group keep asking for the next configuration, and retry a transfer until it succeeds?")
     }
 
     /// The server names of these groups, in the form that a join takes.
@@ -213,6 +252,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
 
     /// Cuts or restores all links from some machines to others, in that direction only.
     public func setLinks(from senders: [Int], to receivers: [Int], areUp: Bool) {
+        world.check(machines: senders + receivers)
         for sender in senders {
             for receiver in receivers where receiver != sender {
                 world.network.setLink(from: sender, to: receiver, isUp: areUp)
@@ -228,6 +268,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
 
     /// Sets the latency from some machines to others; nil restores the usual latency.
     public func setLatency(_ latency: Duration?, from senders: [Int], to receivers: [Int]) {
+        world.check(machines: senders + receivers)
         for sender in senders {
             for receiver in receivers {
                 world.network.setLatency(latency.map { .constant($0) }, from: sender, to: receiver)
@@ -236,7 +277,10 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     }
 
     /// Returns the machine numbers of these groups' servers.
-    public func machines(of groups: [Int]) -> [Int] { groups.flatMap { self[$0].numbers } }
+    public func machines(of groups: [Int]) -> [Int] {
+        check(groups: groups)
+        return groups.flatMap { self[$0].numbers }
+    }
 
     // MARK: - Invariants
 

@@ -41,6 +41,7 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
 
     /// Assigns a shard to a group.
     public func move(shard: Int, to group: Int) async throws {
+        configurations.willMove?(group)
         try await request(.move(shard: shard, group: group)) { try await $0.move(shard: shard, to: group) }
     }
 

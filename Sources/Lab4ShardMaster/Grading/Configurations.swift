@@ -14,6 +14,8 @@ package final class Configurations: @unchecked Sendable {
     /// By the number of the administrator's machine.
     private(set) var waiting: [Int: Waiting] = [:]
     private unowned let world: World
+    /// Receives the target of each move before it is sent.
+    var willMove: ((_ group: Int) -> Void)?
 
     init(shards: Int, world: World) {
         log = ConfigurationLog(shards: shards)

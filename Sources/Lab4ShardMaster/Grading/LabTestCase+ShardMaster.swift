@@ -21,9 +21,12 @@ extension LabTestCase {
         file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (MasterCluster<Master, Clerk>) async throws -> Void
     ) {
+        let mistake: String? =
+            shards < 1 ? "'shards' is \(shards), but must be at least 1." : nil
         grade(
             MasterCluster<Master, Clerk>.self, .init(servers: servers, shards: shards, isTimed: isTimed),
-            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
+            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, mistake: mistake, file: file, line: line,
+            body)
     }
 }
 

@@ -59,6 +59,9 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
 
     // MARK: - Administrators
 
+    /// Lets a cluster with real groups refuse a move to any other. The shard master alone accepts every number.
+    package func checkTargetsOfMoves(with check: @escaping (_ group: Int) -> Void) { configurations.willMove = check }
+
     /// Creates an administrator on its own machine.
     public func makeAdministrator() -> Administrator<Clerk> {
         makeAdministrator(on: addAdministratorsMachine(), disk: SimulatedDisk())
@@ -104,6 +107,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
 
     /// Connects an administrator to the given servers only.
     public func setReach(of administrator: Administrator<Clerk>, to reachable: [Int]) {
+        servers.check(reachable)
         for (server, number) in servers.numbers.enumerated() {
             let isUp = reachable.contains(server)
             world.network.setLink(from: administrator.machineNumber, to: number, isUp: isUp)
@@ -113,6 +117,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
 
     /// Cuts or restores a server's links to the other servers. Its links to administrators are not affected.
     public func setLinks(of server: Int, areUp: Bool) {
+        guard servers.has(server) else { return }
         for number in servers.numbers where number != servers.numbers[server] {
             world.network.setLink(from: servers.numbers[server], to: number, isUp: areUp)
             world.network.setLink(from: number, to: servers.numbers[server], isUp: areUp)

@@ -25,10 +25,13 @@ extension LabTestCase {
         file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (ReadCluster<Server, Clerk>) async throws -> Void
     ) {
+        let mistake: String? =
+            (0..<1).contains(clockError) ? nil : "'clockError' is \(clockError), but must be at least 0 and below 1."
         grade(
             ReadCluster<Server, Clerk>.self,
             .init(servers: servers, clockError: clockError, hasFaultProfile: hasFaultProfile),
-            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
+            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, mistake: mistake, file: file, line: line,
+            body)
     }
 
     /// The former spelling, in which `hasFaultProfile` had another label.

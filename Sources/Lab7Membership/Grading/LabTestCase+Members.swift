@@ -21,10 +21,13 @@ extension LabTestCase {
         line: UInt = #line,
         _ body: @escaping @Sendable (MemberCluster<Server>) async throws -> Void
     ) {
+        let mistake: String? =
+            first.servers.isEmpty || (first.servers + learners).contains { $0 < 0 || $0 >= servers }
+            ? "'first' and 'learners' must name servers from 0 to \(servers - 1)." : nil
         grade(
             MemberCluster<Server>.self,
             .init(servers: servers, first: first, learners: learners, hasFaultProfile: hasFaultProfile), points: points,
-            timeLimit: timeLimit, file: file, line: line, body)
+            timeLimit: timeLimit, mistake: mistake, file: file, line: line, body)
     }
 
     /// The former spelling, in which `hasFaultProfile` had another label.

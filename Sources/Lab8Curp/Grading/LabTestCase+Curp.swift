@@ -25,10 +25,13 @@ extension LabTestCase {
         file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (CurpCluster<Server, Clerk>) async throws -> Void
     ) {
+        let mistake: String? =
+            members ?? servers < 1 || members ?? servers > servers ? "there must be 1 to 'servers' members." : nil
         grade(
             CurpCluster<Server, Clerk>.self,
             .init(servers: servers, members: members, maxRaftState: maxRaftState, hasFaultProfile: hasFaultProfile),
-            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
+            isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, mistake: mistake, file: file, line: line,
+            body)
     }
 
     /// The former spelling, in which `hasFaultProfile` had another label.

@@ -11,9 +11,11 @@ extension LabTestCase {
         _ body: @escaping @Sendable (MapReduceCluster<Coordinator, Worker>) async throws -> Void
     ) {
         // The limit leaves time for the workers to exit after a job that takes the full two minutes.
+        let mistake: String? =
+            workers < 1 ? "'workers' is \(workers), but must be at least 1." : nil
         grade(
             MapReduceCluster<Coordinator, Worker>.self, MapReduceSetup(application: application, workers: workers),
-            points: points, timeLimit: .seconds(150), file: file, line: line, body)
+            points: points, timeLimit: .seconds(150), mistake: mistake, file: file, line: line, body)
     }
 
     /// Searches for faults under which a small job has the wrong output, or does not finish.

@@ -77,6 +77,8 @@ final class LockMonitor: @unchecked Sendable {
     }
 
     fileprivate func willRelease(_ handle: LockHandle) {
+        let isHeld: Bool = latest[handle.name]?.machine == handle.machine && latest[handle.name]?.method == "acquire"
+        world.check(isHeld, "C\(handle.client) does not hold '\(handle.name)'. Call acquire() first.", in: "release()")
         guard latest[handle.name]?.machine == handle.machine else { return }
         latest[handle.name] = Event(method: "release", name: handle.name, machine: handle.machine, time: world.now)
     }

@@ -24,6 +24,7 @@ extension ShardedStoreCluster {
 
     /// Starts a group, and adds it to the configuration. No other controller may be at work.
     public func join(_ group: Int, by controller: ControllerClient<Controller>? = nil) async throws {
+        guard has(group) else { return }
         start(group)
         try await change(by: controller ?? self.controller) { $0.joining(group, servers: self[group].names) }
         try await world.sleep(for: Self.pauseAfterChange)
@@ -31,6 +32,7 @@ extension ShardedStoreCluster {
 
     /// Removes a group from the configuration, and shuts it down. No other controller may be at work.
     public func leave(_ group: Int, by controller: ControllerClient<Controller>? = nil) async throws {
+        guard has(group) else { return }
         try await change(by: controller ?? self.controller) { $0.leaving(group) }
         shutDown(group)
         try await world.sleep(for: Self.pauseAfterChange)

@@ -68,7 +68,18 @@ public final class ShardedStoreCluster<
     }
 
     /// The servers of a group.
-    public subscript(group: Int) -> ReplicaGroup<Server> { groups[group - 1].servers }
+    public subscript(group: Int) -> ReplicaGroup<Server> {
+        // A new group stands in for an unknown one, because the run ends after this step.
+        let known: Int = has(group, in: "cluster[group]") ? group : makeGroup()
+        return groups[known - 1].servers
+    }
+
+    /// Whether a group exists. If not, the run ends after the current step.
+    func has(_ group: Int, in call: StaticString = #function) -> Bool {
+        world.accepts(
+            group >= 1 && group <= groups.count,
+            "there is no group \(group). setUp() and makeGroup() have made \(groups.indices.map { $0 + 1 }).", in: call)
+    }
 
     /// Creates a client on its own machine.
     public func makeClient() -> VersionedClient<Clerk> { clients.make() }
@@ -101,6 +112,7 @@ public final class ShardedStoreCluster<
 
     /// Starts those servers of a group that are not running.
     public func start(_ group: Int) {
+        guard has(group) else { return }
         activeGroups.insert(group)
         self[group].startAll()
     }

@@ -9,15 +9,15 @@ public struct Conditions: Sendable, Equatable {
     /// An extra delay for each request, drawn uniformly from this range.
     public var requestDelay: ClosedRange<Duration>?
     /// The probability that a request is lost.
-    public var requestLoss = 0.0
+    public var requestLoss: Double = 0
     /// The probability that a reply is lost.
-    public var replyLoss = 0.0
+    public var replyLoss: Double = 0
     /// The probability that a request is delivered twice. The second copy has its own delay.
-    public var duplication = 0.0
+    public var duplication: Double = 0
     /// Whether only the last reply to a duplicated request can reach the caller.
     public var losesEarlierReplies = false
     /// The probability that a reply is delayed for a long time, which reorders replies.
-    public var replyHold = 0.0
+    public var replyHold: Double = 0
     /// If not zero, messages arrive only at multiples of this interval. Many then arrive at the same instant, so their
     /// handlers and callers interleave at every `await`.
     public var arrivalInterval = Duration.zero
@@ -28,7 +28,7 @@ public struct Conditions: Sendable, Equatable {
     public var timerWait = Duration.zero
     /// Whether a reply is still delivered if its server crashes after sending it. MIT's network drops such a reply, but
     /// a real network can deliver it.
-    public var repliesOutliveServers = false
+    public var repliesOutliveServers: Bool = false
     /// How long a call to a server that is down or unreachable takes to fail.
     public var silence: ClosedRange<Duration> = .zero ... .milliseconds(99)
 

@@ -108,7 +108,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     private func travelToServer(late: UInt64 = 0) {
         let network = network
-        guard network.canReach(from: from, to: to), network.host(to) != nil else { return meetSilence() }
+        guard network.isLinkUp(from: from, to: to), network.host(to) != nil else { return meetSilence() }
         var delay = network.travelTime(from: from, to: to) + late
         if let extra = network.conditions.requestDelay {
             delay += network.choices.nanoseconds(in: extra, about: ChoiceTopic("delays request", from, to))
@@ -128,7 +128,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     private func requestArrives() {
         let network = network
-        guard let host = network.host(to), network.canReach(from: from, to: to) else { return meetSilence() }
+        guard let host = network.host(to), network.isLinkUp(from: from, to: to) else { return meetSilence() }
         stage = .handling
         let (machine, handler) = (host.machine, host.handler)
         server = machine
@@ -183,7 +183,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         let network = network
         var isLost =
             network.choices.chance(network.conditions.replyLoss, about: ChoiceTopic("loses reply", to, from))
-            || isSilent || !network.canReach(from: to, to: from)
+            || isSilent || !network.isLinkUp(from: to, to: from)
         var delay = network.travelTime(from: to, to: from)
         if let interceptor = network.interceptor, !isSilent {
             let fate = interceptor.fate(of: Message(self, isReply: true))
@@ -224,7 +224,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     /// A reply needs only the way back: a link that was cut in the direction of the request doesn't stop it.
     private var canReplyArrive: Bool {
         let isSent = stage == .reply && network.conditions.repliesOutliveServers
-        return (isSent || server?.isRunning == true) && network.canReach(from: to, to: from)
+        return (isSent || server?.isRunning == true) && network.isLinkUp(from: to, to: from)
     }
 
     private func fail(_ kind: TraceKind) {

@@ -32,12 +32,16 @@ public final class Network: @unchecked Sendable {
     /// The current latency and faults.
     public var conditions: Conditions {
         didSet {
+            checker?.check(probability: conditions.requestLoss, in: "requestLoss")
+            checker?.check(probability: conditions.replyLoss, in: "replyLoss")
+            checker?.check(probability: conditions.duplication, in: "duplication")
+            checker?.check(probability: conditions.replyHold, in: "replyHold")
             guard simulator.trace.hasListener, conditions != oldValue else { return }
             simulator.trace.notifyListener(.conditionsChanged, subject: nil, text: conditions.faults)
         }
     }
     /// The traffic so far.
-    public internal(set) var traffic = Traffic()
+    public internal(set) var traffic: Traffic = Traffic()
 
     /// Observes every message and must not affect the run. Set it to nil after the run to break reference cycles.
     public var observer: (any NetworkObserver)?
@@ -47,6 +51,9 @@ public final class Network: @unchecked Sendable {
 
     /// Decides about messages as they arrive. Set it to nil after the run.
     package var gate: (any ArrivalGate)?
+
+    /// Nil unless the test's arguments are checked.
+    package weak var checker: (any ArgumentChecker)?
 
     let simulator: Simulator
     /// The requests that servers are handling.
@@ -96,7 +103,8 @@ public final class Network: @unchecked Sendable {
 
     /// Cuts or heals a link in one direction.
     public func setLink(from: Int, to: Int, isUp: Bool) {
-        if simulator.trace.hasListener, from != to, canReach(from: from, to: to) != isUp {
+        checker?.check(machines: [from, to], in: #function)
+        if simulator.trace.hasListener, from != to, isLinkUp(from: from, to: to) != isUp {
             simulator.trace.notifyListener(isUp ? .linkMended : .linkCut, subject: from, object: to)
         }
         links.setCut(!isUp, from: from, to: to)
@@ -104,11 +112,15 @@ public final class Network: @unchecked Sendable {
 
     /// Whether messages pass in this direction.
     public func canReach(from: Int, to: Int) -> Bool {
-        !links.isCut(from: from, to: to)
+        checker?.check(machines: [from, to], in: #function)
+        return isLinkUp(from: from, to: to)
     }
+
+    func isLinkUp(from: Int, to: Int) -> Bool { !links.isCut(from: from, to: to) }
 
     /// Sets the latency of one link. Pass nil to use the network's latency again.
     public func setLatency(_ latency: Latency?, from: Int, to: Int) {
+        checker?.check(machines: [from, to], in: #function)
         if simulator.trace.hasListener {
             simulator.trace.notifyListener(.conditionsChanged, subject: from, object: to, text: latency?.words ?? "")
         }
@@ -117,6 +129,8 @@ public final class Network: @unchecked Sendable {
 
     /// Multiplies the latency of all messages to and from a machine by `factor`. Pass 1 to restore it.
     public func setSlowdown(_ factor: Double, of machine: Int) {
+        checker?.check(machines: [machine], in: #function)
+        checker?.check(factor >= 0, "the factor is \(factor), but must be at least 0.", in: #function)
         if simulator.trace.hasListener {
             let text = factor == 1 ? "" : "messages take \(factor) times as long"
             simulator.trace.notifyListener(.conditionsChanged, subject: machine, text: text)

@@ -1,9 +1,9 @@
 /// Counters of network traffic, defined as in MIT's labrpc.
 public struct Traffic: Sendable, Equatable {
     /// The number of calls, including calls to servers that are down or unreachable.
-    public internal(set) var calls = 0
+    public internal(set) var calls: Int = 0
     /// The bytes of all arguments sent and of all replies delivered.
-    public internal(set) var bytes = 0
+    public internal(set) var bytes: Int = 0
     /// Calls that each machine made since its last start, by machine number.
     public internal(set) var callsMade: [Int] = []
     /// Requests that reached each server since its last start, by machine number.

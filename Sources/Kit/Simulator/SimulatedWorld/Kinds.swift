@@ -46,6 +46,6 @@ extension LabFailure.Kind {
     public static let crashed = Self(rawValue: "crashed")
     /// Two runs with the same seed differed.
     public static let nondeterminism = Self(rawValue: "nondeterminism")
-    /// The test itself threw an error.
+    /// The test itself threw an error, or passed an invalid argument.
     public static let testError = Self(rawValue: "testError")
 }

@@ -38,7 +38,10 @@ public final class MessageControl: @unchecked Sendable {
     /// Delivers `times` extra copies of each matching message, each with its own delay. A caller sees only the first
     /// reply to a call.
     @discardableResult
-    public func `repeat`(_ match: MessageMatch, times: Int) -> MessageRule { add(match, .repeated(times)) }
+    public func `repeat`(_ match: MessageMatch, times: Int) -> MessageRule {
+        network.checker?.check(times >= 0, "'times' is \(times), but must be at least 0.", in: #function)
+        return add(match, .repeated(times))
+    }
 
     /// Counts matching messages without affecting them.
     @discardableResult
@@ -55,7 +58,8 @@ public final class MessageControl: @unchecked Sendable {
         network.interceptor = nil
     }
 
-    private func add(_ match: MessageMatch, _ fate: MessageFate?) -> MessageRule {
+    private func add(_ match: MessageMatch, _ fate: MessageFate?, call: StaticString = #function) -> MessageRule {
+        network.checker?.check(machines: match.machines.flatMap { $0 ?? [] }.sorted(), in: call)
         let rule = MessageRule(match, fate)
         rules.append(rule)
         network.interceptor = self

@@ -4,6 +4,8 @@ import Wire
 
 /// Selects the messages that a rule applies to.
 public struct MessageMatch: Sendable {
+    /// The senders and the receivers that the test has named.
+    var machines: [Set<Int>?] = []
     let isMet: @Sendable (Message) -> Bool
 
     func isMet(by message: Message) -> Bool { isMet(message) }
@@ -18,7 +20,7 @@ public struct MessageMatch: Sendable {
         _ type: R.Type, from senders: Set<Int>? = nil, to receivers: Set<Int>? = nil,
         where condition: @escaping @Sendable (R) -> Bool = { _ in true }
     ) -> MessageMatch {
-        MessageMatch { message in
+        MessageMatch(machines: [senders, receivers]) { message in
             guard !message.isReply, message.isBetween(senders, receivers) else { return false }
             return message.request(type).map(condition) ?? false
         }
@@ -29,7 +31,7 @@ public struct MessageMatch: Sendable {
     ///   - senders: the machine numbers of the senders.
     ///   - receivers: the machine numbers of the receivers.
     public static func requests(from senders: Set<Int>, to receivers: Set<Int>) -> MessageMatch {
-        MessageMatch { !$0.isReply && $0.isBetween(senders, receivers) }
+        MessageMatch(machines: [senders, receivers]) { !$0.isReply && $0.isBetween(senders, receivers) }
     }
 
     /// Matches replies to requests of any type.
@@ -37,7 +39,7 @@ public struct MessageMatch: Sendable {
     ///   - senders: the numbers of the machines that reply.
     ///   - receivers: the numbers of the machines that sent the requests.
     public static func replies(from senders: Set<Int>, to receivers: Set<Int>) -> MessageMatch {
-        MessageMatch { $0.isReply && $0.isBetween(senders, receivers) }
+        MessageMatch(machines: [senders, receivers]) { $0.isReply && $0.isBetween(senders, receivers) }
     }
 
     /// Matches replies to requests of one type.
@@ -50,7 +52,7 @@ public struct MessageMatch: Sendable {
         to type: R.Type, from senders: Set<Int>? = nil, to receivers: Set<Int>? = nil,
         where condition: @escaping @Sendable (R, R.Reply) -> Bool = { _, _ in true }
     ) -> MessageMatch {
-        MessageMatch { message in
+        MessageMatch(machines: [senders, receivers]) { message in
             guard message.isReply, message.isBetween(senders, receivers), let request = message.request(type),
                 let reply = message.reply(to: type)
             else { return false }

@@ -10,7 +10,7 @@ public final class MessageRule: @unchecked Sendable {
     private var held: [Message] = []
 
     /// The number of messages that have matched.
-    public private(set) var count = 0
+    public private(set) var count: Int = 0
     /// The number of messages that the rule currently holds.
     public var heldCount: Int { held.count }
 

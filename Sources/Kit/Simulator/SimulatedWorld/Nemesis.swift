@@ -1,3 +1,4 @@
+import LabRPC
 import Simulation
 
 /// Crashes servers at critical moments: right after a reply, right after a commit, or between two saves. Each server
@@ -11,15 +12,24 @@ public final class Nemesis: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     /// The probability that a server crashes right after it sends a reply.
-    public var crashAfterReply = 0.0
+    public var crashAfterReply: Double = 0 {
+        didSet { checker?.check(probability: crashAfterReply, in: #function) }
+    }
     /// The probability that a leader crashes right after it commits an entry.
-    public var crashAfterCommit = 0.0
+    public var crashAfterCommit: Double = 0 {
+        didSet { checker?.check(probability: crashAfterCommit, in: #function) }
+    }
     /// The probability that a server loses power right after a save. Later messages and saves of the same step are
     /// lost.
-    public var crashAfterSave = 0.0
+    public var crashAfterSave: Double = 0 {
+        didSet { checker?.check(probability: crashAfterSave, in: #function) }
+    }
     /// The longest time that a server stays down.
-    public var longestOutage = Duration.milliseconds(100)
+    public var longestOutage: Duration = .milliseconds(100) {
+        didSet { checker?.check(longestOutage >= .zero, "an outage must be zero or longer.", in: #function) }
+    }
 
+    weak var checker: (any ArgumentChecker)?
     private var choices: ChoiceStream
     /// The machines that will crash at the end of the current step.
     private var pendingCrashes: Set<Int> = []

@@ -72,7 +72,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     /// Starts a server from its disk, unless it is already running.
     public func start(_ server: Int) {
-        guard running[server] == nil else { return }
+        guard has(server), running[server] == nil else { return }
         for observer in machines.lifeObservers { observer.serverWillStart(server) }
         let platform = world.boot(numbers[server], disk: disks[server])
         let replica = create(server, on: platform)
@@ -102,6 +102,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     /// Crashes a server, if it is running. Its tasks stop, and its disk is kept.
     public func crash(_ server: Int) {
+        guard has(server) else { return }
         if world.reduction != nil, isRunning(server), world.leavesOut("crashes") { return }
         stop(server)
     }
@@ -122,6 +123,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     /// Gives a server an empty disk. If the server is running, it is crashed first.
     public func replaceDisk(of server: Int) {
+        guard has(server) else { return }
         stop(server)
         disks[server].replace()
         hasLived[server] = false
@@ -147,7 +149,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     }
 
     /// Whether a server is running.
-    public func isRunning(_ server: Int) -> Bool { machines.running[server] != nil }
+    public func isRunning(_ server: Int) -> Bool { has(server) && machines.running[server] != nil }
 
     /// The indexes of the running servers.
     public var runningServers: [Int] { (0..<size).filter { isRunning($0) } }
@@ -156,11 +158,18 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     /// Pauses a server, as a long garbage collection would. None of its code runs, but its clock advances. Messages
     /// that arrive during the pause are handled when the server resumes.
-    public func pause(_ server: Int, for duration: Duration) { world.pause(numbers[server], for: duration) }
+    public func pause(_ server: Int, for duration: Duration) {
+        guard has(server) else { return }
+        world.pause(numbers[server], for: duration)
+    }
 
     /// Changes the rate of a server's clock. The rate also applies after a restart, until the scenario ends.
     /// - Parameter rate: 1 is accurate, and 1.01 is 1 % fast.
-    public func setClockRate(_ rate: Double, of server: Int) { world.setClockRate(rate, of: numbers[server]) }
+    public func setClockRate(_ rate: Double, of server: Int) {
+        guard has(server), world.accepts(rate > 0 && rate.isFinite, "the rate is \(rate), but must be above 0.")
+        else { return }
+        world.setClockRate(rate, of: numbers[server])
+    }
 }
 
 extension ReplicaGroup where Replica: LabActor {
@@ -171,7 +180,8 @@ extension ReplicaGroup where Replica: LabActor {
 
     /// Inspects a server between two of its steps. Returns nil if the server is down.
     public func look<Value: Sendable>(at server: Int, _ body: (isolated Replica) -> Value) -> Value? {
-        running[server].map { world.visit($0.replica, on: $0.platform, body) }
+        guard has(server) else { return nil }
+        return running[server].map { world.visit($0.replica, on: $0.platform, body) }
     }
 }
 

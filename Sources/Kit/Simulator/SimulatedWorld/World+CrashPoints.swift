@@ -22,6 +22,7 @@ extension World {
         guard crashPoints == nil else {
             throw LabFailure(.testError, message: "a scenario can call atEveryCrashPoint only once.")
         }
+        check(!faults.isEmpty, "name at least one fault, such as .loss.")
         crashPoints = []
         let injector = CrashPointInjector(faults, outage: outage, in: self)
         let rule = messages.drop(MessageMatch { injector.loses($0) })

@@ -152,10 +152,14 @@ public final class World: @unchecked Sendable {
     // MARK: - Randomness
 
     /// Returns a random number in `0..<bound` from the test's own generator.
-    public func random(below bound: Int) -> Int { Int(random.next(below: UInt64(bound))) }
+    public func random(below bound: Int) -> Int {
+        guard accepts(bound > 0, "the bound is \(bound), but must be at least 1.") else { return 0 }
+        return Int(random.next(below: UInt64(bound)))
+    }
 
     /// Returns a random string of `length` letters and digits.
     public func randomWord(length: Int) -> String {
+        guard accepts(length >= 0, "the length is \(length), but must be at least 0.") else { return "" }
         let letters = Array("abcdefghijklmnopqrstuvwxyz0123456789".utf8)
         let bytes = (0..<length).map { _ in letters[random(below: letters.count)] }
         return String(decoding: bytes, as: UTF8.self)
@@ -186,6 +190,7 @@ public final class World: @unchecked Sendable {
         within limit: Duration, lookingEvery pause: Duration = .milliseconds(20), until condition: () throws -> Bool
     ) async throws -> Bool {
         let (start, limit) = (now, shortened(limit))
+        check(pause: pause)
         while now - start < limit {
             if try condition() { return true }
             try await self.pause(for: pause)

@@ -55,6 +55,8 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
     private var waiting: [Int: Waiting] = [:]
     /// The record's number for each waiting operation, by its index in the history.
     private var recordNumbers: [Int: Int] = [:]
+    /// Each client's latest operation, by its number in the history.
+    private var latest: [Int: Int] = [:]
 
     /// - Parameter makeClerk: creates the clerk of a client on its machine.
     package init(world: World, makeClerk: @escaping (Node) -> Clerk) {
@@ -103,8 +105,15 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
     }
 
     /// - Returns: the operation's index in the history.
-    package func begin(_ input: Object.Input, of machine: Int, by historyClient: Int) -> Int {
+    package func begin(_ input: Object.Input, of machine: Int, by historyClient: Int, call: StaticString = #function)
+        -> Int
+    {
         let operation = history.begin(input, by: historyClient, at: world.now)
+        if world.checksArguments, let previous = latest.updateValue(operation, forKey: historyClient) {
+            world.check(
+                waiting[previous] == nil,
+                "\(world.names[machine])'s previous operation has not returned. Use another client.", in: call)
+        }
         if let recorder = world.recorder {
             recordNumbers[operation] = recorder.operationDidBegin(on: machine, Object.fields(of: input))
         }

@@ -58,6 +58,7 @@ extension RaftCluster {
     ///   - duration: how long to continue.
     ///   - pause: the longest time between two commands.
     public func submitCommands(for duration: Duration, pause: Duration = .milliseconds(100)) async throws {
+        try world.require("pause", pause, atLeast: .nanoseconds(1))
         let end = world.now + duration
         var number = 0
         while world.now < end {

@@ -9,7 +9,7 @@ import Simulation
 extension RaftCluster {
     // MARK: - Leaders and terms
 
-    /// Waits until a connected server reports that it leads, and returns the leader of the newest term.
+    /// Waits for about half a second, and then until a connected server reports that it leads.
     ///
     /// Like MIT's tester, it polls up to ten times, about every half second. Several connected servers may claim to
     /// lead different terms, because an old leader may not yet know of the new one.
@@ -19,6 +19,7 @@ extension RaftCluster {
     ///   seconds.
     @discardableResult
     public func checkOneLeader(among servers: [Int]? = nil) async throws -> Int {
+        group.check(servers ?? [])
         world.enforces(.seconds(5), .noLeader)
         let (start, term, wait) = (world.now, lastSeenTerm, beginWait(for: .leader))
         defer { endWait(wait) }
@@ -32,6 +33,10 @@ extension RaftCluster {
             // Its first heartbeats should arrive, as they have after one of the pauses above.
             try await sleep(for: .milliseconds(200))
             return leader
+        }
+        if world.checksArguments, hasFixedMembers, !(servers ?? connectedServers).contains(where: reachesMajority) {
+            throw LabFailure.mistake(
+                "no server that it polls can reach \(size / 2 + 1) of the \(size) servers, so none can be elected.")
         }
         throw LabFailure(
             .noLeader, nodes: servers ?? connectedServers, since: start, section: "5.2",
@@ -96,6 +101,8 @@ extension RaftCluster {
     public func waitForLeader(
         among servers: [Int], within limit: Duration, lookingEvery pause: Duration = .milliseconds(20)
     ) async throws -> Int? {
+        group.check(servers)
+        world.check(pause: pause)
         var leader: Int?
         try await world.wait(within: limit, lookingEvery: pause) {
             leader = try newestLeader(among: servers)
@@ -146,6 +153,7 @@ extension RaftCluster {
     /// Checks that no connected server claims to lead.
     /// - Parameter servers: the servers to poll; nil for all connected servers.
     public func checkNoLeader(among servers: [Int]? = nil) throws {
+        group.check(servers ?? [])
         for server in servers ?? connectedServers {
             guard let status = status(of: server), status.isLeader else { continue }
             // The rules have seen that a majority elected it, so it is left over from an earlier term.
@@ -189,6 +197,7 @@ extension RaftCluster {
     public func agree(
         on command: String, servers: Int, retry: Bool, within limit: Duration = .seconds(10)
     ) async throws -> Int {
+        world.check(servers >= 0 && servers <= size, "'servers' is \(servers), but must be 0 to \(size).")
         if world.leavesOut("agreements") { return lastApplied }
         let (start, servers) = (world.now, min(servers, size))
         world.enforces(retry ? limit : .seconds(2), .noAgreement)
@@ -253,6 +262,7 @@ extension RaftCluster {
     /// - Returns: the command; nil if a newer term began.
     /// - Throws: `noAgreement` if too few applied it.
     public func waitForCommit(at index: Int, servers: Int, term: Int? = nil) async throws -> String? {
+        world.check(servers >= 0 && servers <= size, "'servers' is \(servers), but must be 0 to \(size).")
         world.enforces(.seconds(30), .noAgreement)
         let (start, wait) = (world.now, beginWait(for: .index(index, servers: servers)))
         defer { endWait(wait) }

@@ -7,7 +7,7 @@ import Simulation
 extension RaftCluster {
     /// Disconnects a server from all servers, including itself, in both directions.
     public func disconnect(_ server: Int) {
-        guard !isLeftOut(server) else { return }
+        guard has(server) else { return }
         if isConnected(server) {
             if world.leavesOut("faults") { return }
             world.simulator.trace.record(.cutOff, subject: server)
@@ -18,7 +18,7 @@ extension RaftCluster {
 
     /// Connects a server to all other connected servers.
     public func connect(_ server: Int) {
-        guard !isLeftOut(server) else { return }
+        guard has(server) else { return }
         if !isConnected(server) { world.simulator.trace.record(.connected, subject: server) }
         connected[server] = true
         updateLinks()
@@ -36,6 +36,7 @@ extension RaftCluster {
     /// Partitions the network until `heal()`, regardless of later crashes, restarts and connections. A server on no
     /// side is isolated, and a server on two sides can communicate with both.
     public func partition(_ sides: [[Int]]) {
+        group.check(sides.flatMap(\.self))
         if world.reduction != nil, world.leavesOut("partitions") { return }
         let parts = sides.map { names($0) }.joined(separator: " | ")
         recordLinks("partition \(parts)")
@@ -45,6 +46,7 @@ extension RaftCluster {
 
     /// Cuts or restores a link in one direction, until `heal()`.
     public func setLink(from: Int, to: Int, isUp: Bool) {
+        group.check([from, to])
         recordLinks("the link from S\(from) to S\(to) is \(isUp ? "up" : "down")")
         if isUp { cutLinks.remove(Link(from: from, to: to)) } else { cutLinks.insert(Link(from: from, to: to)) }
         updateLinks()
@@ -52,6 +54,7 @@ extension RaftCluster {
 
     /// Sets the latency of new messages in one direction; nil restores the network's own latency.
     public func setLatency(_ latency: Duration?, from: Int, to: Int) {
+        group.check([from, to])
         recordLinks("messages from S\(from) to S\(to) take \(latency.map { "\($0)" } ?? "as long as all others")")
         world.network.setLatency(latency.map { .constant($0) }, from: from, to: to)
     }
@@ -73,6 +76,11 @@ extension RaftCluster {
         for from in 0..<size {
             for to in 0..<size { world.network.setLink(from: from, to: to, isUp: isLinkUp(from: from, to: to)) }
         }
+    }
+
+    func reachesMajority(_ server: Int) -> Bool {
+        let voters: [Int] = runningServers.filter { isLinkUp(from: server, to: $0) && isLinkUp(from: $0, to: server) }
+        return isRunning(server) && voters.count > size / 2
     }
 
     private func isLinkUp(from: Int, to: Int) -> Bool {

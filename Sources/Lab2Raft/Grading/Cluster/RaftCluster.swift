@@ -56,6 +56,8 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     var applied: AppliedLog
     /// What the scenario is waiting for right now.
     var waits: [Wait] = []
+    /// Whether every quorum is a majority of all servers.
+    private(set) var hasFixedMembers: Bool = true
     /// Randomness of its own for what isn't the scenario's affair, so that neither disturbs the other.
     private var serviceChoices: ChoiceStream
     private var servicePauses: [Int: Duration] = [:]
@@ -102,7 +104,10 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     }
 
     /// From now on somebody else says whose agreement decides: until then it is a majority of all (Lab 7).
-    package func follow(_ electorate: any Electorate) { rules.follow(electorate) }
+    package func follow(_ electorate: any Electorate) {
+        hasFixedMembers = false
+        rules.follow(electorate)
+    }
 
     // MARK: - Crashes
 
@@ -114,13 +119,14 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     /// Starts a server from its disk, if it isn't running, and connects it.
     public func start(_ server: Int) {
-        guard !isLeftOut(server) else { return }
+        guard has(server) else { return }
         group.start(server)
         connect(server)
     }
 
     /// Crashes a server, if it runs, and starts it again from its disk, connected.
     public func restart(_ server: Int) {
+        guard has(server) else { return }
         crash(server)
         start(server)
     }
@@ -132,7 +138,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     /// Crashes a server, if it is running. Its tasks stop, and its disk keeps its contents.
     public func crash(_ server: Int) {
-        if isRunning(server), !world.leavesOut("faults") { group.crash(server) }
+        if has(server), isRunning(server), !world.leavesOut("faults") { group.crash(server) }
     }
 
     /// Gives a server that is down an empty disk. The server keeps its ID, so it must have left the cluster first (Lab
@@ -150,10 +156,15 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     public var runningServers: [Int] { group.runningServers }
 
     /// Whether a server is running.
-    public func isRunning(_ server: Int) -> Bool { !isLeftOut(server) && group.isRunning(server) }
+    public func isRunning(_ server: Int) -> Bool { has(server) && group.isRunning(server) }
 
     /// Whether a test names a server that it would have, if its run had not been made smaller: as if that were down.
     func isLeftOut(_ server: Int) -> Bool { server >= size && server < size + world.serversLeftOut }
+
+    /// Whether a server exists. If not, that is the test's mistake, unless shrinking has removed the server.
+    func has(_ server: Int, in call: StaticString = #function) -> Bool {
+        !isLeftOut(server) && group.has(server, in: call)
+    }
 
     /// The service above Raft: takes an entry, and sometimes takes its time.
     private func serviceTakes(_ message: ApplyMessage, from server: Int, _ platform: SimulatedPlatform) async {
@@ -234,11 +245,12 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     /// Passes a command to a server's `start`.
     /// - Returns: the result; nil if the server isn't running.
     public func submit(_ command: String, to server: Int) -> Submission? {
-        world.leavesOut("commands") ? nil : hand(command, to: server)
+        group.check([server])
+        return world.leavesOut("commands") ? nil : hand(command, to: server)
     }
 
     func hand(_ command: String, to server: Int) -> Submission? {
-        guard !isLeftOut(server), let running = group.running[server] else { return nil }
+        guard has(server), let running = group.running[server] else { return nil }
         let bytes = Array(command.utf8)
         let operation = world.recorder?.willSubmit(command, to: group.names[server])
         let submission = world.visit(running.replica.raft, on: running.platform) { $0.start(bytes) }
@@ -254,7 +266,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     /// A server's term and whether it believes it leads; nil if it isn't running.
     public func status(of server: Int) -> (term: Int, isLeader: Bool)? {
-        guard !isLeftOut(server), let running = group.running[server] else { return nil }
+        guard has(server), let running = group.running[server] else { return nil }
         let status = world.visit(running.replica.raft, on: running.platform) { $0.status() }
         if rules.areChecked, let state = inspect(server) { expectTruth(of: server, status, state) }
         return status
@@ -276,7 +288,8 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     /// The result of a server's `inspect()`; nil if it isn't running.
     public func inspect(_ server: Int) -> RaftState? {
-        rules.probes[server]?.state()
+        guard group.has(server) else { return nil }
+        return rules.probes[server]?.state()
     }
 
     /// The bytes of Raft's state on a server's disk.
@@ -296,7 +309,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     public func committedCount(at index: Int) -> Int { applied.count(at: index) }
 
     /// The last index that a server has applied since it started, as a command or as part of a snapshot.
-    public func lastApplied(on server: Int) -> Int { applied.lastIndex(on: server) }
+    public func lastApplied(on server: Int) -> Int { group.has(server) ? applied.lastIndex(on: server) : 0 }
 
     /// The highest index that any server applied.
     public var lastApplied: Int { applied.lastIndex }

@@ -242,6 +242,7 @@ extension RaftCluster {
     ///   - elections: the number of elections. Each takes up to 5 s of the test's time.
     ///   - crashes: whether servers restart now and then.
     public func runLeaderChurn(elections: Int, crashes: Bool) async throws {
+        try world.require("elections", elections, atLeast: 0)
         var number = 0
         defer { for server in 0..<size { setServicePause(nil, of: server) } }
         try await succession(crashes: crashes).run(elections: elections) { leader in

@@ -38,12 +38,13 @@ public struct ClientLoad: Sendable {
 }
 
 extension KVCluster {
-    /// Runs a workload.
+    /// Runs three rounds of a workload, and waits for its clients.
     /// - Parameters:
     ///   - load: the clients and the faults.
     ///   - isSizeChecked: whether to check the size of Raft's state after each round.
     /// - Throws: the first failure.
     public func run(_ load: ClientLoad, isSizeChecked: Bool = true) async throws {
+        try world.require("clients", load.clients, atLeast: 0)
         let clients = (0..<load.clients).map { _ in makeClient() }
         let reader = makeClient()
         for round in 0..<3 {

@@ -15,6 +15,7 @@ extension KVCluster {
 
     /// Checks that no server's snapshot takes more than `bound` bytes.
     public func expectSnapshots(atMost bound: Int) throws {
+        try world.require("atMost", bound, atLeast: 0)
         try servers.expectSnapshots(
             atMost: bound, citing: Rubric.smallSnapshots,
             question: """
@@ -26,6 +27,7 @@ extension KVCluster {
     /// Checks that no server keeps more than it needs. Call it when no client is waiting.
     /// - Parameter clients: the number of clients that have written.
     public func expectBoundedMemory(clients: Int) throws {
+        try world.require("clients", clients, atLeast: 0)
         for server in 0..<size {
             guard let state = inspect(server) else { continue }
             if state.duplicateTableEntries > clients {

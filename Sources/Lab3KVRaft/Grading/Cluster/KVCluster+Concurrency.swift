@@ -5,7 +5,7 @@ import LabKit
 // Concurrent clients.
 
 extension KVCluster {
-    /// Runs `body` once for each client, concurrently.
+    /// Runs `body` once for each client, concurrently, and waits for all.
     public func each(
         _ clients: [KVClient<Clerk>], do body: @escaping @Sendable (KVClient<Clerk>) async throws -> Void
     ) async throws {

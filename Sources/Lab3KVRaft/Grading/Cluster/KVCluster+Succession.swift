@@ -10,6 +10,7 @@ extension KVCluster {
     /// - Parameter elections: the number of elections. Each takes up to 5 s of the test's time.
     /// - Throws: `unanswered` if a client is still waiting long after the last election, or `memoryGrows`.
     public func runLeaderChurn(elections: Int) async throws {
+        try world.require("elections", elections, atLeast: 0)
         let clients = (0..<6).map { _ in makeClient() }
         let errands = Errands(for: clients, in: world)
         var number = 0

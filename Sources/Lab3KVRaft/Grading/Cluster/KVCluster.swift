@@ -88,6 +88,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
 
     /// Connects a client to the given servers only.
     public func setReach(of client: KVClient<Clerk>, to reachable: [Int]) {
+        servers.group.check(reachable)
         servers.setReach(ofMachine: client.machineNumber, to: reachable)
     }
 
@@ -121,6 +122,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
 
     /// Returns the size of a server's bookkeeping, or nil if the server is not running.
     public func inspect(_ server: Int) -> KeyValueServerState? {
+        guard servers.group.has(server) else { return nil }
         guard let running = servers.group.running[server], let whole = running.replica.whole as? Server else {
             return nil
         }

@@ -10,6 +10,7 @@ extension MultiMasterCluster {
     ///   - roundTrips: how long they keep starting new writes.
     /// - Returns: their calls, which were given ten more round trips to return.
     public func load(clients: Int, for roundTrips: Double) async throws -> [ClientCall] {
+        try world.require("clients", clients, atLeast: 0)
         let (end, calls) = (world.now + roundTrip * roundTrips, CallList())
         for (replica, running) in replicas.running.enumerated() {
             guard let running else { continue }

@@ -116,6 +116,7 @@ extension MultiMasterCluster {
     /// Checks that each reader finds exactly the expected appends at a key, in any order.
     /// - Throws: `wrongStore`, or `notSettled` if a write that has not returned never arrives.
     public func expect(_ expected: Set<String>, at key: String = "x", by readers: [Int] = [0, 1, 2]) async throws {
+        replicas.check(readers)
         for reader in readers {
             let returned = Set(rules.order.returned.map(\.id))
             let pending = calls.values.compactMap(\.write).filter { $0.key == key && !returned.contains($0.id) }

@@ -20,6 +20,7 @@ extension MultiMasterCluster {
 
     /// Disconnects a replica from the others, or reconnects it. Its clients can still reach it.
     public func setLinks(of replica: Int, areUp isUp: Bool) {
+        replicas.check([replica])
         for other in 0..<size where other != replica {
             world.network.setLink(from: replica, to: other, isUp: isUp)
             world.network.setLink(from: other, to: replica, isUp: isUp)

@@ -99,7 +99,10 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     public func start(_ replica: Int) { replicas.start(replica) }
 
     /// Returns a replica's state for a slot, or nil if the replica is down.
-    public func inspect(_ replica: Int, _ slot: Slot) -> SlotState? { replicas.look(at: replica) { $0.inspect(slot) } }
+    public func inspect(_ replica: Int, _ slot: Slot) -> SlotState? {
+        replicas.check([replica])
+        return replicas.look(at: replica) { $0.inspect(slot) }
+    }
 
     /// Returns a key's value in a replica's store, without performing a read.
     public func stored(by replica: Int, at key: String = "x") -> String { stores[replica][key] }
@@ -112,6 +115,7 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     /// Starts an append at a replica.
     @discardableResult
     public func append(_ value: String, to key: String = "x", by replica: Int) -> ClientCall {
+        replicas.check([replica])
         writes += 1
         let id = RequestID(client: UInt64(replica), sequence: writes)
         return begin(Write(id: id, key: key, value: value, isAppend: true), by: replica)
@@ -121,12 +125,15 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     public func ask(again call: ClientCall, by replica: Int) -> ClientCall { begin(call.write, by: replica) }
 
     /// Starts a read of a key at a replica.
-    public func read(_ key: String = "x", by replica: Int) -> ClientCall { begin(nil, key, by: replica) }
+    public func read(_ key: String = "x", by replica: Int) -> ClientCall {
+        replicas.check([replica])
+        return begin(nil, key, by: replica)
+    }
 
     /// Starts a write, or a read if `write` is nil.
     private func begin(_ write: Write?, _ key: String = "x", by replica: Int) -> ClientCall {
         let call = ClientCall(write, by: replica, at: world.now)
-        guard let running = replicas.running[replica] else { return call }
+        guard replicas.has(replica), let running = replicas.running[replica] else { return call }
         running.platform.machine.spawn(on: running.replica) {
             guard (try? await self.run(call, key, running.replica)) != nil else { return }
         }

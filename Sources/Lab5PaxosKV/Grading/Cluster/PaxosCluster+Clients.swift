@@ -13,6 +13,8 @@ extension PaxosCluster {
     public func useKeys(
         clients count: Int, operations: Int, crashes: Bool = false, partitions: Bool = false
     ) async throws {
+        try world.require("clients", count, atLeast: 0)
+        try world.require("operations", operations, atLeast: 0)
         let isDone = Flag()
         async let faults: Void = disturb(crashes: crashes, partitions: partitions, until: isDone)
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -103,7 +103,8 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
 
     /// Returns an acceptor's state for an instance, or nil if its server is down.
     public func inspect(_ server: Int, _ instance: Instance) -> AcceptorState? {
-        servers.look(at: server) { $0.inspect(instance) }
+        guard servers.has(server) else { return nil }
+        return servers.look(at: server) { $0.inspect(instance) }
     }
 
     /// Returns the number of bytes on a server's disk.
@@ -124,6 +125,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
 
     /// Asks a server to propose a value with a unique request ID.
     public func propose(_ content: String, at instance: Instance, by server: Int) -> Proposal {
+        guard servers.has(server) else { return Proposal(at: instance, by: server) }
         let value = value(content)
         rules.value(value, isGivenTo: server)
         return begin("propose", content, at: instance, by: server) { try await $0.propose(value, at: instance) }
@@ -131,7 +133,8 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
 
     /// Asks a server to read an instance.
     public func read(_ instance: Instance, by server: Int) -> Proposal {
-        begin("read", nil, at: instance, by: server) { try await $0.read(instance) }
+        guard servers.has(server) else { return Proposal(at: instance, by: server) }
+        return begin("read", nil, at: instance, by: server) { try await $0.read(instance) }
     }
 
     private func begin(

@@ -81,6 +81,7 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
 
     /// Creates a client whose clerk's list of servers begins with `nearest`, in that order.
     public func makeClient(_ mode: ReadMode, nearest: [Int]) -> ReadClient<Clerk> {
+        servers.group.check(nearest)
         let order = order(nearest)
         let client = clients.make { [world] node in
             ModalClerk(Clerk(node: node, servers: Self.peers(of: node, in: order, world)), mode: mode)
@@ -108,6 +109,7 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
 
     /// Connects a client to the given servers and disconnects it from all others.
     public func setReach(of client: ReadClient<Clerk>, to reachable: [Int]) {
+        servers.group.check(reachable)
         setReach(ofMachine: client.machine, to: reachable)
     }
 
@@ -133,6 +135,8 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
 
     /// Asks a server to transfer its leadership. Does nothing if the server is down.
     public func transferLeadership(from leader: Int, to successor: Int) {
+        guard servers.group.has(leader) else { return }
+        servers.group.check([successor])
         let didReturn = world.recordCall("transferLeadership(to: \(successor))", on: leader)
         visit(leader) { $0.transferLeadership(to: successor) }
         didReturn?(nil)

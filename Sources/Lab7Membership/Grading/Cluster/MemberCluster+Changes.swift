@@ -7,6 +7,7 @@ extension MemberCluster {
     /// Proposes a membership to a server, as the replacement for the one that it currently uses.
     /// - Returns: the server's answer, or `notLeader` if it is not running.
     public func propose(_ membership: Membership, at leader: Int) -> ProposalAnswer {
+        servers.group.check([leader] + membership.servers)
         guard let index = self.membership(of: leader)?.index else { return .notLeader }
         return propose(membership, at: leader, after: index)
     }
@@ -110,6 +111,7 @@ extension MemberCluster {
     /// Proposes a membership and waits until it is committed, even if the leader changes.
     /// - Throws: `wrongProposalAnswer` or `goalNotReached`.
     public func commit(_ membership: Membership, within limit: Duration = .seconds(10)) async throws {
+        servers.group.check(membership.servers)
         world.enforces(.seconds(2), .goalNotReached)
         waiting = (membership, world.now)
         defer { waiting = nil }
@@ -160,6 +162,8 @@ extension MemberCluster {
 
     /// Calls `change(to:)` on a server and returns immediately.
     public func change(to goal: Membership, at leader: Int) {
+        guard servers.group.has(leader) else { return }
+        servers.group.check(goal.servers)
         lastProposed = nil
         rules.server(leader, wasGivenGoalOf: goal.servers)
         let didReturn = world.recordCall("change(to: \(goal.words))", on: leader)

@@ -8,6 +8,8 @@ extension MemberCluster {
     /// Requests random memberships while a client writes and servers crash, are partitioned, run slowly and take
     /// snapshots.
     public func changeAtRandom(among voters: [Voters], for duration: Duration) async throws {
+        try world.require("among.count", voters.count, atLeast: 1)
+        servers.group.check(voters.flatMap(\.servers))
         servers.snapshotInterval = 25
         _ = try await settle()
         beginWriting(every: .milliseconds(30))

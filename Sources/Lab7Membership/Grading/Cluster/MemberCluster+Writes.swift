@@ -20,6 +20,7 @@ extension MemberCluster {
         among candidates: [Int]? = nil, within limit: Duration = .seconds(5),
         lookingEvery pause: Duration = .milliseconds(5)
     ) async throws -> Int {
+        servers.group.check(candidates ?? [])
         world.enforces(.seconds(3), .noLeader)
         let candidates = candidates ?? Array(0..<size)
         var leader: Int?
@@ -97,6 +98,7 @@ extension MemberCluster {
     /// - Parameter pause: the time between writes. A round trip takes 10 ms, and a leader that sends one entry per
     ///   round trip must be able to catch up.
     public func beginWriting(every pause: Duration = .milliseconds(20)) {
+        world.check(pause: pause)
         isWriting = true
         _ = Task {
             while isWriting {
@@ -112,6 +114,7 @@ extension MemberCluster {
     ///   - limit: the time allowed, including an election.
     /// - Throws: `noAgreement`.
     public func write(among candidates: [Int]? = nil, within limit: Duration = .seconds(5)) async throws {
+        servers.group.check(candidates ?? [])
         world.enforces(.seconds(3), .noAgreement)
         waiting = (nil, world.now)
         defer { waiting = nil }
@@ -224,6 +227,7 @@ extension MemberCluster {
     public func expectNoWrite(
         at leader: Int, for duration: Duration = .milliseconds(300), because reason: String
     ) async throws {
+        servers.group.check([leader])
         guard let (command, place) = submit(to: leader), place.isLeader else { return }
         try await sleep(for: duration)
         guard servers.command(at: place.index) == command else { return }

@@ -70,7 +70,10 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
     // MARK: - Asking servers
 
     /// The membership that a server uses, or nil if it is not running.
-    public func membership(of server: Int) -> MembershipEntry? { look(at: server) { $0.membership() } }
+    public func membership(of server: Int) -> MembershipEntry? {
+        guard servers.group.has(server) else { return nil }
+        return look(at: server) { $0.membership() }
+    }
 
     /// Calls a server between two of its steps. Returns nil if it is not running.
     func look<Value: Sendable>(at server: Int, _ body: (isolated Server) -> Value) -> Value? {

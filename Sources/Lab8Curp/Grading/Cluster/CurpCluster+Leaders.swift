@@ -114,7 +114,8 @@ extension CurpCluster {
     /// Holds all requests from the leader to other servers until the returned rule ends, so nothing more is committed.
     /// The followers start an election if this lasts too long.
     public func holdLog(of leader: Int) -> MessageRule {
-        messages.hold(.requests(from: [leader], to: Set(others(than: leader))))
+        servers.group.check([leader])
+        return messages.hold(.requests(from: [leader], to: Set(others(than: leader))))
     }
 
     /// All servers except the given one.

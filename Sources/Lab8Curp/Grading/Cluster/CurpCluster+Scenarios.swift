@@ -288,6 +288,7 @@ extension CurpCluster {
     ///   - duration: how long they run.
     ///   - isChaotic: whether servers crash and are partitioned meanwhile.
     public func useAtRandom(clients count: Int, for duration: Duration, isChaotic: Bool) async throws {
+        try world.require("clients", count, atLeast: 0)
         try await makeClient().put("0", "begin")
         let end = world.now + duration
         let clients = (0..<count).map { _ in makeClient() }

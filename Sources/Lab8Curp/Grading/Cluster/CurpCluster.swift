@@ -94,7 +94,8 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
         let platform = makeMachine()
         let node = Node(platform: platform)
         return ScriptedClient(
-            machine: platform.machine.number, node: node, servers: Self.peers(of: node, size, in: world))
+            machine: platform.machine.number, node: node, servers: Self.peers(of: node, size, in: world),
+            hasServer: { [weak group = servers.group] in group?.has($0, in: $1) ?? false })
     }
 
     /// Creates a clerk whose operations are not part of the history.
@@ -120,10 +121,16 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
     // MARK: - Servers
 
     /// The state of a server, or nil if it is not running.
-    public func inspect(_ server: Int) -> CurpState? { look(at: server) { $0.inspect() } }
+    public func inspect(_ server: Int) -> CurpState? {
+        guard servers.group.has(server) else { return nil }
+        return look(at: server) { $0.inspect() }
+    }
 
     /// The keys and values on a server, or nil if it is not running.
-    public func values(of server: Int) -> [String: String]? { look(at: server) { $0.values() } }
+    public func values(of server: Int) -> [String: String]? {
+        guard servers.group.has(server) else { return nil }
+        return look(at: server) { $0.values() }
+    }
 
     /// Whether a server has executed a command.
     package func hasExecuted(_ id: CommandID, at server: Int) -> Bool {

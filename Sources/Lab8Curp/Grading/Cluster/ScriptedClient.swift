@@ -12,10 +12,13 @@ public final class ScriptedClient: @unchecked Sendable {
     /// The ID of the client's machine.
     public let machine: Int
     private let servers: [Peer]
+    /// Checks the argument of a call.
+    private let hasServer: (Int, StaticString) -> Bool
     private let id: UInt64
     private var sequence = 0
 
-    init(machine: Int, node: Node, servers: [Peer]) {
+    init(machine: Int, node: Node, servers: [Peer], hasServer: @escaping (Int, StaticString) -> Bool) {
+        self.hasServer = hasServer
         self.machine = machine
         self.servers = servers
         id = UInt64(machine)
@@ -35,13 +38,15 @@ public final class ScriptedClient: @unchecked Sendable {
     /// Sends `Propose` to a server.
     /// - Returns: the reply, or nil if none arrives within a round trip, for example because the leader is waiting.
     public func propose(_ command: CurpCommand, to leader: Int, in view: View) async -> Propose.Reply? {
-        await servers[leader].call(Propose(command: command, view: view), timeout: Self.patience)
+        guard hasServer(leader, #function) else { return nil }
+        return await servers[leader].call(Propose(command: command, view: view), timeout: Self.patience)
     }
 
     /// Sends `Record` to several witnesses at once.
     /// - Returns: their replies in the same order, with nil for each timeout.
     public func record(_ command: CurpCommand, at witnesses: [Int], in view: View) async -> [Record.Reply?] {
-        await withTaskGroup(of: (Int, Record.Reply?).self) { group in
+        for witness in witnesses where !hasServer(witness, #function) { return witnesses.map { _ in nil } }
+        return await withTaskGroup(of: (Int, Record.Reply?).self) { group in
             for (place, witness) in witnesses.enumerated() {
                 group.addTask { [servers] in
                     let request = Record(command: command, view: view)
@@ -57,7 +62,8 @@ public final class ScriptedClient: @unchecked Sendable {
     /// Sends `Sync` for a command that the leader may not know.
     /// - Returns: the reply, or nil if none arrives within a second.
     public func sync(_ id: CommandID, at leader: Int) async -> Sync.Reply? {
-        await servers[leader].call(Sync(id: id), timeout: .seconds(1))
+        guard hasServer(leader, #function) else { return nil }
+        return await servers[leader].call(Sync(id: id), timeout: .seconds(1))
     }
 
     /// Sends `ReportOrphan` to the leader, as a witness would.

@@ -16,6 +16,7 @@ public final class TransactionClient: @unchecked Sendable {
     private let platform: SimulatedPlatform
     private let history: TransactionHistory
     private var transaction: Int = 0
+    private var isInTransaction: Bool = false
     private var ownPuts: [String: String] = [:]
     /// It is a violation only if the transaction commits.
     private var missedPut: String?
@@ -33,9 +34,15 @@ public final class TransactionClient: @unchecked Sendable {
 
     // MARK: - One call
 
+    private func requireTransaction(in call: StaticString = #function) throws {
+        guard !isInTransaction, world.checksArguments else { return }
+        throw LabFailure.mistake("\(name) is in no transaction. Call begin() first, or use attempt or retry.", in: call)
+    }
+
     /// Starts a transaction with the test's isolation.
     public func begin() async throws {
         transaction = history.begin(by: name, on: machineNumber, at: world.now)
+        isInTransaction = true
         ownPuts = [:]
         missedPut = nil
         try await call("begin T\(transaction)") { try await clerk.begin(history.isolation) }
@@ -45,6 +52,7 @@ public final class TransactionClient: @unchecked Sendable {
     /// - Throws: `TransactionAborted`.
     @discardableResult
     public func get(_ key: String) async throws -> String {
+        try requireTransaction()
         let value = try await call("get", key: key, output: { $0 }, { try await clerk.get(key) })
         guard value.isEmpty || history.wasPut(value, at: key) else {
             throw impossibleValue("get of '\(key)' returned \(oneLine(value)), which nobody has put there.")
@@ -58,6 +66,7 @@ public final class TransactionClient: @unchecked Sendable {
     /// Replaces a key's value.
     /// - Throws: `TransactionAborted`.
     public func put(_ key: String, _ value: String) async throws {
+        try requireTransaction()
         history.willPut(value, at: key)
         ownPuts[key] = value
         try await call("put", key: key, value: value) { try await clerk.put(key, value) }
@@ -67,6 +76,7 @@ public final class TransactionClient: @unchecked Sendable {
     /// - Throws: `TransactionAborted`.
     @discardableResult
     public func read(_ key: String) async throws -> [String] {
+        try requireTransaction()
         let list = try await get(key).split(separator: " ").map(String.init)
         history.add(.read(key: key, list: list), to: transaction)
         return list
@@ -75,6 +85,7 @@ public final class TransactionClient: @unchecked Sendable {
     /// Reads the list in a key, and puts it back with a new element.
     /// - Throws: `TransactionAborted`.
     public func append(_ key: String) async throws {
+        try requireTransaction()
         let list = try await read(key)
         let element = history.newElement()
         history.add(.append(key: key, value: element), to: transaction)
@@ -84,6 +95,8 @@ public final class TransactionClient: @unchecked Sendable {
     /// Tries to commit the transaction.
     @discardableResult
     public func commit() async throws -> CommitResult {
+        try requireTransaction()
+        isInTransaction = false
         history.willCommit(transaction)
         let result: CommitResult
         do {
@@ -100,6 +113,8 @@ public final class TransactionClient: @unchecked Sendable {
 
     /// Ends the transaction without any effect.
     public func abort() async throws {
+        try requireTransaction()
+        isInTransaction = false
         try await call("abort T\(transaction)") { try await clerk.abort() }
     }
 

@@ -24,7 +24,8 @@ public enum TransactionStep: Sendable {
 }
 
 extension TransactionCluster {
-    /// Runs the steps of several transactions in the given order, as far as the solution allows.
+    /// Runs the steps of several transactions in the given order, as far as the solution allows, and waits for their
+    /// results. Each must end with a commit or an abort.
     ///
     /// If a step has not returned after 300 ms, the script continues with the other transactions, and that one catches
     /// up later. A transaction that aborts skips its remaining steps.
@@ -32,6 +33,12 @@ extension TransactionCluster {
     /// - Returns: the result of each transaction, by its number.
     @discardableResult
     public func interleave(_ script: [(Int, TransactionStep)]) async throws -> [Int: CommitResult] {
+        for number in script.map(\.0).uniqued() {
+            let steps: [TransactionStep] = script.filter { $0.0 == number }.map(\.1)
+            guard steps.firstIndex(where: \.isLast) == steps.count - 1 else {
+                throw LabFailure.mistake("transaction \(number) must end with one .commit, .startCommit or .abort.")
+            }
+        }
         let results = Shared<[Int: CommitResult]>([:])
         let unfinishedSteps = Shared<[Int: Int]>([:])
         var queues: [Int: AsyncStream<TransactionStep>.Continuation] = [:]

@@ -21,6 +21,7 @@ extension RSMCluster {
     /// - Throws: `unanswered` after 10 s.
     @discardableResult
     public func perform(_ operation: ReplicatedCounter.Operation, among candidates: [Int]? = nil) async throws -> Int {
+        servers.group.check(candidates ?? [])
         world.enforces(Self.patience, .unanswered)
         let (start, candidates) = (world.now, candidates ?? Array(0..<servers.size))
         if let value = try await retry(operation, among: candidates, until: start + Self.patience) { return value }

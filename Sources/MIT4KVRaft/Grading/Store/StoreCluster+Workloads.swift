@@ -15,6 +15,7 @@ extension StoreCluster {
     public func runRounds(
         clients count: Int, crashes: Bool = false, partitions: Bool = false, randomKeys: Bool = false
     ) async throws {
+        try world.require("clients", count, atLeast: 1)
         let (reader, keys) = (makeClient(), randomKeys ? numberedKeys(100) : ["k"])
         let duration = Duration.seconds(partitions ? 3 : 1)
         var counts = PutCounts()

@@ -47,6 +47,7 @@ public final class StoreCluster<Server: ReplicatedStoreServer, Clerk: Replicated
 
     /// Creates a client that can reach only the given servers.
     public func makeClient(reaching reachable: [Int]) -> VersionedClient<Clerk> {
+        servers.group.check(reachable)
         let client = makeClient()
         servers.setReach(ofMachine: client.machineNumber, to: reachable)
         return client

@@ -23,8 +23,7 @@ struct CrashNote {
             return nil
         }
         let note = CrashNote(descriptor: fileno(file))
-        note.append(SelectedTests.filter)
-        for entry in Gradebook.current.withLock({ $0.entries }) { note.append(entry) }
+        note.replace(with: Gradebook.current.withLock { $0.entries })
         return note
     }()
 
@@ -32,6 +31,12 @@ struct CrashNote {
 
     static func line(_ value: some Encodable) -> String {
         String(decoding: (try? JSONEncoder().encode(value)) ?? Data(), as: UTF8.self) + "\n"
+    }
+
+    func replace(with entries: [Gradebook.Entry]) {
+        try? FileHandle(fileDescriptor: descriptor).truncate(atOffset: 0)
+        append(SelectedTests.original)
+        for entry in entries { append(entry) }
     }
 
     func append(_ value: some Encodable) {

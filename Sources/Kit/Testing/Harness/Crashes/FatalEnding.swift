@@ -13,6 +13,7 @@ enum FatalEnding {
         /// The runs of the test before this one.
         var entry: Gradebook.Entry
         let judge: Judge
+        let source: SourceLine
         var seed: UInt64 = 0
     }
 
@@ -47,7 +48,7 @@ enum FatalEnding {
     }
 
     /// Prepares the fallback report before a test's first run.
-    static func testWillBegin(_ entry: Gradebook.Entry, judge: Judge) {
+    static func testWillBegin(_ entry: Gradebook.Entry, judge: Judge, source: SourceLine) {
         successor?.prepare(toFollow: entry.test)
         let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil))
         let path = LabEnvironment.current.results
@@ -55,11 +56,11 @@ enum FatalEnding {
         var crashed = entry
         crashed.add(result)
         fallback = FallbackReport(
-            notice: SeedText(text(of: result, entry.test), writing: LabEnvironment.name(ofSeed:)),
+            notice: SeedText(text(of: result, entry.test, at: source), writing: LabEnvironment.name(ofSeed:)),
             resultsLine: SeedText(String(decoding: line ?? Data(), as: UTF8.self), writing: \.description),
             noteLine: SeedText(CrashNote.line(crashed), writing: \.description))
         isArmed.store(false, ordering: .sequentiallyConsistent)
-        running.withLock { $0 = Running(entry: entry, judge: judge) }
+        running.withLock { $0 = Running(entry: entry, judge: judge, source: source) }
         resultsPath.replace(with: path.map { Array($0.utf8) + [0] } ?? [])
     }
 
@@ -154,12 +155,13 @@ enum FatalEnding {
             record: world?.recorder?.finish())
     }
 
-    private static func text(of result: RunResult, _ test: String) -> String {
-        // XCTest can no longer print this line, and editors and scripts look for it.
+    private static func text(of result: RunResult, _ test: String, at source: SourceLine) -> String {
+        // XCTest can no longer print its two lines, and editors and scripts look for them.
         let name = test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
         let rest =
             successor?.hasTests == true ? "The other tests run in a new process; XCTest counts only those.\n" : ""
-        return "\nerror: \(Report.failed([result], first: result, test: test))\n"
+        let report: String = Report.failed([result], first: result, test: test)
+        return "\n\(source.file):\(source.line): error: \(name) : \(report)\n"
             + "Test Case '\(name)' failed (0.0 seconds)\n\(rest)"
     }
 
@@ -169,6 +171,7 @@ enum FatalEnding {
         let test = running.entry.test
         var result = result(seed: running.seed, of: world, failure)
         result.warnings = world?.findings.tolerated.map(running.judge.cite) ?? []
+        if failure.kind == .testError { result.citation = running.judge.cite(failure).citation }
         // A crash must not hide a safety violation from the cap.
         if let cause = earlier.map(running.judge.cite)?.citation, cause.severity == .safety {
             result.citation = Citation(
@@ -176,7 +179,7 @@ enum FatalEnding {
             )
         }
         var bytes = SignalSafeBytes()
-        bytes.replace(with: text(of: result, test).utf8)
+        bytes.replace(with: text(of: result, test, at: running.source).utf8)
         bytes.write(to: STDOUT_FILENO)
         _ = try? RecordFiles.save(result, of: test)
         if let path = LabEnvironment.current.results {
@@ -296,6 +299,8 @@ enum FatalEnding {
         guard case .failure(let first as LabFailure)? = world?.simulator.ending else {
             return report(failure, of: world)
         }
+        // A test that has passed an invalid argument may go on to unwrap the result.
+        if first.kind == .testError { return report(first, of: world) }
         failure.message = "\(first.message) That ended the run (\(first.kind.rawValue)). Then \(failure.message)"
         failure.question = first.question
         report(failure, of: world, after: first)

@@ -37,6 +37,8 @@ struct LabEnvironment: Sendable {
     package let safetyCap: Int
     /// The files that `Survey` writes; nil for none.
     let survey, audit: String?
+    /// Whether each cluster only starts, idles and recovers. `labs vet` compares a test with that.
+    let emptiesScenarios: Bool
 
     /// How many events to show of a test's first seed, even if it passes; nil to show events only for failures.
     package let events: Int?
@@ -93,6 +95,7 @@ struct LabEnvironment: Sendable {
             throw Problem(description: "LAB_PROFILE=\(name) is not a profile: \(Profile.advice)")
         }
         self.course = course
+        emptiesScenarios = order == nil && variables["LAB_EMPTY_SCENARIOS"] == "1"
         survey = variables[SurveyLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         share = try read(Share.variable, as: "a share", "1 to n - 1, a slash, and n", Self.share)

@@ -23,11 +23,46 @@ open class LabTestCase: XCTestCase {
     /// Workers help with a test's first scenario only.
     private var isShared: Bool { scenarios == 1 }
 
-    #if !canImport(ObjectiveC)
+    private var assertions: Assertions = Assertions()
+    /// Set if the profile or the course leaves the test out.
+    private var omission: XCTSkip?
+
+    #if canImport(ObjectiveC)
+        /// Makes a failed assertion fail the run, and cost the test's points.
+        open override func record(_ issue: XCTIssue) {
+            let location: XCTSourceCodeLocation? = issue.sourceCodeContext.location
+            let source: SourceLine = SourceLine(file: location?.fileURL.path ?? "", line: location?.lineNumber ?? 0)
+            if omission == nil, assertions.didFail(issue.compactDescription, at: source) { super.record(issue) }
+        }
+
+        private func fail(_ report: String, at source: SourceLine) {
+            var issue: XCTIssue = XCTIssue(type: .assertionFailure, compactDescription: "failed - \(report)")
+            issue.sourceCodeContext = XCTSourceCodeContext(
+                location: XCTSourceCodeLocation(filePath: source.file, lineNumber: source.line))
+            super.record(issue)
+        }
+    #else
         /// XCTest calls this for each selected test, before it runs any.
         public required init(name: String, testClosure: @escaping XCTestCaseClosure) {
-            super.init(name: name, testClosure: testClosure)
+            super.init(name: name) { test in
+                try testClosure(test)
+                // A test's own method need not throw, so it cannot skip itself.
+                if let omission = (test as? LabTestCase)?.omission { throw omission }
+            }
             StepOrder.add(self)
+        }
+
+        /// Makes a failed assertion fail the run, and cost the test's points.
+        open override func recordFailure(
+            withDescription text: String, inFile file: String, atLine line: Int, expected: Bool
+        ) {
+            guard omission == nil, assertions.didFail(text, at: SourceLine(file: file, line: line)) else { return }
+            super.recordFailure(withDescription: text, inFile: file, atLine: line, expected: expected)
+        }
+
+        private func fail(_ report: String, at source: SourceLine) {
+            super.recordFailure(
+                withDescription: "failed - \(report)", inFile: source.file, atLine: source.line, expected: true)
         }
 
         /// XCTest's order is alphabetical, so the first grader that it starts runs the others in the order of the
@@ -47,13 +82,21 @@ open class LabTestCase: XCTestCase {
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
     ///   - points: what the test is worth if all its seeds pass.
     ///   - timeLimit: the virtual time within which the scenario must end (MIT: 120 s).
+    ///   - mistake: what is wrong with the setup, if anything.
     ///   - body: the scenario. It throws a `LabFailure` when something is wrong.
     package func grade<Subject: Cluster>(
         _ cluster: Subject.Type, _ setup: Subject.Setup, isUnreliable: Bool = false, points: Int,
-        timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
-        _ body: @escaping @Sendable (Subject) async throws -> Void
+        timeLimit: Duration = .seconds(120), mistake: String? = nil, file: StaticString = #filePath,
+        line: UInt = #line, call: StaticString = #function, _ body: @escaping @Sendable (Subject) async throws -> Void
     ) {
-        grade(rubric: Subject.rubric, points: points, measuring: cluster, file: file, line: line) { judge in
+        var mistake: String? = mistake
+        if points < 0 { mistake = "'points' is \(points), but must be at least 0." }
+        if timeLimit <= .zero { mistake = "'timeLimit' must be longer than zero." }
+        if let servers = Subject.serversOfSetup, setup[keyPath: servers] < 1 {
+            mistake = "'servers' is \(setup[keyPath: servers]), but must be at least 1."
+        }
+        grade(rubric: Subject.rubric, points: max(0, points), measuring: cluster, file: file, line: line) { judge in
+            if let mistake { return Series(failingWith: .mistake(mistake, in: call), judge: judge) }
             let scenario = Scenario(
                 cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
             // The runs of the strict profile never change.
@@ -69,6 +112,8 @@ open class LabTestCase: XCTestCase {
         rubric: Rubric, points: Int, measuring cluster: any Cluster.Type, file: StaticString, line: UInt,
         series makeSeries: (Judge) -> Series
     ) {
+        assertions.isGrading = true
+        defer { assertions.isGrading = false }
         let (test, environment) = (testName, LabEnvironment.current)
         let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric
         if let file = environment.survey {
@@ -84,8 +129,14 @@ open class LabTestCase: XCTestCase {
         let usual = rubric.points(of: TestName(test), declared: points, in: environment.profile)
         let worth = environment.course.points(of: TestName(test), usually: usual)
         let excluder = usual == nil ? "the profile \(environment.profile.label)" : "the course"
-        guard worth != nil || runsWithoutPoints(test, excludedBy: excluder) else { return }
-        grade(by: judge, points: worth ?? 0, file: file, line: line) { seed, isRecorded in
+        guard worth != nil || runsWithoutPoints(test, excludedBy: excluder) else {
+            omission = XCTSkip("it is not in \(excluder)", file: file, line: line)
+            #if canImport(ObjectiveC)
+                print("\(TestName(test).method) is left out: it is not in \(excluder)")
+            #endif
+            return
+        }
+        grade(by: judge, points: worth ?? 0, source: SourceLine(file: "\(file)", line: Int(line))) { seed, isRecorded in
             guard let script = environment.replay?.run.choices else {
                 return series.run(seed: seed, isRecorded: isRecorded)
             }
@@ -99,9 +150,8 @@ open class LabTestCase: XCTestCase {
         let environment = LabEnvironment.current
         guard environment.share == nil else { return false }
         Logbook.prepare()
-        if environment.replay != nil || environment.order != nil || SelectedTests.isPicked(test) { return true }
-        ScoreObserver.excluder = excluder
-        print("\(TestName(test).method) is left out: it is not in \(excluder)")
+        if environment.replay != nil || environment.order != nil || SelectedTests.isPickedByUser(test) { return true }
+        if ParallelRun.current?.leavesOutEverything(from: test) ?? true { ScoreObserver.excluder = excluder }
         return false
     }
 
@@ -114,14 +164,15 @@ open class LabTestCase: XCTestCase {
     ///   - points: what the test is worth, if all its seeds pass.
     ///   - run: runs a seed, with or without a record.
     private func grade(
-        by judge: Judge, points: Int, file: StaticString, line: UInt,
+        by judge: Judge, points: Int, source: SourceLine,
         run: (_ seed: UInt64, _ isRecorded: Bool) -> RunResult
     ) {
         let test = judge.name
         let environment = LabEnvironment.current
         func runSeed(at place: Int) -> RunResult {
             let seed = environment.seeds[place]
-            let result = run(seed, environment.traces != nil)
+            var result = run(seed, environment.traces != nil)
+            result = assertions.applied(to: result)
             guard place < environment.reruns, result.steps <= Self.stepsOfComparison else { return result }
             return result.compared(with: run(seed, false))
         }
@@ -130,13 +181,15 @@ open class LabTestCase: XCTestCase {
             if isShared { Workers.work(on: share, of: test, run: runSeed) }
             return
         }
-        var logbook = Logbook(judge: judge, points: points)
+        var logbook = Logbook(judge: judge, points: points, source: source)
         // A replay runs only its own test.
         if let replay = environment.replay, replay.run.test != test { return }
         let results = runSeeds(noting: &logbook, runSeed)
         let worst = results.compactMap(\.finding?.citation).min()
-        let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: "\(file)") }
+        let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: source.file) }
         logbook.testDidEnd(summary: summary)
+        // The labs' own tests have no assertions, and the results of many seeds take much memory.
+        if judge.isAdded { assertions.didScore(results, in: logbook) }
         if let worst, var first = results.first(where: { $0.finding?.citation == worst }) {
             // Recording is slow, so only a failing seed runs again with a record. `labs grade` discards the reports.
             let repetition = repetition(of: first, among: results, test: test)
@@ -147,7 +200,7 @@ open class LabTestCase: XCTestCase {
             let leftOut = environment.seeds.count - results.count
             let report = Report.failed(
                 results, first: first, leftOut: leftOut, test: test, description: summary, causes: causes)
-            XCTFail(repetition ?? "\n" + report, file: file, line: line)
+            fail(repetition ?? "\n" + report, at: first.failure?.assertion ?? source)
         } else {
             print(Report.passed(results, test: test))
             if environment.events != nil { print(Report.events(of: results[0], among: results.count)) }

@@ -7,15 +7,17 @@ import XCTest
 struct Logbook {
     private var entry: Gradebook.Entry
     private var progress: Progress
+    /// Where the entry will be in the gradebook.
+    private let index: Int = Gradebook.current.withLock { $0.entries.count }
 
     private var test: String { entry.test }
 
     /// - Parameter points: what the test is worth, if all its seeds pass.
-    init(judge: Judge, points: Int) {
+    init(judge: Judge, points: Int, source: SourceLine) {
         Self.prepare()
         entry = Gradebook.Entry(test: judge.name, points: points, isMITs: judge.isMITs, position: judge.position)
         progress = Progress(of: judge.name, seeds: LabEnvironment.current.seeds.count)
-        FatalEnding.testWillBegin(entry, judge: judge)
+        FatalEnding.testWillBegin(entry, judge: judge, source: source)
         ScoreRelay.current?.save(Gradebook.current.withLock { $0.entries }, isFinished: false)
     }
 
@@ -74,6 +76,22 @@ struct Logbook {
         FatalEnding.runsDidEnd()
         Gradebook.current.withLock { $0.entries.append(entry) }
         CrashNote.current?.append(entry)
+    }
+
+    /// Corrects the score of a test that has ended. Each run that no longer passes gets a second line of results.
+    func revise(_ results: [RunResult], to revised: [RunResult]) {
+        var corrected: Gradebook.Entry = Gradebook.Entry(
+            test: test, points: entry.points, isMITs: entry.isMITs, position: entry.position)
+        for (old, new) in zip(results, revised) {
+            corrected.add(new)
+            guard old.failure == nil, let path = LabEnvironment.current.results else { continue }
+            LabEnvironment.demand { try ResultsFile.append(new, test: test, points: entry.points, to: path) }
+        }
+        let entries: [Gradebook.Entry] = Gradebook.current.withLock { book in
+            book.entries[index] = corrected
+            return book.entries
+        }
+        CrashNote.current?.replace(with: entries)
     }
 
     // MARK: - Pictures

@@ -77,13 +77,18 @@ package struct Scenario<Subject: Cluster>: Sendable {
         }
         let cluster = Subject(setup, in: world)
         world.reduction = Reduction(of: world) { [weak cluster] in cluster?.verdict }
+        // A shrunk run lacks servers and steps that the test relies on.
+        world.checksArguments = judge.isAdded && world.serversLeftOut == 0 && world.reduction == nil
         let hasRunOut = Flag()
         world.simulator.didRunOut = { [weak cluster] in
             hasRunOut.isSet = true
             if let failure = cluster?.whatWasWaitedFor { world.simulator.stop(with: failure) }
         }
         willStart?(cluster, world)
-        let body = body
+        // The wait varies, so that a scenario gets no credit for merely letting time pass.
+        let idle: @Sendable (Subject) async throws -> Void = { _ in try await world.sleep(for: .seconds(world.seed % 3))
+        }
+        let body = LabEnvironment.current.emptiesScenarios ? idle : body
         var failure = world.run {
             cluster.start()
             do { try await body(cluster) } catch is ScenarioEnded {}

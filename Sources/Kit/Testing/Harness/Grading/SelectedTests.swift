@@ -20,11 +20,14 @@ enum SelectedTests {
     }
 
     /// Whether a test was picked, rather than selected with all other tests of its target.
-    static func isPicked(_ test: String) -> Bool {
+    static func isPicked(_ test: String, by filter: [String] = original) -> Bool {
         let target = test.prefix { $0 != "." } + "."
         let siblings = all.filter { $0.hasPrefix(target) }
-        return select(siblings, by: original).count < siblings.count
+        return select(siblings, by: filter).count < siblings.count
     }
+
+    /// The same for the whole `swift test`, which may have given this process only one of its tests.
+    static func isPickedByUser(_ test: String) -> Bool { isPicked(test, by: ParallelRun.current?.tests ?? original) }
 
     private static func select(_ tests: [String], by filter: [String]) -> [String] {
         let named = Set(filter)
@@ -40,7 +43,7 @@ enum SelectedTests {
     private static let selected: [String] = StepOrder.arrange(select(all, by: filter))
 
     /// All tests of the program or the bundle, in XCTest's order.
-    private static let all: [String] = {
+    static let all: [String] = {
         #if canImport(ObjectiveC)
             func names(in test: XCTest) -> [String] { (test as? XCTestSuite)?.tests.flatMap(names) ?? [name(of: test)] }
             return names(in: XCTestSuite.default)

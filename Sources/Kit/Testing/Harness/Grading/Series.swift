@@ -31,6 +31,13 @@ package struct Series {
         (self.steps, self.retries, self.scenario) = (steps, retries, scenario)
     }
 
+    /// The runs of a test whose cluster cannot be created.
+    init(failingWith failure: LabFailure, judge: Judge) {
+        self.init(retries: false) { _ in
+            Scenario(CustomCluster.self, (), timeLimit: .seconds(1), judge: judge) { _ in throw failure }
+        }
+    }
+
     /// - Returns: the run that failed, or else the first, with the marks of all. Either is listed under `seed`.
     package func run(seed: UInt64, isRecorded: Bool = false) -> RunResult {
         var result = decisiveRun(of: seed, isRecorded: isRecorded)

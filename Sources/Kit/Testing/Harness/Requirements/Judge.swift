@@ -20,6 +20,8 @@ package struct Judge: Sendable {
     }
 
     var isMITs: Bool { rubric.isMITs(test) }
+    /// Whether somebody has added the test to the lab, as with a hidden one. Games and measurements are no tests.
+    var isAdded: Bool { position == nil && test.method.hasPrefix("test") }
     var revision: Revision { profile.revision }
 
     /// Decides what a finding does. No other code does; maintaining.md has this function as a table.
@@ -58,6 +60,7 @@ package struct Judge: Sendable {
 
     /// Finds the requirement that a failure breaks.
     func cite(_ failure: LabFailure) -> Finding {
+        if isAdded, failure.kind == .testError { return Finding(failure, breaking: nil) }
         let requirement =
             failure.requirement.flatMap { number in rubric.allRequirements.first { $0.number == number } }
             ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isOfInvariant: failure.isOfRule)

@@ -1,0 +1,76 @@
+import LabRPC
+
+// A test's invalid argument ends the run with a `testError`, so that the solution is not blamed for it. The first
+// error counts, so a call that checks before it delegates is the one that is named.
+
+extension LabFailure {
+    /// A test's mistake in a call.
+    /// - Parameter problem: what is wrong, and which values are valid.
+    package static func mistake(_ problem: String, in call: StaticString = #function) -> LabFailure {
+        LabFailure(
+            .testError, message: "the test misuses \(call): \(problem)",
+            question: "Correct the test. This failure says nothing about the solution.")
+    }
+}
+
+extension World: ArgumentChecker {
+    /// Whether to refuse even an argument with which the run could continue. The labs' own tests are exempt, because
+    /// their published runs must not change.
+    package var checksArguments: Bool {
+        get { network.checker != nil }
+        set {
+            network.checker = newValue ? self : nil
+            nemesis.checker = network.checker
+        }
+    }
+
+    /// Checks an argument that the caller cannot continue with. The run then ends after the current step.
+    package func accepts(_ isValid: Bool, _ problem: @autoclosure () -> String, in call: StaticString = #function)
+        -> Bool
+    {
+        if !isValid { simulator.stop(with: LabFailure.mistake(problem(), in: call)) }
+        return isValid
+    }
+
+    /// Checks an argument that would otherwise be ignored, or make the solution fail.
+    package func check(_ isValid: Bool, _ problem: @autoclosure () -> String, in call: StaticString = #function) {
+        if !isValid, checksArguments { simulator.stop(with: LabFailure.mistake(problem(), in: call)) }
+    }
+
+    package func check(machines: [Int], in call: StaticString = #function) {
+        for machine in machines where machine != MachineNames.tester && !names.numbers.contains(machine) {
+            let known: String = names.numbers.map { "\($0) (\(names[$0]))" }.joined(separator: ", ")
+            check(false, "there is no machine \(machine). The machines are \(known).", in: call)
+        }
+    }
+
+    package func check(probability: Double, in call: StaticString = #function) {
+        check((0...1).contains(probability), "\(probability) is not a probability from 0 to 1.", in: call)
+    }
+
+    /// Without a pause between its rounds, a loop would never let time pass.
+    package func check(pause: Duration, in call: StaticString = #function) {
+        check(pause > .zero, "the pause is \(pause), but must be longer than zero.", in: call)
+    }
+
+    /// - Throws: a `testError` if a number is too small.
+    package func require<Value: Comparable>(
+        _ name: String, _ value: Value, atLeast least: Value, in call: StaticString = #function
+    ) throws(LabFailure) {
+        guard value >= least else { throw .mistake("'\(name)' is \(value), but must be at least \(least).", in: call) }
+    }
+}
+
+extension ReplicaGroup {
+    /// Whether the group has a server. If not, the run ends after the current step.
+    package func has(_ server: Int, in call: StaticString = #function) -> Bool {
+        numbers.indices.contains(server) || world.accepts(false, absence(of: server), in: call)
+    }
+
+    /// Checks servers that would otherwise be ignored.
+    package func check(_ servers: [Int], in call: StaticString = #function) {
+        for server in servers { world.check(numbers.indices.contains(server), absence(of: server), in: call) }
+    }
+
+    private func absence(of server: Int) -> String { "there is no server \(server). The servers are 0 to \(size - 1)." }
+}

@@ -1,0 +1,41 @@
+import Foundation
+
+/// Makes XCTest's assertions count for one test. XCTest alone would print them, and leave the test its points.
+struct Assertions {
+    /// Whether the harness is at work. Between two runs, a failure is then its own report.
+    var isGrading: Bool = false
+    /// The first assertion that failed outside a scenario.
+    private var outside: LabFailure?
+    /// The scenarios that have been scored.
+    private var scored: [(logbook: Logbook, results: [RunResult])] = []
+
+    /// - Returns: whether XCTest should show the failure. Inside a run, the run's report does that.
+    mutating func didFail(_ description: String, at source: SourceLine) -> Bool {
+        let file: String = URL(fileURLWithPath: source.file).lastPathComponent
+        let text: String = description.hasSuffix(" - ") ? String(description.dropLast(3)) : description
+        var failure: LabFailure = LabFailure(.assertionFailed, message: "\(file):\(source.line): \(text)")
+        failure.assertion = source
+        if isGrading {
+            FatalEnding.world?.simulator.stop(with: failure)
+            return FatalEnding.world == nil
+        }
+        guard outside == nil else { return true }
+        outside = failure
+        for (logbook, results) in scored { logbook.revise(results, to: results.map(applied)) }
+        return true
+    }
+
+    /// An assertion outside the scenario fails every run.
+    func applied(to result: RunResult) -> RunResult {
+        var result: RunResult = result
+        result.failure = result.failure ?? outside
+        return result
+    }
+
+    mutating func didScore(_ results: [RunResult], in logbook: Logbook) { scored.append((logbook, results)) }
+}
+
+extension LabFailure.Kind {
+    /// One of XCTest's assertions failed.
+    fileprivate static let assertionFailed: Self = Self(rawValue: "assertionFailed")
+}

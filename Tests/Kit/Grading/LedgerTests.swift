@@ -35,6 +35,12 @@ final class LedgerTests: XCTestCase {
         XCTAssertEqual(ledger.entry(test, .max), .passed(digest: "d"))
     }
 
+    func testALateAssertionTakesAPassBack() {
+        _ = ledger.accept(line(proof: proofs[0]))
+        _ = ledger.accept(line(passed: false, failure: #","failure":{"kind":"assertionFailed","message":"late"}"#))
+        XCTAssertEqual(TestResult(test, seeds: [7], ledger, nil).failure?.message, "late")
+    }
+
     func testAPassWithoutProofIsWorthNothing() {
         XCTAssertEqual(ledger.accept(line()), test)
         XCTAssertEqual(ledger.entry(test, 7), .unproven)

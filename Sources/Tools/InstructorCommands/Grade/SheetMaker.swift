@@ -10,8 +10,24 @@ protocol SheetMaker {
 
     /// What the verdicts depend on, without a submission.
     func basis() throws -> GradeRecord.Basis
+    /// Runs the hidden tests on the reference. Later sheets hold the result.
+    /// - Parameter earlier: the class's last check, which is kept if it still holds.
+    func checkReference(after earlier: ReferenceCheck?) throws
     /// - Parameter left: how many submissions may still be graded.
     func speedUp(for left: Int) throws
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet
+}
+
+extension SheetMaker {
+    /// Only code has hidden tests.
+    func checkReference(after earlier: ReferenceCheck?) throws {}
+
+    /// Names the hidden tests that fail the reference, or that are broken on any of these sheets.
+    func warnOfHiddenTests(on sheets: [ScoreSheet] = []) {
+        for warning in HiddenTestWarning.all(in: [blankSheet("", of: .success(Submission()))] + sheets) {
+            note("warning: \(warning.headline): \(warning.detail)")
+            if let remedy = warning.remedy { note("  \(remedy)") }
+        }
+    }
 }

@@ -34,6 +34,8 @@ extension SubmissionBuilder {
             with: compiler, say: { note($0) }, watch: { progress.sayBuilding("the graders", output: $0) },
             isGivenUp: { Interruption.isAsked })
         try builder.runSelfTest()
+        progress.end()
+        for sentence in try builder.unscoredTests() { note("warning: \(sentence)") }
         return (builder, builder.sandbox.gaps + (compiler.isTested ? [] : [untested]))
     }
 }

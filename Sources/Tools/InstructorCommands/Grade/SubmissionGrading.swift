@@ -16,6 +16,8 @@ final class SubmissionGrading: SheetMaker {
     private var isFast: Bool?
     /// The processor time that each submission's tests have taken in the ordinary build.
     private var seconds: [Double] = []
+    /// What every sheet of a class says about the reference.
+    var referenceCheck: ReferenceCheck?
 
     init(builder: SubmissionBuilder, options: GradeOptions, screen: Screen?, notes: [String]) {
         (self.builder, self.options, self.screen, self.notes) = (builder, options, screen, notes)
@@ -75,6 +77,7 @@ final class SubmissionGrading: SheetMaker {
             name, exam: exam, seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
             hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
         (sheet.intakeNotes, sheet.kit) = (intake.notes, .current)
+        sheet.referenceCheck = referenceCheck
         sheet.scales = scales.isEmpty ? nil : scales
         sheet.showsReplay = options.showsReplay ? true : nil
         return sheet
@@ -104,14 +107,7 @@ final class SubmissionGrading: SheetMaker {
                 let findings = try builder.findings(in: submission, by: screen)
                 guard findings.isEmpty else { throw Refused(findings: findings) }
             }
-            var rules = Examiner.Rules(program: program, sandbox: builder.sandbox)
-            rules.jobs = options.jobs
-            // A run takes longer then. Whether a server hangs the graders see themselves.
-            if options.isolatedLab != nil { rules.patience = .seconds(600) }
-            rules.limit = .seconds(60 * options.minutes)
-            rules.scoring = options.scoring
-            rules.profile = options.profile
-            let result = try examine(submission, by: rules) { verdicts in
+            let result = try examine(submission, by: rules(for: program)) { verdicts in
                 progress.say("\(verdicts.count) of \(exam.tests.count) tests are graded")
                 // Written while nobody else can, so that no older one takes its place.
                 sheet.withLock {
@@ -146,6 +142,17 @@ final class SubmissionGrading: SheetMaker {
         try file?.write(result)
         try file?.show(result)
         return result
+    }
+
+    func rules(for program: RunProgram) -> Examiner.Rules {
+        var rules = Examiner.Rules(program: program, sandbox: builder.sandbox)
+        rules.jobs = options.jobs
+        // A run takes longer then. Whether a server hangs the graders see themselves.
+        if options.isolatedLab != nil { rules.patience = .seconds(600) }
+        rules.limit = .seconds(60 * options.minutes)
+        rules.scoring = options.scoring
+        rules.profile = options.profile
+        return rules
     }
 
     /// Runs the tests.

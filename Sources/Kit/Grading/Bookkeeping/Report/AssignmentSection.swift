@@ -16,7 +16,7 @@ struct AssignmentSection {
     var markup: Markup {
         let profiles = Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and ").capped
         let seeds = Set(sheets.map(\.seeds)).sorted().map { counted($0, "seed") }.joined(separator: " or ")
-        let items: [Markup] = flags.map { "<li>\($0)</li>" }
+        let items: [Markup] = (warnings + flags).map { "<li>\($0)</li>" }
         return """
             <section id="a\(number)"><div class="head"><h2>\(title)</h2>
             <p>\(summary.gradedCount) of \(counted(sheets.count, "submission")) graded, with \(seeds) for each test \
@@ -30,6 +30,12 @@ struct AssignmentSection {
     private var figures: Markup { "<div class=\"columns\">\(distribution)\(findings)</div>\(tests)" }
 
     // MARK: - Flags
+
+    private var warnings: [Markup] {
+        summary.warnings.map {
+            "<b>\($0.headline.capped)</b>: \($0.detail.capped)<br>\(Markup.prose($0.remedy?.capped ?? ""))"
+        }
+    }
 
     private var flags: [Markup] {
         let failed = summary.tests.filter(\.isFailedByNearlyAll)
@@ -114,8 +120,10 @@ struct AssignmentSection {
     private var tests: Markup {
         let sentences = Dictionary(uniqueKeysWithValues: summary.findings.map { ($0.title, $0.sentence ?? "") })
         let rows: [Markup] = summary.tests.map { test in
-            let tags: [Markup] = test.test.isHidden ? [" <span class=\"tag\">hidden</span>"] : []
-            let row: Markup = test.isFailedByNearlyAll ? "<tr class=\"flagged\">" : "<tr>"
+            let isSuspect: Bool = summary.warnings.contains { $0.test?.name == test.test.name }
+            var tags: [Markup] = test.test.isHidden ? [" <span class=\"tag\">hidden</span>"] : []
+            if isSuspect { tags.append(" <span class=\"tag alarm\">faulty</span>") }
+            let row: Markup = isSuspect || test.isFailedByNearlyAll ? "<tr class=\"flagged\">" : "<tr>"
             let cause: Markup =
                 test.commonestFailure.map { title, count in
                     let sentence = sentences[title]?.capped ?? ""

@@ -47,12 +47,14 @@ struct ClassSummary {
     /// Whether some submissions were graded with other tests, seeds or options than the rest.
     let isMixed: Bool
     let parts: [String]
+    let warnings: [HiddenTestWarning]
 
     init(title: String, records unsorted: [GradeRecord]) {
         let records = unsorted.sorted { $0.sheet.name < $1.sheet.name }
         (self.title, sheets) = (title, records.map(\.sheet))
         let graded = sheets.enumerated().filter { $0.element.status == .graded }
         scores = graded.compactMap(\.element.percentage).sorted()
+        warnings = HiddenTestWarning.all(in: sheets)
         parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
 
         var (findings, tests): ([String: Mistake], [String: Test]) = ([:], [:])

@@ -34,6 +34,7 @@ package final class SubmissionBuilder {
     /// The copy of the kit, with the hidden tests and without the solutions.
     package var package: String { "\(home)/package" }
     private var examFile: String { "\(home)/exams.json" }
+    private var surveyFile: String { "\(home)/exam.jsonl" }
     /// Records the labs, the compiler and the build system with which the exam was made.
     private var settingsFile: String { "\(home)/settings.txt" }
     /// Caches the names that the graders use, because reading them takes seconds.
@@ -93,6 +94,17 @@ package final class SubmissionBuilder {
         return exam(of: profile).following(course, others: others)
     }
 
+    /// A sentence for each hidden test that cannot be scored. Call `prepare` first.
+    package func unscoredTests() throws -> [String] {
+        let listing: String = try Tool.run([ownBundle, "--list-tests"]).output
+        let added: [String] = listing.components(separatedBy: "\n").filter {
+            $0.contains("/") && TestName($0).part == nil
+        }
+        let files: [String] = swiftFiles(in: "\(package)/Tests/Hidden")
+        return SurveyLine.all(in: FileManager.default.contents(atPath: surveyFile) ?? Data())
+            .unscoredTests(among: added, sources: files.compactMap { try? String(contentsOfFile: $0, encoding: .utf8) })
+    }
+
     // MARK: - The kit
 
     /// Copies and builds the kit, unless it is up to date, and reads the exam from it. This waits for any other process
@@ -137,7 +149,7 @@ package final class SubmissionBuilder {
             let exams = try Exam.survey(
                 ownBundle,
                 hiddenTargets: try FileManager.default.contentsOfDirectory(atPath: "\(package)/Tests/Hidden"),
-                file: "\(home)/exam.jsonl")
+                file: surveyFile)
             try JSONEncoder().encode(exams).write(to: URL(fileURLWithPath: examFile), options: .atomic)
         }
         exams = try JSONDecoder().decode([String: Exam].self, from: Data(contentsOf: URL(fileURLWithPath: examFile)))

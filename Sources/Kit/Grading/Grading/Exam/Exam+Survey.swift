@@ -21,8 +21,7 @@ extension Exam {
                 [bundle, missing.joined(separator: ",")],
                 environment: ["SWIFT_DETERMINISTIC_HASHING": "1", SurveyLine.variable: file], patience: .seconds(600)
             ).output
-            let lines = (FileManager.default.contents(atPath: file) ?? Data()).split(separator: 0x0a)
-            for line in lines.compactMap({ try? JSONDecoder().decode(SurveyLine.self, from: $0) }) {
+            for line in SurveyLine.all(in: FileManager.default.contents(atPath: file) ?? Data()) {
                 found[line.test] = line
             }
             let left = missing.filter { found[$0] == nil }

@@ -29,6 +29,9 @@ package struct Ledger: Sendable {
             Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
         }
 
+        /// Whether the test itself is at fault.
+        package var isTestError: Bool { kind == "testError" }
+
         /// Whether the process ends after this failure, and runs no further seeds.
         var endedProcess: Bool { ["crashed", "blocked"].contains(kind) }
     }
@@ -97,7 +100,12 @@ package struct Ledger: Sendable {
         }
         let pair = Pair(test: line.test, seed: line.seed)
         guard entries[pair] == nil else {
-            entries[pair] = .repeated
+            // An assertion after the scenario takes a pass back.
+            if case .passed = entries[pair], let failure = line.failure, failure.kind == "assertionFailed" {
+                entries[pair] = .failed(failure.capped)
+            } else {
+                entries[pair] = .repeated
+            }
             return nil
         }
         entries[pair] =

@@ -24,6 +24,7 @@ extension ScoreSheet {
         }
         let names = lines.filter(\.test.isHidden).map(\.test.name)
         sheet.notes = notes.filter { note in !names.contains(where: note.contains) }
+        sheet.referenceCheck = nil
         return sheet
     }
 }
@@ -35,7 +36,10 @@ extension TestResult {
         let shown = failure.map { failure in
             level == .rule
                 ? Ledger.Failure(
-                    kind: failure.kind, message: "A hidden test found this failure.", question: nil,
+                    kind: failure.kind,
+                    message: failure.isTestError
+                        ? "This hidden test has a mistake. Tell your instructor." : "A hidden test found this failure.",
+                    question: nil,
                     section: failure.section,
                     severity: failure.severity, requirement: failure.requirement,
                     requirementText: failure.requirementText)

@@ -51,6 +51,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var showsReplay: Bool?
     /// What each failed public test does, by its name. Nil in older records.
     package var descriptions: [String: String]?
+    /// How the reference did in the hidden tests. Nil outside a class, without hidden tests, and in older records.
+    package var referenceCheck: ReferenceCheck?
     /// Whether all tests have a verdict.
     package var isComplete = false
 

@@ -1,0 +1,65 @@
+import Bookkeeping
+import Foundation
+import GradePolicy
+import Grading
+
+extension SubmissionGrading {
+    func checkReference(after earlier: ReferenceCheck?) throws {
+        let hidden: Exam = Exam(tests: exam.tests.filter(\.isHidden))
+        guard !hidden.tests.isEmpty else { return }
+        do {
+            referenceCheck = try check(hidden, after: earlier)
+        } catch let refusal as Refusal {
+            referenceCheck = ReferenceCheck(obstacle: refusal.sentence)
+        } catch let failure as SubmissionBuilder.BuildFailure {
+            referenceCheck = ReferenceCheck(obstacle: failure.sentence)
+        }
+        try Interruption.check()
+        warnOfHiddenTests()
+    }
+
+    private func check(_ hidden: Exam, after earlier: ReferenceCheck?) throws -> ReferenceCheck {
+        guard let reference = try reference() else {
+            return ReferenceCheck(obstacle: "this kit has none. Run labs vet in a clone of Quorum.")
+        }
+        var check: ReferenceCheck = ReferenceCheck()
+        check.basis = try digest(with: reference)
+        check.tests = hidden.tests.map(\.name)
+        if let earlier, earlier.basis == check.basis, check.tests.allSatisfy(earlier.tests.contains) { return earlier }
+
+        note("running \(counted(check.tests.count, "hidden test")) on the reference")
+        let isGivenUp: @Sendable () -> Bool = { Interruption.isAsked }
+        let program: RunProgram = try builder.build(
+            reference, seconds: options.buildSeconds, progress: { _ in }, isGivenUp: isGivenUp)
+        let examiner: Examiner = Examiner(
+            hidden, seeds: options.seeds, rules: rules(for: program), isGivenUp: isGivenUp)
+        check.failures = try examiner.hold().verdicts.filter { !$0.value.isPassed }
+        return check
+    }
+
+    /// The reference as a submission; nil if the kit lacks that of a lab which is graded.
+    private func reference() throws -> Submission? {
+        let all: [CourseLab] = try CourseLab.all()
+        let numbers: [String] = exam.tests.compactMap { LabName.lab(of: $0.part) }
+        let needed: [CourseLab] = CourseLab.closure(of: all.filter { numbers.contains($0.number) }, in: all)
+        guard needed.allSatisfy({ !$0.hasCode || FileManager.default.fileExists(atPath: $0.reference) }),
+            try CourseLab.hasReference()
+        else { return nil }
+        let copy: URL = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(
+            at: copy, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+        defer { try? FileManager.default.removeItem(at: copy) }
+        try CourseLab.copyReference(to: copy.path, for: numbers)
+        return try Submission(at: copy.path, labs: LabFolders(grading: options.labs, of: all))
+    }
+
+    private func digest(with reference: Submission) throws -> String {
+        var basis: GradeRecord.Basis = try basis()
+        basis.submission = GradeRecord.Basis.digest(of: .success(reference))
+        let encoder: JSONEncoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        var fingerprint: Fingerprint = Fingerprint()
+        fingerprint.add(try encoder.encode(basis))
+        return fingerprint.description
+    }
+}

@@ -1,5 +1,5 @@
 extension Command {
-    static let forInstructors: [Command] = [initialise, release] + forGrading + [report, jplag]
+    static let forInstructors: [Command] = [initialise, release, vet] + forGrading + [report, jplag]
 
     private static let initialise: Command = Command(
         name: "init", tool: .course, summary: "Write a course file: labs, points and tests",

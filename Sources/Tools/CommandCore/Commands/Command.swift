@@ -38,7 +38,8 @@ package struct Command: Sendable {
 
     /// Whether it obeys the course file.
     package var followsCourse: Bool {
-        [.student, .play, .course, .instructor].contains(tool) && name != "cheats" || name == "requirements"
+        [.student, .play, .course, .instructor].contains(tool) && name != "cheats"
+            || ["requirements", "vet"].contains(name)
     }
 
     package static let all: [Command] = forStudents + forInstructors + forMaintainers

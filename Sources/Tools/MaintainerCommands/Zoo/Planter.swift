@@ -31,7 +31,11 @@ struct Planter {
 
     /// - Parameter jobs: those that may be woven.
     init(weaving jobs: [Job], configuration: String) throws {
-        builder = VariantBuilder(configuration: configuration)
+        try self.init(weaving: jobs, builder: VariantBuilder(configuration: configuration))
+    }
+
+    init(weaving jobs: [Job], builder: VariantBuilder) throws {
+        self.builder = builder
         // If weaving lost a change, a bug would survive, but an alternative would pass unnoticed.
         for job in jobs where job.variant.expectedTest != nil {
             groups[try Self.group(of: job.variant), default: []].append(job)
@@ -42,14 +46,18 @@ struct Planter {
         Group(lab: variant.lab, referenceLab: variant.referenceLab, base: try variant.base()?.file)
     }
 
-    /// - Throws: `CommandError` if the variant does not compile.
-    mutating func plant(_ job: Job) throws -> Planted {
+    /// - Returns: nil if the variant needs a build of its own.
+    mutating func plantWoven(_ job: Job) throws -> Planted? {
         if let bugs = groups.removeValue(forKey: try Self.group(of: job.variant)), bugs.count > 1 {
             try weave(bugs, of: job.variant.lab)
         }
-        if let program = woven.removeValue(forKey: job.number) {
-            return Planted(program: program, environment: [WovenSolution.variable: "\(job.number)"])
-        }
+        guard let program = woven.removeValue(forKey: job.number) else { return nil }
+        return Planted(program: program, environment: [WovenSolution.variable: "\(job.number)"])
+    }
+
+    /// - Throws: `CommandError` if the variant does not compile.
+    mutating func plant(_ job: Job) throws -> Planted {
+        if let planted = try plantWoven(job) { return planted }
         switch try builder.build(job.tree, named: job.variant.name, for: job.variant.lab) {
         case .built(let program): return Planted(program: program)
         case .failed(let outcome):

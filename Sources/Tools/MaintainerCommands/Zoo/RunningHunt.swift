@@ -6,6 +6,8 @@ final class RunningHunt {
     /// Whether only the test that the bug names is running. If it finds nothing, all tests follow.
     private(set) var isQuick: Bool = false
     let grader: Grader
+    /// The tests whose results do not count.
+    var ignoredTests: Set<String> = []
 
     private let tree: SourceTree
     private let planted: Planter.Planted
@@ -34,7 +36,8 @@ final class RunningHunt {
     /// - Returns: nil while the graders are running.
     func result(isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws -> HuntResult? {
         guard runs.allSatisfy(\.isOver) else { return nil }
-        let outcome = try grader.finish(runs, environment: environment)
+        var outcome = try grader.finish(runs, environment: environment)
+        outcome.results.removeAll { ignoredTests.contains($0.test) }
         if isQuick, outcome.results.allSatisfy({ $0.finding == nil }) {
             isQuick = false
             runs = try grader.startAll(environment: environment)

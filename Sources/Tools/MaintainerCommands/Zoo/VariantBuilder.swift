@@ -28,19 +28,43 @@ final class VariantBuilder {
 
     /// `debug`, or `release` for many seeds.
     private let configuration: String
+    /// The folders of hidden tests to build instead of a lab's graders; empty for those.
+    private let targets: [String]
     private var count: Int = 0
 
-    init(configuration: String) {
+    init(configuration: String, targets: [String] = []) {
+        self.targets = targets
         self.configuration = configuration
+    }
+
+    /// - Throws: `CommandError` if the tests do not compile.
+    func buildReference(of lab: String) throws -> Program {
+        switch try build(.reference(for: CourseLab.number(in: lab)), named: "the reference", for: lab) {
+        case .built(let program): return program
+        case .failed(let outcome):
+            let errors: [String] = Set(outcome.errors.filter { !$0.contains("`- error:") }).sorted()
+            throw CommandError("the tests do not compile:\n\(errors.joined(separator: "\n"))", status: 2)
+        }
     }
 
     /// - Parameter name: what the solution is, for the progress line.
     func build(_ tree: SourceTree, named name: String, for lab: String) throws -> Outcome {
         try tree.write(to: Kit.path(Self.solution))
         // Only this lab is built: another Raft need not offer what the reference of a later lab asks of it.
+        let only: String = targets.isEmpty ? lab : targets.joined(separator: ",")
+        // SwiftPM caches a manifest until the environment changes, so it would miss a new folder.
+        var folders: Fingerprint = Fingerprint()
+        try folders.add(folder: Kit.path("Tests/Hidden"))
+        if !targets.isEmpty {
+            folders.add(
+                Data(
+                    try FileManager.default.contentsOfDirectory(atPath: Kit.path(Self.solution)).sorted().joined().utf8)
+            )
+        }
         let build = SwiftBuild(
             subject: "\(lab) with \(name)", package: Kit.root, scratch: Self.scratch,
-            isRelease: configuration == "release", environment: ["LAB_SOLUTION": Self.solution, "LAB_ONLY": lab])
+            isRelease: configuration == "release",
+            environment: ["LAB_SOLUTION": Self.solution, "LAB_ONLY": only, "QUORUM_FOLDERS": "\(folders)"])
         let outcome = try build.run()
         guard outcome.isBuilt else { return .failed(outcome) }
         count += 1

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 
 /// Has the graders hunt variants, on all cores, while the next program is built.
 struct VariantHunt {
@@ -33,6 +34,7 @@ struct VariantHunt {
             running = [:]
         }
         let jobs = try jobs(for: variants)
+        let unfair: Set<String> = try hiddenTestsThatFailTheReference(of: Set(jobs.map(\.variant.lab)))
         var planter = try Planter(weaving: jobs, configuration: configuration)
         for job in jobs {
             try collect(report)
@@ -41,11 +43,30 @@ struct VariantHunt {
                 try wait(report) { $0.hasFreeCore }
                 note("running \(job.number) of \(variants.count): \(job.variant.name)")
                 running[job.number] = try RunningHunt(job, in: planted, isQuick: isQuick)
+                running[job.number]?.ignoredTests = unfair
             } catch let error as CommandError {
                 ended[job.number] = (HuntResult(job.variant, problem: error.message), false)
             }
         }
         try wait(report) { $0.running.isEmpty }
+    }
+
+    /// Such a test would seem to catch every bug.
+    private func hiddenTestsThatFailTheReference(of labs: Set<String>) throws -> Set<String> {
+        let folders: [String] = try FileManager.default.contentsOfDirectory(atPath: Kit.path("Tests/Hidden"))
+        var failed: Set<String> = []
+        for lab in labs.sorted() where folders.contains(where: { $0.hasPrefix(lab) }) {
+            let program: VariantBuilder.Program = try VariantBuilder(configuration: configuration).buildReference(
+                of: lab)
+            defer { withExtendedLifetime(program) {} }
+            let grader: Grader = Grader(bundle: program.path, lab: lab)
+            let hidden: [String] = try grader.tests().filter { TestName($0).part == nil }
+            failed.formUnion(try grader.outcome(of: hidden, environment: [:]).results.filter { !$0.passed }.map(\.test))
+        }
+        for test in failed.sorted() {
+            note("warning: \(test) fails the reference, so it does not count. Run labs vet.")
+        }
+        return failed
     }
 
     /// The variants that must be run. The others end at once: they do not apply, or their result is known.

@@ -1,0 +1,30 @@
+/// Chooses the variants that `labs vet` tries by default. It always chooses the same ones.
+enum VariantSample {
+    /// Each needs a build of its own.
+    private static let alternativeCount: Int = 9
+    /// These share one build.
+    private static let bugCount: Int = 60
+
+    /// Takes turns among three rankings, because tests tend to assume the reference's timing, its conventions or its
+    /// messages: the most changed durations, the least conventional rewrites, and the largest edits.
+    static func alternatives(among all: [Variant]) -> [Variant] {
+        let measures: [(Variant) -> Int] = [
+            { $0.text.split(separator: "\n").count { $0.hasPrefix("-") && $0.contains("seconds(") } },
+            { $0.allowedWarnings.count + ($0.directory == nil ? 0 : 1) },
+            { $0.text.utf8.count },
+        ]
+        var rest: [Variant] = all
+        return (0..<alternativeCount).compactMap { turn in
+            let values: [Int] = rest.map(measures[turn % measures.count])
+            return values.max().flatMap(values.firstIndex).map { rest.remove(at: $0) }
+        }
+    }
+
+    /// Bugs of the tests' own parts, if those have any, spread evenly over the public tests that catch them.
+    static func bugs(among all: [Variant], parts: [String]) -> [Variant] {
+        let own: [Variant] = all.filter { bug in parts.contains { bug.expectedTest?.hasPrefix($0) == true } }
+        let bugs: [Variant] = (own.isEmpty ? all : own).sorted { $0.expectedTest ?? "" < $1.expectedTest ?? "" }
+        let count: Int = min(bugCount, bugs.count)
+        return (0..<count).map { bugs[$0 * bugs.count / count] }
+    }
+}

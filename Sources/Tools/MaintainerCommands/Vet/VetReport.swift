@@ -1,0 +1,56 @@
+import Foundation
+import GradePolicy
+
+/// What `labs vet` prints: the evidence for each test, and then a table.
+struct VetReport {
+    /// The folders that are not in the kit.
+    let outside: [HiddenFolder]
+    var rows: [String: VetRow] = [:]
+    /// A sentence for each test that cannot be scored.
+    var unscored: Set<String> = []
+    /// The variants that could not be run, each with the reason.
+    var notRun: [String] = []
+    /// How many variants have no result.
+    var untried: Int = 0
+
+    var status: Int32 {
+        guard unscored.isEmpty, rows.values.allSatisfy(\.isFair) else { return 1 }
+        return notRun.isEmpty ? 0 : 2
+    }
+
+    var text: String {
+        let sorted: [VetRow] = rows.values.sorted { $0.test < $1.test }
+        var lines: [String] = []
+        for row in sorted where !row.details.isEmpty { lines += ["", row.name] + row.details.map { "  \($0)" } }
+        if !sorted.allSatisfy(\.isFair) { lines += preparation }
+        if !sorted.isEmpty { lines += [""] + Self.table([VetRow.header] + sorted.map(\.cells)) }
+        lines += unscored.sorted()
+        lines += notRun.map { "NOT RUN: \($0)" }
+        if untried > notRun.count {
+            lines.append("This sample leaves out \(counted(untried - notRun.count, "variant")). --all takes them too.")
+        }
+        return lines.joined(separator: "\n")
+    }
+
+    /// What the commands that replay a run need.
+    private var preparation: [String] {
+        var commands: [String] = outside.map { "  cp -R \(Self.quoted($0.path)) Tests/Hidden" }
+        if Kit.root != FileManager.default.currentDirectoryPath {
+            commands.insert("  cd \(Self.quoted(Kit.root))", at: 0)
+        }
+        return commands.isEmpty ? [] : ["", "Before a replay, run:"] + commands
+    }
+
+    private static func table(_ rows: [[String]]) -> [String] {
+        let widths: [Int] = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
+        return rows.map { cells in
+            zip(cells, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }.joined(separator: "  ")
+                .trimmingCharacters(in: .whitespaces)
+        }
+    }
+
+    /// A word for a shell.
+    static func quoted(_ word: String) -> String {
+        word.wholeMatch(of: /[\w.\/-]+/) == nil ? "'\(word.replacing("'", with: #"'\''"#))'" : word
+    }
+}

@@ -1,0 +1,92 @@
+import GradePolicy
+import RunRecord
+
+/// What `labs vet` has found out about one test.
+struct VetRow {
+    let test: String
+    private let reference: [ResultLine]
+    /// Whether the reference passes an empty scenario. Some clusters cannot recover unless a scenario sets them up.
+    var passesWhenEmpty: Bool = true
+    private var alternatives: Int = 0
+    private var punished: [(alternative: Variant, run: ResultLine)] = []
+    private var bugs: Int = 0
+    /// The bugs that fail this test, but not an empty scenario.
+    private var caught: [String] = []
+
+    init(test: String, reference: [ResultLine]) {
+        self.test = test
+        self.reference = reference
+    }
+
+    /// Where an alternative is kept for a replay, relative to the kit.
+    static func solution(of alternative: Variant) -> String { ".build/vet/\(alternative.lab)/\(alternative.name)" }
+
+    mutating func add(_ variant: Variant, failure: ResultLine?, failsWhenEmpty: Bool) {
+        guard variant.expectedTest != nil else {
+            alternatives += 1
+            if let failure { punished.append((variant, failure)) }
+            return
+        }
+        bugs += 1
+        guard let kind = failure?.failure?.kind, kind != "testError" else { return }
+        if !(failsWhenEmpty && passesWhenEmpty) { caught.append(variant.name) }
+    }
+
+    var name: String { "\(TestName(test).coursePart)/\(TestName(test).method)" }
+    var isFair: Bool { failures.isEmpty }
+    var referenceCell: String { share { !$0.passed } }
+
+    private var failures: [ResultLine] { reference.filter { !$0.passed } + punished.map(\.run) }
+    private var marks: [String] { Set(reference.flatMap { ($0.marks ?? [:]).keys }).sorted() }
+
+    /// Counts seeds, because a run can have a second line that corrects the first.
+    private func share(where isCounted: (ResultLine) -> Bool) -> String {
+        "\(Set(reference.filter(isCounted).map(\.seed)).count) of \(Set(reference.map(\.seed)).count)"
+    }
+
+    private var verdict: String {
+        if failures.contains(where: { $0.failure?.kind == "testError" }) { return "BROKEN" }
+        if !isFair { return "UNFAIR" }
+        return bugs > 0 && caught.isEmpty ? "weak" : "fair"
+    }
+
+    static let header: [String] = [
+        "Test", "Verdict", "Reference fails", "Alternatives fail", "Bugs caught", "Marks reached",
+    ]
+
+    var cells: [String] {
+        [
+            name, verdict, "\(referenceCell) seeds", alternatives == 0 ? "-" : "\(punished.count) of \(alternatives)",
+            bugs == 0 ? "-" : "\(caught.count) of \(bugs)",
+            marks.isEmpty ? "-" : share { $0.marks?.values.contains(false) == false } + " seeds",
+        ]
+    }
+
+    /// The lines that explain the verdict.
+    var details: [String] {
+        var lines: [String] = []
+        if let run = reference.first(where: { !$0.passed }) {
+            lines += ["It fails the reference."] + evidence(of: run, on: "reference")
+        }
+        for (alternative, run) in punished {
+            lines += ["It fails the correct alternative \(alternative.name).", "  Habit: \(alternative.description)"]
+            lines += evidence(of: run, on: Self.solution(of: alternative))
+        }
+        if !caught.isEmpty {
+            let rest: String = caught.count > 3 ? " and \(caught.count - 3) more" : ""
+            lines.append("It catches \(caught.prefix(3).joined(separator: ", "))\(rest).")
+        } else if bugs > 0 {
+            lines.append("It catches none of these bugs beyond those that an empty scenario catches.")
+        }
+        return lines + marks.map { mark in "\(share { $0.marks?[mark] == true }) seeds reach the mark '\(mark)'." }
+    }
+
+    private func evidence(of run: ResultLine, on solution: String) -> [String] {
+        let words: [String] = [
+            "LAB_SOLUTION=\(VetReport.quoted(solution))", "LAB_ONLY=\(test.prefix { $0 != "." })", "LAB_COURSE=none",
+            "LAB_PROFILE='\(Profile.chosen.label)'", "LAB_SEED=0x\(String(run.seed, radix: 16))",
+            "swift test --manifest-cache none --filter '\(test)$'",
+        ]
+        return ["  Problem: \(run.failure?.message ?? "")", "  Replay: \(words.joined(separator: " "))"]
+    }
+}

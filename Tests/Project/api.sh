@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# api.sh DECLARATIONS: fails for each public declaration that is in no release and that no page names, and for each
-# call in scenarios.md that is not public.
+# api.sh DECLARATIONS: fails for each public declaration that is in no release and that no page names.
 # compatibility.sh writes the list of declarations. Sources/Docs/api.md states the rule.
 set -euo pipefail
 declarations=$(realpath "${1:?usage: api.sh DECLARATIONS}")
@@ -27,13 +26,5 @@ while read -r name; do
     fi
 done < <(LC_ALL=C comm -23 <(names "$declarations") <(names Tests/Project/Compatibility/API/[0-9a-f]*.txt))
 
-members=$(names "$declarations" | sed 's/.*\.//')
-# shellcheck disable=SC2016 # The backticks are those of Markdown.
-while read -r call; do
-    if ! grep -qxF -- "$call" <<<"$members"; then
-        echo "error: Sources/Docs/scenarios.md lists $call, which is not public. Make it public, or remove it there."
-        status=1
-    fi
-done < <(grep '^|' Sources/Docs/scenarios.md | cut -d '|' -f 3 | grep -oE '`\w+' | tr -d '`' | sort -u)
-[ "$status" -ne 0 ] || echo "ok: every public declaration is released or documented, and every documented call is public"
+[ "$status" -ne 0 ] || echo "ok: every public declaration is released or documented"
 exit "$status"

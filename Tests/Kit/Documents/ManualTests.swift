@@ -4,9 +4,11 @@ import XCTest
 final class ManualTests: XCTestCase {
     private let pages: [String] = Document.names(in: "Sources/Docs").filter { $0.hasSuffix(".md") }
 
-    /// Counts as `wc -w` does.
+    /// Counts as `wc -w` does, but without the generated tables of calls.
     private func words(in paths: [String]) throws -> Int {
-        try paths.map { try Document(reading: $0).text.utf8.split { $0 == 0x20 || $0 == 0x0A }.count }.reduce(0, +)
+        let table: Pattern = Pattern(#"^<!-- calls .*(\n\|.*)*"#)
+        let texts: [String] = try paths.map { table.removed(from: try Document(reading: $0).text) }
+        return texts.map { $0.utf8.split { $0 == 0x20 || $0 == 0x0A }.count }.reduce(0, +)
     }
 
     func testThePagesKeepTheirLimits() throws {

@@ -1,48 +1,38 @@
 import Foundation
 import XCTest
 
-/// Every call in the tables of Sources/Docs/scenarios.md is declared in the folder that its section links to.
+/// The tables of Sources/Docs/scenarios.md are generated from the declarations that the comment above each one names.
+/// With `WRITE=1`, this test updates them. Tests/Project/hidden.sh runs the page's examples.
 final class ScenarioPageTests: XCTestCase {
     private let sources = URL(fileURLWithPath: #filePath).pathComponents.dropLast(4).joined(separator: "/") + "/Sources"
 
-    func testEveryListedCallIsPublicAndNotDeprecated() throws {
-        let page = try String(contentsOfFile: "\(sources)/Docs/scenarios.md", encoding: .utf8)
-        let sections = page.components(separatedBy: "\n## ").dropFirst().filter { $0.contains("| Calls |") }
-        XCTAssertFalse(sections.isEmpty)
-        for section in sections {
-            let folder = try XCTUnwrap(section.firstMatch(of: /\]\(\.\.\/(.+?)\)/)?.1)
-            let declared = try declarations(in: "\(sources)/\(folder)")
-            let cells = section.split(separator: "\n").filter { $0.hasPrefix("|") }.map { $0.split(separator: "|")[1] }
-            let calls = cells.joined().matches(of: /`(.+?)`/).map { String($0.1) }
-            XCTAssertFalse(calls.isEmpty, "\(folder)")
-            XCTAssertEqual(calls.filter { !declared.contains($0) }, [], "not declared in \(folder)")
-        }
-    }
-
-    /// The public properties and functions in a folder, with names such as `now` and `sleep(for:)`.
-    private func declarations(in folder: String) throws -> Set<String> {
-        var names: Set<String> = []
-        for file in try FileManager.default.subpathsOfDirectory(atPath: folder) where file.hasSuffix(".swift") {
-            let code = try String(contentsOfFile: "\(folder)/\(file)", encoding: .utf8)
-            for documented in code.components(separatedBy: "///") where !documented.contains("deprecated") {
-                guard let start = documented.range(of: " public ") else { continue }
-                let declaration = documented[start.upperBound...]
-                guard let match = declaration.prefixMatch(of: /(?:\S+ )??(func|var|let) `?(\w+)/) else { continue }
-                let rest = declaration[match.range.upperBound...]
-                names.insert(match.1 == "func" ? "\(match.2)(\(labels(in: rest)))" : String(match.2))
+    func testTheTablesShowTheDeclarations() throws {
+        let path: String = "\(sources)/Docs/scenarios.md"
+        let page: String = try String(contentsOfFile: path, encoding: .utf8)
+        let declarations: [String: [PublicDeclaration]] = try Dictionary(grouping: declarations(), by: \.owner)
+        let blocks: [String] = page.trimmingCharacters(in: .newlines).components(separatedBy: "\n\n")
+        let current: [String] = blocks.map { block in
+            guard let (marker, type, names) = block.prefixMatch(of: /<!-- calls (\w+): (.*) -->/)?.output else {
+                return block
             }
+            let rows: [String] = names.components(separatedBy: " ").flatMap { name -> [String] in
+                let named: [PublicDeclaration] = declarations[String(type), default: []].filter { $0.isNamed(name) }
+                XCTAssertFalse(named.isEmpty, "\(type).\(name) is not public, or is deprecated")
+                return named.map { "| `\($0.signature)` | \($0.explanation) |" }
+            }
+            return (["\(marker)", "| `\(type)` | |", "|---|---|"] + rows).joined(separator: "\n")
         }
-        return names
+        XCTAssert(page.contains("<!-- calls "))
+        if ProcessInfo.processInfo.environment["WRITE"] == "1" {
+            return try (current.joined(separator: "\n\n") + "\n").write(toFile: path, atomically: true, encoding: .utf8)
+        }
+        XCTAssertEqual(current.filter { !blocks.contains($0) }, [], "run this test with WRITE=1 to update the page")
     }
 
-    /// The argument labels of the first parameter list in some code, such as `from:to:`.
-    private func labels(in code: Substring) -> String {
-        var (depth, parameters) = (0, "")
-        for character in code.drop(while: { $0 != "(" }) {
-            if "([{".contains(character) { depth += 1 } else if depth == 1 { parameters.append(character) }
-            if ")]}".contains(character) { depth -= 1 }
-            if depth == 0 { break }
-        }
-        return parameters.matches(of: /(?:^|,)\s*(\w+)(?: \w+)?:/).map { "\($0.1):" }.joined()
+    private func declarations() throws -> [PublicDeclaration] {
+        let folders: [String] = ["Kit/Simulator/", "Kit/Testing/", "/Grading/", "/Contract/"]
+        return try FileManager.default.subpathsOfDirectory(atPath: sources).sorted()
+            .filter { $0.hasSuffix(".swift") && folders.contains(where: $0.contains) }
+            .flatMap { PublicDeclaration.all(in: try String(contentsOfFile: "\(sources)/\($0)", encoding: .utf8)) }
     }
 }

@@ -81,7 +81,7 @@ run() {
     "$graders" "$("$graders" --list-tests | grep -E "$1" | paste -s -d ,)"
 }
 examples=$(grep -c '^    func test' Sources/Docs/scenarios.md)
-LAB_SEEDS=10 expect 0 "$examples of $examples tests" run ExamTests/
+LAB_SEEDS=10 expect 0 "Executed $examples tests, with 0 failures" run ExamTests/
 
 expect 1 "0 of " run Mistakes/
 while read -r text; do

@@ -29,7 +29,7 @@ stages=(
         puzzles compatibility | variables course toy"
     # The right lane grades in GRADE_HOME. `cheats` would blame a submission for the processes and mounts of any other
     # step that grades or serves.
-    "profiles marks zoo search reports poor calibration steps fast | installed scores cheats serve swiftbuild"
+    "profiles marks zoo search reports poor calibration steps fast | installed faulty scores cheats serve swiftbuild"
     "shards determinism-all bugs |"
 )
 read -rd '' -a all <<<"${stages[*]//|/}"
@@ -38,7 +38,7 @@ declare -A suites=(
     [test]="build lint drift tests requirements"
     [test-builds]="build determinism manifest package docs bench reference isolated hidden portable play puzzles
         compatibility variables course toy profiles marks zoo search reports poor calibration steps fast installed
-        scores cheats serve swiftbuild"
+        faulty scores cheats serve swiftbuild"
     [test-all]=${all[*]/quick/}
 )
 

@@ -123,7 +123,8 @@ public final class World: @unchecked Sendable {
         } catch let error as SimulationFailure {
             return dated(LabFailure(error))
         } catch {
-            return dated(LabFailure(.testError, message: "the test itself threw an error: \(error)"))
+            // The error may be a clerk's, so the solution is not excused.
+            return dated(LabFailure(.testError, message: "the test itself threw an error: \(error)").citing("Kit.4"))
         }
     }
 

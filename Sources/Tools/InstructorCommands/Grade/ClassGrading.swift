@@ -20,6 +20,7 @@ struct ClassGrading {
         let parts = Set(grading.exam.tests.map(\.part))
         let assignment = Assignment(of: grading.exam.tests, named: options.labs)
         try folder.retire(allBut: Set(list.entries.map(\.name.capped)), of: assignment)
+        try grading.checkReference(after: folder.latestSheet(of: assignment)?.referenceCheck)
         var basis = try grading.basis()
         let usual = Exam(tests: grading.usualExam.tests.filter { parts.contains($0.part) })
         var start = ContinuousClock.now
@@ -56,6 +57,7 @@ struct ClassGrading {
         fflush(nil)
         let reports = folder.reportsPath(of: assignment)
         note("\(graded) graded, \(entries.count - graded) unchanged; see \(out)/scores.csv and \(reports)")
+        grading.warnOfHiddenTests(on: folder.records(of: assignment).map(\.sheet))
         return haveAllPassed
     }
 }

@@ -1,7 +1,7 @@
 /// Chooses the variants that `labs vet` tries by default. It always chooses the same ones.
 enum VariantSample {
     /// Each needs a build of its own.
-    private static let alternativeCount: Int = 9
+    private static let alternativeCount: Int = 18
     /// These share one build.
     private static let bugCount: Int = 60
 

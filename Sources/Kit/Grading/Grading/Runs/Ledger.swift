@@ -29,8 +29,8 @@ package struct Ledger: Sendable {
             Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
         }
 
-        /// Whether the test itself is at fault.
-        package var isTestError: Bool { kind == "testError" }
+        /// Whether the test itself is at fault. An error that a solution may have thrown cites a requirement.
+        package var isTestError: Bool { kind == "testError" && requirement == nil }
 
         /// Whether the process ends after this failure, and runs no further seeds.
         var endedProcess: Bool { ["crashed", "blocked"].contains(kind) }

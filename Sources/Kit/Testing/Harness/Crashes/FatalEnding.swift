@@ -300,7 +300,7 @@ enum FatalEnding {
             return report(failure, of: world)
         }
         // A test that has passed an invalid argument may go on to unwrap the result.
-        if first.kind == .testError { return report(first, of: world) }
+        if first.kind == .testError, first.requirement == nil { return report(first, of: world) }
         failure.message = "\(first.message) That ended the run (\(first.kind.rawValue)). Then \(failure.message)"
         failure.question = first.question
         report(failure, of: world, after: first)

@@ -60,7 +60,7 @@ package struct Judge: Sendable {
 
     /// Finds the requirement that a failure breaks.
     func cite(_ failure: LabFailure) -> Finding {
-        if isAdded, failure.kind == .testError { return Finding(failure, breaking: nil) }
+        if isAdded, failure.kind == .testError, failure.requirement == nil { return Finding(failure, breaking: nil) }
         let requirement =
             failure.requirement.flatMap { number in rubric.allRequirements.first { $0.number == number } }
             ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isOfInvariant: failure.isOfRule)

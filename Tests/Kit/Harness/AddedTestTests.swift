@@ -1,0 +1,25 @@
+import XCTest
+
+@testable import Harness
+
+/// Who is blamed for a failure in a test that an instructor has added.
+final class AddedTestTests: XCTestCase {
+    private struct ErrorOfAClerk: Error {}
+
+    private func finding(in test: String, _ body: @escaping @Sendable (CustomCluster) throws -> Void) -> Finding? {
+        let judge: Judge = Judge(test: test, rubric: .sample, profile: .standard)
+        return Scenario(CustomCluster.self, (), timeLimit: .seconds(1), judge: judge, body: body).run(seed: 1).finding
+    }
+
+    func testOnlyAnAddedTestFailsForAHarmlessArgument() throws {
+        let body: @Sendable (CustomCluster) -> Void = { $0.world.network.setSlowdown(2, of: 7) }
+        XCTAssertNil(finding(in: "Lab9ATests.T/testPlain", body))
+        let found: Finding = try XCTUnwrap(finding(in: "Exam.T/testPlain", body))
+        XCTAssertEqual(found.failure.kind, .testError)
+        XCTAssertNil(found.citation.requirement)
+    }
+
+    func testAnErrorThatASolutionMayHaveThrownIsNotExcused() {
+        XCTAssertEqual(finding(in: "Exam.T/testPlain") { _ in throw ErrorOfAClerk() }?.citation.requirement, "Kit.4")
+    }
+}

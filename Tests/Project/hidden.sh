@@ -115,3 +115,10 @@ holds "the folder's copy is removed" test ! -e Tests/Hidden/HiddenToVet
 replay=$(sed -n 's/^ *Replay: \(.*hedged.*\)/\1/p' "$work/output")
 cp -R Tests/Project/HiddenToVet Tests/Hidden
 expect 1 "testOneRequest failed: assertionFailed" bash -c "$replay --build-system native --scratch-path .build/reference"
+rm -r Tests/Hidden/HiddenToVet
+
+# The zoo does not count a test that the reference fails.
+mkdir "Tests/Hidden/$target"
+cp Tests/Project/HiddenMistakes/FalseAssertions.swift "Tests/Hidden/$target"
+expect 1 SURVIVED "$project_labs" zoo Tests/Project/ZooOfFailures --only no-bug-at-all --afresh
+shows 'testInside fails the reference'

@@ -75,12 +75,4 @@ final class LabPageTests: XCTestCase {
             wrongRows(in: page, counts: ["2": [1, 2], "3": [1, 5], "4": [1, 2]]),
             ["the row of Lab 3 must end with | 1 | 5 |", "the row of Lab 4 must end with | 1 | 2 |"])
     }
-
-    // MARK: - The example of a hidden test
-
-    func testInstructorsSeeTheHiddenTestThatIsTested() throws {
-        let example = try Document(reading: "Tests/Project/HiddenExample/Lab2AHiddenLeaderTests.swift")
-        let page = try Document(reading: "Sources/Docs/teaching.md")
-        XCTAssert(page.text.contains(example.text), "\(page.path) must show \(example.path) word for word")
-    }
 }

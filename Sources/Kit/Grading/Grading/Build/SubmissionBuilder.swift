@@ -148,7 +148,9 @@ package final class SubmissionBuilder {
             try? FileManager.default.removeItem(atPath: "\(home)/root")
             let exams = try Exam.survey(
                 ownBundle,
-                hiddenTargets: try FileManager.default.contentsOfDirectory(atPath: "\(package)/Tests/Hidden"),
+                hiddenTargets: try FileManager.default.contentsOfDirectory(atPath: "\(package)/Tests/Hidden") + [
+                    "HiddenTests"
+                ],
                 file: surveyFile)
             try JSONEncoder().encode(exams).write(to: URL(fileURLWithPath: examFile), options: .atomic)
         }

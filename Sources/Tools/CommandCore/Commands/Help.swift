@@ -17,9 +17,9 @@ enum Help {
         func list(_ commands: [Command]) -> [String] { table(commands.map { ($0.name, $0.summary) }, column: 11) }
         let maintainers = wrapped("For maintainers: " + Command.forMaintainers.map(\.name).joined(separator: ", "))
         let lines = [
-            ["usage: labs COMMAND [OPTION...]", "For students:"], list(Command.forStudents),
+            ["usage: labs COMMAND [OPTION...], or labs help COMMAND|variables|completion"],
+            ["For students:"], list(Command.forStudents),
             ["For instructors:"], list(Command.forInstructors), maintainers,
-            ["More: labs help COMMAND, labs help variables, labs help completion"],
         ]
         return lines.joined().joined(separator: "\n")
     }

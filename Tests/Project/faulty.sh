@@ -29,7 +29,6 @@ expect 0 Wrote "$project_labs" report "$work/Merged"
 holds "the class page marks the test" grep -q 'testInside fails the reference' "$work/Merged/class.html"
 
 echo 'Lab2A/testBefore = off' >>"$LAB_COURSE"
-# Other seeds need another check. Without code, the submission needs no build.
-rm -r "$work/Class/ann/Lab2Raft"
-touch "$work/Class/ann/notes.txt"
+# Other seeds need another check. A refused submission needs no build.
+touch "$work/Class/ann/Lab2Raft/main.swift"
 expect 0 "running 3 hidden tests on the reference" "${grade[@]}" --seeds 3

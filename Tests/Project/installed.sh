@@ -71,9 +71,9 @@ holds "only Lab 2A was built" test "$(cd "$objects" && echo Lab*Tests.build Lab*
 touch before
 cp -R "$checkout/Tests/Project/HiddenExample" Exam
 expect 0 "Lab2A: $((points + 10)) of $((points + 10)) points" "${grade[@]}" --solution alice --hidden Exam
-mkdir -p Empty/ann
-touch Empty/ann/notes.txt
-expect 0 "No hidden test was checked against the reference" "${grade[@]}" --class Empty --to Unchecked --hidden Exam
+mkdir -p Refused/ann/Lab2Raft
+echo "print(1)" >Refused/ann/Lab2Raft/main.swift
+expect 0 "No hidden test was checked against the reference" "${grade[@]}" --class Refused --to Unchecked --hidden Exam
 echo 'let mistake: Int = "one"' >>Exam/Lab2AHiddenLeaderTests.swift
 expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --solution alice --hidden Exam
 

@@ -29,7 +29,7 @@ stages=(
         puzzles compatibility | variables course editor toy"
     # The right lane grades in GRADE_HOME. `cheats` would blame a submission for the processes and mounts of any other
     # step that grades or serves.
-    "profiles marks zoo search reports poor calibration steps fast | installed scores cheats serve swiftbuild"
+    "profiles marks zoo search reports poor calibration steps fast | installed faulty scores cheats serve swiftbuild"
     "shards determinism-all bugs |"
 )
 read -rd '' -a all <<<"${stages[*]//|/}"
@@ -38,7 +38,7 @@ declare -A suites=(
     [test]="build lint drift tests requirements"
     [test-builds]="build determinism manifest package docs bench reference isolated hidden portable play puzzles
         compatibility variables course editor toy profiles marks zoo search reports poor calibration steps fast installed
-        scores cheats serve swiftbuild"
+        faulty scores cheats serve swiftbuild"
     [test-all]=${all[*]/quick/}
 )
 
@@ -69,9 +69,10 @@ mkdir "$copies"
 : >"$outcomes"
 
 # skips LOG: prints what a step skipped, and why. A fixture is no skip, because another test runs it in a child process.
+# Nor is a grader that the profile or the course leaves out.
 skips() {
     grep -aE '^skipped: |: Test skipped' "$1" | sed -E 's/.*: (\S+) : Test skipped/skipped: \1/' |
-        grep -vE ' - (run by \w+Tests|runs in a process that another test starts)$'
+        grep -vE ' - (run by \w+Tests|runs in a process that another test starts|it is not in the (course|profile .*))$'
 }
 
 # show_progress STEP: says what the step is doing, until it reads the step's status. Returns that status.

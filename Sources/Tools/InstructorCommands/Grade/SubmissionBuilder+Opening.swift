@@ -20,7 +20,9 @@ extension SubmissionBuilder {
         guard compiler.isTested || options.allowsUntestedCompiler else {
             throw CommandError(
                 "\(untested), so its static check might miss a cheat. Grade with Swift "
-                    + "\(Compiler.testedVersions.joined(separator: " or ")), or pass --allow-untested-compiler.",
+                    + "\(Compiler.testedVersions.joined(separator: " or ")), or pass --allow-untested-compiler. "
+                    + "To install it, get swiftly from swift.org and run: swiftly install --use "
+                    + Compiler.testedVersions[0],
                 status: 2)
         }
         if !Programs.has("unshare") { note("note: the sandbox needs unshare (package util-linux), which is missing.") }

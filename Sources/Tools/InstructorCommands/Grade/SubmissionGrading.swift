@@ -53,7 +53,7 @@ final class SubmissionGrading: SheetMaker {
     var exam: Exam {
         let exam = builder.exam(of: options.profile, in: .current).limited(to: options.labs)
         // A warm-up is graded only if it is named, or if the course asks for it.
-        // So are the 6.5840 track and Lab 9, which a folder of hidden tests may have brought into the build.
+        // So are the 6.5840 track and elective labs, which hidden tests may have brought into the build.
         let graded = Set(exam.tests.filter { $0.points > 0 }.map(\.part))
             .filter { !Course.current.leavesUnrequested($0) }
         return options.labs.isEmpty ? Exam(tests: exam.tests.filter { graded.contains($0.part) }) : exam

@@ -88,6 +88,8 @@ while read -r text; do
     holds "a testError says: $text" grep -qF -- "$text" <(grep '"kind":"testError"' "$LAB_RESULTS")
 done < <(sed -n 's|^ *// Says: ||p' Tests/Project/HiddenMistakes/*.swift)
 holds "no requirement is cited" lacks Requirement:
+shows 'failed: testError \(a mistake in the test\)'
+holds "no step of the solution is blamed" lacks "violating step"
 
 # The crash checks that a corrected score reaches the next process.
 for profile in 'standard 1' 'mit 3'; do

@@ -1,5 +1,6 @@
 import XCTest
 
+@testable import GradePolicy
 @testable import Harness
 
 /// Who is blamed for a failure in a test that an instructor has added.
@@ -17,6 +18,11 @@ final class AddedTestTests: XCTestCase {
         let found: Finding = try XCTUnwrap(finding(in: "Exam.T/testPlain", body))
         XCTAssertEqual(found.failure.kind, .testError)
         XCTAssertNil(found.citation.requirement)
+    }
+
+    func testAFolderOverridesThePartThatAClassNames() {
+        let tests = ["Lab3BExam.Lab4BTests/testA", "Lab4BExam.Lab4BTests/testA", "Exam.Lab4BTests/testA"]
+        XCTAssertEqual(tests.map { TestName($0).overriddenPart }, ["Lab4B", nil, nil])
     }
 
     func testAnErrorThatASolutionMayHaveThrownIsNotExcused() {

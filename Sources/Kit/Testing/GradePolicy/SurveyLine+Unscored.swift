@@ -8,7 +8,7 @@ extension SurveyLine {
 }
 
 extension [SurveyLine] {
-    /// A sentence for each hidden test that cannot be scored, with the remedy.
+    /// A sentence for each hidden test that cannot be scored as written, with the remedy.
     /// - Parameters:
     ///   - listed: the hidden tests that XCTest lists.
     ///   - sources: the text of their files.
@@ -17,7 +17,11 @@ extension [SurveyLine] {
         var sentences: [String] = listed.compactMap { test in
             switch count(where: { $0.test == test }) {
             case 0: "\(test) cannot be scored, because it is skipped or starts no scenario. \(remedy)"
-            case 1: nil
+            case 1:
+                TestName(test).overriddenPart.map {
+                    "\(test) counts for \(TestName(test).coursePart), not \($0), because its folder's name decides. "
+                        + "Move it, or rename its class."
+                }
             default: "\(test) cannot be scored, because it starts several scenarios. Give each a test of its own."
             }
         }

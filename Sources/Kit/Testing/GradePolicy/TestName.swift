@@ -20,6 +20,11 @@ package struct TestName: Sendable {
         owners.compactMap(LabName.init(startOf:)).first(where: \.isPart)?.description ?? String(owners.first ?? "")
     }
 
+    /// The part that its class names, if the target's name gives the points to another.
+    var overriddenPart: String? {
+        owners.compactMap(LabName.init(startOf:)).filter(\.isPart).map(\.description).first { $0 != coursePart }
+    }
+
     /// `LAB_ONLY=MIT2 ` for a test of a lab that `swift test` builds only on request. Otherwise empty.
     package var buildRequest: String {
         LabName(coursePart).flatMap { LabName.isOnRequest($0.lab) ? "LAB_ONLY=\($0.lab) " : nil } ?? ""

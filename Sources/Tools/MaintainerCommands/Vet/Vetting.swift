@@ -116,7 +116,10 @@ struct Vetting {
                 let failed: [ResultLine] = try failures(of: tests, ["LAB_SEEDS": "\(count)"])
                 let catchers: [String] = tests.filter(failed.map(\.test).contains)
                 let failedWhenEmpty: [String] = isBug ? try failures(of: catchers, Self.emptyScenario).map(\.test) : []
-                if !isBug, !failed.isEmpty { try job.tree.write(to: Kit.path(VetRow.solution(of: job.variant))) }
+                if !isBug, !failed.isEmpty {
+                    note("it fails \(catchers.map { TestName($0).method }.joined(separator: ", "))")
+                    try job.tree.write(to: Kit.path(VetRow.solution(of: job.variant)))
+                }
                 for test in tests {
                     report.rows[test]?.add(
                         job.variant, failure: failed.first { $0.test == test },

@@ -191,6 +191,9 @@ open class LabTestCase: XCTestCase {
         // The labs' own tests have no assertions, and the results of many seeds take much memory.
         if judge.isAdded { assertions.didScore(results, in: logbook) }
         if let worst, var first = results.first(where: { $0.finding?.citation == worst }) {
+            if judge.isAdded, first.failure?.kind == .testError, worst.requirement == nil {
+                return fail("\n" + Report.broken(results, first: first, test: test), at: source)
+            }
             // Recording is slow, so only a failing seed runs again with a record. `labs grade` discards the reports.
             let repetition = repetition(of: first, among: results, test: test)
             let isExplained = first.beginning == nil && environment.order == nil && repetition == nil

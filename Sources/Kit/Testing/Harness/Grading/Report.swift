@@ -56,6 +56,17 @@ enum Report {
         return lines.joined(separator: "\n")
     }
 
+    /// The text for a test that is itself at fault. The run's events would only distract from that.
+    static func broken(_ results: [RunResult], first: RunResult, test: String) -> String {
+        guard let failure = first.failure else { return "" }
+        var facts: [(String, String)] = [("Problem", failure.message)]
+        if let check = failure.question { facts.append(("Check", check)) }
+        var lines: [String] = ["\(test) failed: testError (a mistake in the test)", ""]
+        lines += (facts + seeds(of: results)).flatMap { paragraph($0.0, $0.1.plain) }
+        lines += ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
+        return lines.joined(separator: "\n")
+    }
+
     /// The seeds that failed, if several ran.
     private static func seeds(of results: [RunResult]) -> [(String, String)] {
         guard results.count > 1 else { return [] }

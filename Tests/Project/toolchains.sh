@@ -43,7 +43,6 @@ cp -R Sources/Lab2Raft/Reference "$work/sleeps/Lab2Raft"
 for sleep in 'for: .seconds(1)' 'nanoseconds: 1000'; do
     sed "s/^    public func run() async throws {\$/&\n        try await Task.sleep($sleep)/" \
         Sources/Lab2Raft/Reference/Raft.swift >"$work/sleeps/Lab2Raft/Raft.swift"
-    expect 1 "failed: realSleep" "${sid[@]}" LAB_SOLUTION="$work/sleeps" LAB_ONLY=Lab2A \
+    expect 1 "Task.sleep waits in real time" "${sid[@]}" LAB_SOLUTION="$work/sleeps" LAB_ONLY=Lab2A \
         swift test --scratch-path "$work/x86-64" --filter testInitialElection
-    holds "the compiler warns of Task.sleep($sleep)" grep -q "Task.sleep waits in real time" "$work/output"
 done

@@ -1,4 +1,4 @@
-// The simulator may be unable to intercept a real sleep with these compilers, so they warn of one.
+// The simulator cannot intercept a real sleep with these compilers, so they warn of one.
 #if !(os(Linux) && compiler(>=6.3) && compiler(<6.5))
     extension Task where Success == Never, Failure == Never {
         /// Sleeps in real time, which a lab must not do.

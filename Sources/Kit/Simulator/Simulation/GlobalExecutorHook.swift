@@ -30,9 +30,6 @@ enum GlobalExecutorHook {
             }
         }
         symbol.assumingMemoryBound(to: Hook?.self).pointee = hook
-        #if compiler(<6.3)
-            TimerHooks.install()
-        #endif
         return true
     }()
 }

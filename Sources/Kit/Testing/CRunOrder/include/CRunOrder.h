@@ -11,4 +11,7 @@ char *_Nullable quorum_take_run_order(size_t *_Nonnull length);
 /// Overwrites an order and frees its memory.
 void quorum_forget_run_order(char *_Nonnull order, size_t length);
 
+/// The folder that describes running processes; NULL on the portable path.
+const char *quorum_process_folder(void);
+
 #endif

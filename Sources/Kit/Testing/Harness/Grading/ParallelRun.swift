@@ -1,11 +1,14 @@
+import CRunOrder
 import Foundation
 
 /// A `swift test --parallel`. It starts a process for each test, so only its own command line shows which tests the
 /// user has asked for.
 struct ParallelRun {
-    /// Nil if another command has started this process, or if the system has no /proc.
+    /// Nil if another command has started this process, or on the portable path.
     static let current: ParallelRun? = {
-        let line: Data = (try? FileHandle(forReadingAtPath: "/proc/\(getppid())/cmdline")?.readToEnd()) ?? Data()
+        guard let folder = quorum_process_folder() else { return nil }
+        let path: String = "\(String(cString: folder))/\(getppid())/cmdline"
+        let line: Data = (try? FileHandle(forReadingAtPath: path)?.readToEnd()) ?? Data()
         let words: [String] = line.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
         return ParallelRun(command: words, among: SelectedTests.all)
     }()

@@ -12,6 +12,6 @@ char *_Nullable quorum_take_run_order(size_t *_Nonnull length);
 void quorum_forget_run_order(char *_Nonnull order, size_t length);
 
 /// The folder that describes running processes; NULL on the portable path.
-const char *quorum_process_folder(void);
+const char *_Nullable quorum_process_folder(void);
 
 #endif

@@ -24,6 +24,9 @@ package struct Profile: Hashable, Sendable {
         Profile(name: .mit, version: 3, revision: .third),
         Profile(name: .standard, version: 3, revision: .third),
         Profile(name: .strict, version: 3, revision: .third),
+        Profile(name: .mit, version: 4, revision: .fourth),
+        Profile(name: .standard, version: 4, revision: .fourth),
+        Profile(name: .strict, version: 4, revision: .fourth),
     ]
 
     /// The newest version of each profile.

@@ -9,10 +9,13 @@ package enum Revision: Int, Comparable, Sendable {
     case second
     /// Only a real wait ends a step, so a run is the same at any optimisation.
     case third
+    /// A precursor of harm does not end a run, and the tests try harder to reach the harm.
+    case fourth
 
+    /// The default, which is the newest published revision.
     package static let newest: Revision = .third
     /// The revision that can still change, because its profiles are not published yet. Nil if all are published.
-    package static let open: Revision? = nil
+    package static let open: Revision? = .fourth
 
     package static func < (left: Revision, right: Revision) -> Bool { left.rawValue < right.rawValue }
 }

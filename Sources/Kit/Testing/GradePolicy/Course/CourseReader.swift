@@ -151,8 +151,8 @@ package struct CourseReader {
             profile = text.lowercased().replacing(/([a-z])_?([0-9])/) { "\($0.1) \($0.2)" }
             guard profile.flatMap({ Profile($0) }) != nil else {
                 let hasVersion = text.contains(where: \.isNumber)
-                // The newest version wins a tie.
-                let names = Profile.all.reversed().map { hasVersion ? $0.label : $0.name.rawValue }
+                // The newest published version wins a tie.
+                let names = Profile.all.reversed().filter { !$0.isOpen }.map { hasVersion ? $0.label : $0.name.rawValue }
                 throw unknown(text, "a profile", among: names)
             }
         case "safety-cap": course.safetyCap = try number(text.replacing("%", with: "").trimmed, in: 0...100, for: key)

@@ -2,18 +2,12 @@
 # profiles.sh [--all]: shows how the points and the runs of each published version differ from its table in Profiles.
 # The solution is the reference with which the version was published. The profiles of a version make the same runs, so
 # only `standard` runs, unless --all is passed. Needs the project's build in .build/reference.
-# With RESULTS=FILE, a version whose reference is today's takes its runs from that file.
+# The newest version first tries today's reference, which needs no build and no history. RESULTS=FILE gives its runs.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 # For each version of the profiles, the commit that has its reference.
 frozen=([1]=ebf4bff2 [2]=938ebc70 [3]=39460070)
-for commit in "${frozen[@]}"; do
-    if ! git cat-file -e "$commit" 2>/dev/null; then
-        echo "skipped: the check of the published profiles needs git's history"
-        exit 0
-    fi
-done
 work=.build/profiles
 graders=$PWD/.build/reference/debug/QuorumPackageTests.xctest
 profiles=(standard)
@@ -106,20 +100,38 @@ differences() {
         }' "$1" "$2" | LC_ALL=C sort
 }
 
+# tabulate VERSION: writes the table of the runs that were made.
+tabulate() {
+    head -n 1 "Tests/Project/Profiles/version-$1.txt" >"$work/version-$1.txt"
+    LC_ALL=C join <(points "$1") <(runs "$1") >>"$work/version-$1.txt"
+}
+
+run_todays() {
+    if [ "${#profiles[@]}" = 1 ] && grep -qsF "\"profile\":\"standard $1\"" "${RESULTS:-}"; then
+        cp "$RESULTS" "$work/$1-standard.jsonl"
+    else
+        run "$project" "$1" .
+    fi
+}
+
 status=0
 for stored in Tests/Project/Profiles/version-*.txt; do
     version=${stored//[!0-9]/}
+    new=$work/version-$version.txt
     holds "version $version has a frozen reference (add a commit to this script)" test -n "${frozen[$version]:-}"
-    if [ "${1:-}" = --all ] || ! git diff --quiet "${frozen[$version]}" -- 'Sources/*/Reference/*'; then
+    if [ "$version" = "${#frozen[@]}" ]; then
+        run_todays "$version"
+        tabulate "$version"
+    fi
+    if ! cmp -s "$stored" "$new" && git cat-file -e "${frozen[$version]}" 2>/dev/null; then
+        rm -f "$work/$version"-*.jsonl
         forget_extended_raft
         run_frozen "$version"
-    elif grep -qsF "\"profile\":\"standard $version\"" "${RESULTS:-}"; then
-        cp "$RESULTS" "$work/$version-standard.jsonl"
-    else
-        run "$project" "$version" .
+        tabulate "$version"
+    elif [ ! -e "$new" ]; then
+        echo "skipped: the check of version $version needs git's history"
+        continue
     fi
-    new=$work/version-$version.txt
-    { head -n 1 "$stored" && LC_ALL=C join <(points "$version") <(runs "$version"); } >"$new"
     if differences "$stored" "$new"; then
         echo "ok: the $(($(wc -l <"$new") - 1)) tests of version $version have their published points and runs"
     else

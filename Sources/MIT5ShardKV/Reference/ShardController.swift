@@ -82,7 +82,11 @@ public actor ShardController: NodeActor {
     // MARK: - The store
 
     private func read(_ key: Key) async throws -> ShardMap {
-        try await store.get(key.rawValue).flatMap { ShardMap($0.value) } ?? ShardMap()
+        guard let stored = try await store.get(key.rawValue) else { return ShardMap() }
+        guard let config = ShardMap(stored.value) else {
+            preconditionFailure("The key \(key.rawValue) holds \(stored.value.debugDescription), not a configuration.")
+        }
+        return config
     }
 
     /// Whatever the result, the key then holds a configuration with this number or a later one.

@@ -1,3 +1,4 @@
+import HTMLEscaping
 import Linearizability
 import Serializability
 

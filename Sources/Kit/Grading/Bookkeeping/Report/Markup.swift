@@ -1,3 +1,5 @@
+import HTMLEscaping
+
 /// A piece of HTML. Only literals are markup: an interpolated string is always escaped, so students' text stays text.
 struct Markup: ExpressibleByStringInterpolation {
     struct StringInterpolation: StringInterpolationProtocol {
@@ -9,19 +11,7 @@ struct Markup: ExpressibleByStringInterpolation {
         mutating func appendInterpolation(_ number: Int) { html += String(number) }
         mutating func appendInterpolation(_ markup: Markup) { html += markup.html }
         mutating func appendInterpolation(_ pieces: [Markup]) { for piece in pieces { html += piece.html } }
-
-        /// By scalars, because a combining mark would hide a `<` from a comparison of characters.
-        mutating func appendInterpolation(_ text: String) {
-            for scalar in text.unicodeScalars {
-                switch scalar {
-                case "&": html += "&amp;"
-                case "<": html += "&lt;"
-                case ">": html += "&gt;"
-                case "\"": html += "&quot;"
-                default: html.unicodeScalars.append(scalar)
-                }
-            }
-        }
+        mutating func appendInterpolation(_ text: String) { html += escapedHTML(text) }
     }
 
     let html: String

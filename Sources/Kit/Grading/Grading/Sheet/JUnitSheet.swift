@@ -1,3 +1,4 @@
+import HTMLEscaping
 import Foundation
 
 /// A JUnit report. Some readers identify a test by `name` alone, drop skipped tests or ignore suites. Names are
@@ -30,12 +31,8 @@ enum JUnitSheet {
         return lines.joined(separator: "\n")
     }
 
-    /// Escapes text for elements and attributes. It goes by scalars, because a combining mark would hide a `<` from a
-    /// search for characters.
+    /// Also escapes line breaks, which an XML parser would turn into spaces in an attribute.
     static func escaped(_ text: String) -> String {
-        let entities: [Unicode.Scalar: String] = [
-            "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "\n": "&#10;",
-        ]
-        return text.capped.unicodeScalars.map { entities[$0] ?? String($0) }.joined()
+        escapedHTML(text.capped).unicodeScalars.map { $0 == "\n" ? "&#10;" : String($0) }.joined()
     }
 }

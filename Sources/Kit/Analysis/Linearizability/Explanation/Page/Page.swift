@@ -1,3 +1,4 @@
+import HTMLEscaping
 import CPages
 import Foundation
 
@@ -58,11 +59,6 @@ extension Explanation {
 /// A text of a file beside this one.
 private func text(_ text: quorum_text) -> String {
     String(decoding: UnsafeBufferPointer(start: text.bytes, count: text.count), as: UTF8.self)
-}
-
-package func escapedHTML(_ text: String) -> String {
-    text.replacingOccurrences(of: "&", with: "&amp;").replacingOccurrences(of: "<", with: "&lt;")
-        .replacingOccurrences(of: ">", with: "&gt;").replacingOccurrences(of: "\"", with: "&quot;")
 }
 
 /// What the script of a page knows.

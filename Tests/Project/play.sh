@@ -34,7 +34,7 @@ export LAB_SOLUTION=.build/play/solution LAB_ONLY=Lab2A LAB_SEEDS=1 LAB_WATCHDOG
 unset DISPLAY WAYLAND_DISPLAY BROWSER
 
 expect 2 "write a number from 0 to 65535" "$labs" play Lab2 --port 70000
-expect 2 "Lab8 cannot be played" "$labs" play Lab8
+expect 2 "Lab8 cannot be played. These can: Lab1, Lab2, Lab3, Lab5" "$labs" play Lab8
 env -C "$work" node "$PWD/Tests/Project/Play/test.js" "$labs" "$browser"
 
 # The browser's test ends with the term check removed.

@@ -62,7 +62,8 @@ private func list(_ puzzles: [Puzzle], _ progress: PuzzleProgress) -> String {
     let rows =
         [["", "Puzzle", "Topic", "Shortest", "Yours", points.isEmpty ? "" : "Points"]]
         + puzzles.map { puzzle -> [String] in
-            let own = progress.entries[puzzle.number]?.solution.map { counted($0.count, "move") }
+            let own = progress.entries[puzzle.number]?.solution.map(PuzzleSession.Effort.init)
+                .map { counted($0.moves, "move") + ($0.usesRun ? ", with run" : "") }
             return [
                 "\(puzzle.number)", puzzle.name, puzzle.topic, counted(puzzle.shortest, "move"), own ?? "-",
                 points[puzzle.number].map(String.init) ?? "",

@@ -5,7 +5,8 @@ import RunRecord
 /// The web page, as one document. Its parts are read from the kit, so that no program has to embed them.
 struct PlayPage {
     private static let scripts: [String] = [
-        "dom", "cluster", "machines", "panels", "lessons", "puzzle", "timeline", "game", "controls",
+        "dom", "wording", "cluster", "machines", "actions", "panels", "lessons", "primer", "story", "puzzle",
+        "timeline", "game", "controls",
     ]
 
     /// Only styles and scripts that carry it are allowed.

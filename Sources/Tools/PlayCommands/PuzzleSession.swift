@@ -16,15 +16,29 @@ final class PuzzleSession {
         let shortest: Int
         let hints: [String]
         let hintsLeft: Int
-        /// The length of the player's shortest solution.
-        let best: Int?
+        let best: Effort?
         let rule, source: String?
         /// The number of moves that solve it, if the game begins with such moves.
         let solvedAt: Int?
         /// The correct code after all those moves, and after the ones up to the current position.
         let correctEnd, correct: PlayReply?
-        /// Why the progress could not be saved.
+        /// What is wrong with the saved progress.
         let problem: String?
+    }
+
+    /// Ranks solutions. One `run` makes any number of moves for the player, so a solution without it is better.
+    struct Effort: Encodable, Comparable {
+        let moves: Int
+        let usesRun: Bool
+
+        init(_ solution: [String]) {
+            moves = solution.count
+            usesRun = solution.contains { $0.split(whereSeparator: \.isWhitespace).first == "run" }
+        }
+
+        static func < (one: Self, other: Self) -> Bool {
+            one.usesRun == other.usesRun ? one.moves < other.moves : other.usesRun
+        }
     }
 
     private let puzzles: [Puzzle]
@@ -35,6 +49,8 @@ final class PuzzleSession {
     private var engines: (changed: PlayEngine, correct: PlayEngine)
     private var solved: (moves: [String], correct: PlayReply)?
     private var hints: Int
+    /// Caches `stillSolves` for each puzzle.
+    private var verdicts: [Int: [[String]: Bool]] = [:]
     private(set) var game: Game
 
     init(_ puzzles: [Puzzle], opening puzzle: Puzzle, progressAt path: String) throws {
@@ -74,8 +90,11 @@ final class PuzzleSession {
         } else if let known = solved?.moves, !game.state.moves.starts(with: known) {
             solved = nil
         }
-        let problem = save(attempt: moves)
-        let best = [progress.entries[puzzle.number]?.solution, solved?.moves].compactMap { $0?.count }.min()
+        var problem = save(attempt: moves)
+        if problem == nil, let stored = progress.entries[puzzle.number]?.solution, try !stillSolves(stored) {
+            problem = "Your saved solution does not work in this version of the puzzle. Solve it again to replace it."
+        }
+        let best = [progress.entries[puzzle.number]?.solution, solved?.moves].compactMap { $0.map(Effort.init) }.min()
         return Shown(
             all: puzzles.map {
                 Shown.Title(
@@ -92,14 +111,20 @@ final class PuzzleSession {
             problem: problem)
     }
 
-    /// - Returns: why that failed, if it did.
+    /// The puzzle or the progress file may have changed since a solution was saved.
+    private func stillSolves(_ moves: [String]) throws -> Bool {
+        let verdict: Bool = try verdicts[puzzle.number]?[moves] ?? (program.objection(to: moves, in: puzzle) == nil)
+        verdicts[puzzle.number] = [moves: verdict]
+        return verdict
+    }
+
+    /// - Returns: a message for the player if saving fails.
     private func save(attempt: [String]) -> String? {
         do {
             let stored = try PuzzleProgress(at: path).entries[puzzle.number]?.solution
-            // A shorter solution stays only if it still works, because the puzzle or the file may have been changed.
             let isBetter = try solved.map { new in
                 guard let stored, stored != new.moves else { return true }
-                return try new.moves.count < stored.count || program.objection(to: stored, in: puzzle) != nil
+                return try Effort(new.moves) < Effort(stored) || !stillSolves(stored)
             }
             progress = try PuzzleProgress.update(puzzle.number, at: path) { entry in
                 entry.attempt = attempt.isEmpty ? nil : attempt

@@ -52,6 +52,8 @@ struct Site {
             return Response(type: "text/html", policy: page.policy(isLive: true), body: page.html(showing: nil))
         case ("POST", "timeline"):
             return Response(type: "text/plain", body: try game.recording(withEveryView: false).timeline)
+        case ("POST", "record"):
+            return Response(200, try game.recording(withEveryView: false).record ?? "")
         case ("POST", "save"):
             return Response(200, try body(Save.self).write(game, page))
         case ("POST", "state"):

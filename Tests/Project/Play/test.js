@@ -83,6 +83,7 @@ const checks = {
 
   async 'keys make moves, and undo and redo them'() {
     await makeMove('1', 'o');
+    assert.deepEqual(await texts('#actions .buttons kbd'), [...'oextcp']);
     assert.match((await texts('#messages li'))[0], /S1 → S\d RequestVote.*term.*1/);
     for (const keys of ['jy', 'h', 'h', 'd', 'x', 's', '1a', '2c', '3p', '0m1mi', 'H']) await makeMove(...keys);
     const kinds = await browser.evaluate('[...document.querySelectorAll("#moves button")].map(({ title }) => title.split(" ")[0]).join(" ")');

@@ -118,5 +118,5 @@ package struct NewCluster {
         self = lab.newCluster(for: part, servers: start.servers)
     }
 
-    static let advice: String = "Run 'labs help play' to see which labs can be played."
+    static let advice: String = "Sources/Docs/playing.md lists the labs that can be played."
 }

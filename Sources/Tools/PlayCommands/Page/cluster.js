@@ -1,6 +1,6 @@
-/* global by, patch, shape, termClass, ui */
+/* global by, messageText, patch, shape, termClass, ui */
 /* exported drawCluster, statusOf */
-// Draws the machines in a circle, with their timers, the links between them and the messages in flight.
+// Draws the machines in a circle, with the links between them and the messages in flight.
 
 const statusOf = (machine) => (!machine.isUp ? 'down' : machine.isPaused ? 'paused' : machine.role ?? '');
 const translation = ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
@@ -21,7 +21,7 @@ function drawCluster({ machines, messages, cutLinks, time }) {
   const drawn = messages.filter(({ from, to }) => centres.has(from) && centres.has(to) && from !== to).slice(-150);
   patch(by('cluster'), [
     shape('g', {}, links),
-    shape('g', {}, machines.map((machine) => machineShape(machine, centres.get(machine.name), radius, time))),
+    shape('g', {}, machines.map((machine) => machineShape(machine, centres.get(machine.name), radius))),
     shape('g', {}, drawn.map((message) => {
       const queue = drawn.filter(({ from, to }) => from === message.from && to === message.to);
       return messageShape(message, queue, centres, radius, time);
@@ -29,18 +29,15 @@ function drawCluster({ machines, messages, cutLinks, time }) {
   ]);
 }
 
-function machineShape(machine, centre, radius, time) {
-  const { name, term, timers } = machine;
+function machineShape(machine, centre, radius) {
+  const { name, term } = machine;
   const status = statusOf(machine);
-  // A full ring is a second or more.
-  const remaining = timers.length ? Math.min(Math.max(timers[0] - time, 0) / 1e9, 1) : 0;
   const classes = ['machine', status, termClass(term), ui.selected === name && 'selected', ui.marked.has(name) && 'marked'];
   return shape('g', {
     class: classes.filter(Boolean).join(' '), 'data-select': name, style: `transform: ${translation(centre)} scale(${radius / 40})`,
   },
   shape('circle', { r: 52, class: 'halo' }),
   shape('rect', { x: -40, y: -40, width: 80, height: 80, rx: machine.isServer ? 40 : 24, class: 'body' }),
-  shape('circle', { r: 45, class: 'timer', pathLength: 1, 'stroke-dasharray': `${remaining} 1`, transform: 'rotate(-90)' }),
   shape('text', { y: term === undefined ? 5 : -10, class: 'name' }, status === 'leader' ? `★ ${name}` : name),
   shape('text', { y: term === undefined ? 22 : 7 }, status),
   shape('text', { y: 23 }, term !== undefined && `term ${term}`));
@@ -62,7 +59,7 @@ function messageShape(message, queue, centres, radius, time) {
     class: classes.filter(Boolean).join(' '), 'data-key': message.id, 'data-select': message.id,
     style: `--origin: ${at(radius)}; transform: ${at(distance)}`,
   },
-  shape('title', {}, message.text),
+  shape('title', {}, messageText(message.id, message.text)),
   shape('path', { d: 'M9 -5 L16 0 L9 5 Z', transform: `rotate(${(Math.atan2(y, x) * 180) / Math.PI})` }),
   shape('rect', { x: -8, y: -8, width: 16, height: 16, rx: message.isHeld ? 1 : 8 }),
   shape('text', { y: 3.5 }, message.rpc[0]));

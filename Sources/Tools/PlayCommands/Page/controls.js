@@ -1,5 +1,5 @@
 /* global by, chooseLesson, enqueue, game, go, lessonNotes, move, nextLessonStep, offerKeys, offersFor, post, puzzleNotes, recording,
-  render, reveal, start, toggleRun, ui, update */
+  render, reveal, revealedLabs, start, toggleRun, ui, update */
 // What clicks and keys do.
 
 function select(target) {
@@ -73,15 +73,19 @@ function toggleCorrect() {
 async function openPuzzle(number) {
   await update('puzzle', { number: Number(number) });
   by('task').scrollTop = 0;
-  // Otherwise the keys of moves would choose a puzzle by its name.
-  by('puzzles').blur();
+}
+
+function openHelp() {
+  by('help').showModal();
+  by('help').focus();
+  by('help').scrollTop = 0;
 }
 
 const undo = () => go(game.position - 1);
 const redo = () => go(game.position + 1);
 const keys = {
   u: undo, U: redo, ArrowLeft: undo, ArrowRight: redo, j: () => selectMessage(1), k: () => selectMessage(-1),
-  '?': () => by('help').showModal(),
+  '?': openHelp,
   ...Object.fromEntries([...'0123456789'].map((digit) => [digit, () => select(game.reply.view.machines[digit]?.name)])),
   ...(recording ? {} : {
     n: () => (game.puzzle ? giveHint() : nextLessonStep()), v: toggleCorrect,
@@ -110,6 +114,7 @@ addEventListener('click', (event) => {
   if (data.go) enqueue(() => go(Number(data.go)));
   if ('restart' in data) enqueue(() => { ui.showsCorrect = false; return go(0); });
   if (data.puzzle) enqueue(() => openPuzzle(data.puzzle));
+  if (data.reveal) enqueue(() => { revealedLabs.add(data.reveal); render(); });
   if (data.press) enqueue(keys[data.press]);
   if ('close' in data) event.target.closest('dialog').close();
 });
@@ -117,6 +122,7 @@ addEventListener('click', (event) => {
 addEventListener('submit', (event) => {
   event.preventDefault();
   if (event.target === by('saving')) return enqueue(() => save(event.submitter === by('replace')));
+  if (event.target === by('menu')) return enqueue(() => openPuzzle(by('puzzles').value));
   if (event.target !== by('typed')) return enqueue(() => submitOffer(event.target));
   const typed = by('move').value.trim().replace(/\s+/g, ' ');
   by('typed').reset();
@@ -127,6 +133,5 @@ addEventListener('submit', (event) => {
 // Agreeing to replace one file must not replace another.
 by('saving').addEventListener('input', () => showSaved(''));
 by('lesson').addEventListener('change', () => enqueue(chooseLesson));
-by('puzzles').addEventListener('change', ({ target: { value } }) => enqueue(() => openPuzzle(value)));
 by('move').addEventListener('focus', render);
 start();

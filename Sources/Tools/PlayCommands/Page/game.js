@@ -1,5 +1,5 @@
-/* global by, drawCluster, element, keyHint, patch, reveal, showActions, showLesson, showMachines, showMessages, showMoves,
-  showNotices, showPuzzle, showTimeline */
+/* global by, drawCluster, element, isIntroduction, keyHint, patch, reveal, showActions, showLesson, showMachines, showMessages, showMoves,
+  showNotices, showPuzzle, showTimeline, storyOf */
 /* exported enqueue, game, go, move, post, recording, render, start, toggleRun, ui, update */
 // The state of the page, and where it comes from: the server, or the recording in a saved page.
 
@@ -39,6 +39,7 @@ async function post(path, body = {}) {
 
 async function update(path, body) {
   const state = JSON.parse(await post(path, body));
+  if (state?.puzzle && state.reply.failure?.isHarm) state.reply.failure.story = storyOf(await post('record'));
   if (state || ui.problem === stopped) show(state ?? game);
 }
 
@@ -62,6 +63,7 @@ let runs = 0;
 
 /** Lets virtual time pass in slices, which the server joins into one move. */
 async function toggleRun() {
+  if (isIntroduction(game.puzzle)) throw new Error('This puzzle has no Run, which would make the moves for you. Use Time out and Deliver.');
   Object.assign(ui, { isRunning: !ui.isRunning, showsCorrect: false });
   render();
   const run = ++runs;
@@ -133,7 +135,7 @@ function render() {
   by('undo').setAttribute('aria-disabled', game.position === 0);
   by('redo').setAttribute('aria-disabled', game.position === game.moves.length);
   drawCluster(reply.view);
-  showMachines(reply.view, ui.showsCorrect ? !reply.misfit && game.reply.view || undefined : ui.previous, reply.failure);
+  showMachines(reply.view, ui.showsCorrect ? !reply.misfit && game.reply.view || undefined : ui.previous, reply.failure, isIntroduction(puzzle));
   for (const panel of [showActions, showMessages]) panel(reply, puzzle);
   for (const panel of [showMoves, showNotices, showLesson, showPuzzle]) panel(game);
   if (by('moves').contains(focused)) by('moves').querySelector('[aria-current]').focus({ preventScroll: true });

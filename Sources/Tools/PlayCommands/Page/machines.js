@@ -1,4 +1,4 @@
-/* global by, element, patch, statusOf, termClass, ui */
+/* global by, element, patch, readable, statusOf, termClass, ui */
 /* exported entryTerm, showMachines, variableOf */
 // The table of machines: roles, logs and variables, with what the last move changed and what a violation is about.
 
@@ -34,7 +34,7 @@ function factsOf(machine, { machines, operations }) {
     operation && `${operation.text} → ${operation.result ?? 'pending'}`,
     role === 'candidate' && `${voters.length} voted for it: ${voters.join(', ')}`,
     commitIndex !== undefined && `commitIndex ${commitIndex}`, snapshotIndex && `snapshot ${snapshotIndex}`,
-    ...variables.filter(isTelling).map((each) => `${each.name} ${each.value}`.trim()),
+    ...variables.filter(isTelling).map((each) => `${readable(each.name)} ${each.value}`.trim()),
   ].filter(Boolean);
 }
 
@@ -57,37 +57,42 @@ function entryCell(machine, before, index, marks) {
     element('b', {}, `${term}`), element('small', {}, shortCommand(command)));
 }
 
-/** @param previous the view with which to compare, if there is one */
-function showMachines(view, previous, failure) {
-  const { machines, time } = view;
-  const indexes = shownIndexes(machines, failure);
+/**
+ * @param previous the view with which to compare, if there is one
+ * @param isSimple whether to show only roles and votes while all logs are empty
+ */
+function showMachines(view, previous, failure, isSimple) {
+  const { machines } = view;
+  const hidesLogs = isSimple && !machines.some(({ log }) => log?.length);
+  const indexes = hidesLogs ? [] : shownIndexes(machines, failure);
   const leader = machines.filter((each) => statusOf(each) === 'leader').sort((one, other) => other.term - one.term)[0];
   const indexFor = (variable, name) => Number(variableOf(leader, variable)?.match(new RegExp(`${name}\\D+(\\d+)`))?.[1]);
   const heading = (text) => element('th', { scope: 'col' }, text);
   const head = element('tr', {}, element('th', { colspan: 2 }, element('h2', {}, indexes.length ? 'Servers and logs' : 'Machines')),
-    heading(indexes.map((index) => element('i', { class: index === failure?.index && 'guilty' }, `${index}`))), heading('timer'));
+    heading(indexes.map((index) => element('i', { class: index === failure?.index && 'guilty' }, `${index}`))));
   const rows = machines.map((machine) => {
-    const { name, timers, isServer } = machine;
+    const { name, isServer } = machine;
     const before = previous?.machines.find((each) => each.name === name);
     const known = before && factsOf(before, previous);
     const hasLeftView = machine.log?.length > 0 && lastIndexOf(machine) < indexes[0];
     const facts = element('div', {}, hasLeftView && element('span', {}, `the log ends at ${lastIndexOf(machine)}, in term ${machine.log.at(-1)}`),
-      factsOf(machine, view).map((fact) => element('span', { class: known?.includes(fact) === false && 'changed' }, `${fact} `)));
+      factsOf(machine, view).filter((fact) => !hidesLogs || fact.startsWith('votedFor'))
+        .map((fact) => element('span', { class: known?.includes(fact) === false && 'changed' }, `${fact} `)));
     const isGuilty = failure?.machines?.includes(name);
     const marksAt = (index) => [
       index === indexFor('nextIndex', name) && 'next', index === indexFor('matchIndex', name) && 'match',
       index === failure?.index && 'guilty'];
-    const due = timers.map((at) => (at <= time ? 'due' : `${Math.ceil((at - time) / 1e6)} ms`));
-    const state = !isServer || !indexes.length ? [element('td', { colspan: 2, class: 'facts wide' }, isServer && element('b', { class: 'role' }, roleOf(machine)), facts)] : [
-      element('td', { class: classes('role', before && roleOf(before) !== roleOf(machine) && 'changed') }, roleOf(machine)),
+    const roleStyle = classes('role', before && roleOf(before) !== roleOf(machine) && 'changed');
+    const state = !isServer || !indexes.length ? [element('td', { colspan: 2, class: 'facts wide' }, isServer && element('b', { class: roleStyle }, roleOf(machine)), facts)] : [
+      element('td', { class: roleStyle }, roleOf(machine)),
       element('td', { class: 'log' }, machine.log && indexes.map((index) => entryCell(machine, before, index, marksAt(index))))];
     return element('tbody', { 'data-key': name, class: classes(statusOf(machine), ui.selected === name && 'selected', isGuilty && 'guilty') },
       element('tr', {},
         element('th', { scope: 'row' },
           element('button', { 'data-mark': name, 'aria-pressed': `${ui.marked.has(name)}`, 'aria-label': `mark ${name}`, title: 'mark (m)', class: 'mark live' }),
           element('button', { 'data-select': name, 'aria-pressed': `${ui.selected === name}` }, name)),
-        state, element('td', { class: 'timers', title: due.join(', ') }, due[0])),
-      state.length > 1 && element('tr', {}, element('td', { colspan: 4, class: 'facts' }, facts)));
+        state),
+      state.length > 1 && element('tr', {}, element('td', { colspan: 3, class: 'facts' }, facts)));
   });
   patch(by('machines'), [element('thead', {}, head), rows]);
 }

@@ -1,50 +1,8 @@
-/* global by, element, keyHint, patch, ui */
-/* exported offerKeys, offersFor, showActions, showMessages, showMoves, showNotices */
-// The panels around the drawing: messages, the allowed moves, and the moves made.
+/* global by, capitalised, element, keyHint, messageText, offerControl, offersFor, patch, readable, ui */
+/* exported showMessages, showMoves, showNotices */
+// The panels around the drawing: messages, the failure, notices, and the moves made.
 
-/** The key for each kind of move. */
-const offerKeys = {
-  deliver: 'd', drop: 'x', duplicate: 'y', hold: 'h', release: 'h', timer: 't', timeout: 'o', elect: 'e', crash: 'c', restart: 'c',
-  pause: 'p', resume: 'p', ask: 'a',
-};
-const machineLabels = { timer: 'Next timer', timeout: 'Time out', drop: 'Drop its messages' };
 const shownMessages = 200;
-
-const capitalised = (text) => text[0].toUpperCase() + text.slice(1);
-const labelOf = ({ kind, sentence }) => (sentence.endsWith('heartbeats') ? 'Send heartbeats' : machineLabels[kind]);
-const offersFor = (reply, target) => reply.offers.filter((offer) => offer.target === target);
-
-/** A button for an allowed move, in a form if the move has parameters. */
-function offerControl({ move, kind, sentence, parameters }, label, key) {
-  if (!parameters.length) return element('button', { 'data-key': move, 'data-move': move, title: sentence }, label, keyHint(key));
-  const fields = parameters.map(({ name, suggestion, choices }) => (choices.length
-    ? element('select', { 'aria-label': name, title: name }, choices.map((choice) => element('option', { selected: choice === suggestion }, choice)))
-    : element('input', { 'aria-label': name, title: name, value: suggestion, size: Math.max(suggestion.length, 3), required: true, pattern: '\\S+' })));
-  const named = fields.map((field, place) => element('label', {}, element('small', {}, parameters[place].name), field));
-  return element('form', { 'data-key': move, 'data-offer': move, 'data-kind': kind },
-    element('button', {}, label, keyHint(key)), fields.length > 1 ? named : fields);
-}
-
-function showActions(reply) {
-  const message = reply.view.messages.find(({ id }) => id === ui.selected);
-  const offers = offersFor(reply, ui.selected);
-  const controls = offers.map((offer) => {
-    const label = ['ask', 'clock'].includes(offer.kind) ? offer.sentence : (!message && labelOf(offer)) || offer.kind;
-    const isFirst = offers.find(({ kind }) => kind === offer.kind) === offer;
-    return offerControl(offer, capitalised(label), isFirst && offerKeys[offer.kind]);
-  });
-  patch(by('actions'), [
-    element('h2', {}, message ? message.id : ui.selected),
-    element('div', {}, controls, !controls.length && (reply.failure ? 'The run has ended. Undo a move to go on.' : 'No move is possible here.')),
-  ]);
-  if (document.activeElement === by('move')) patch(by('offers'), reply.offers.slice(0, 300).map(({ move }) => element('option', { value: move })));
-}
-
-/** Begins with the name by which a move refers to it, and leaves out empty fields and the sender's ID. */
-function messageText(id, text) {
-  const contents = text.replace(/^\w+(?=\()/, '').replace(/, (\w+: nil|(leader|candidate)I[Dd]: \d+)/g, '');
-  return `${id.slice(id.indexOf(':') + 1)} ${contents}`;
-}
 
 function showMessages(reply, puzzle) {
   const isListed = ({ id, from, to }) => id === ui.selected || (ui.marked.size > 1 ? [from, to].every((name) => ui.marked.has(name))
@@ -64,7 +22,7 @@ function showMessages(reply, puzzle) {
         id === ui.selected && text.includes('…') && element('code', {}, json)),
       offersFor(reply, id).filter(({ kind }) => ['deliver', 'drop'].includes(kind)).map((offer) => offerControl(offer, capitalised(offer.kind))))));
   const hint = messages.length > shownMessages ? `${messages.length - shownMessages} more are not listed.`
-    : !total && reply.offers.length && 'Nothing is in flight. Select a machine to see its moves, or press Run.';
+    : !total && reply.offers.length && 'Nothing is in flight. Select a machine to see its moves.';
   patch(by('messages'), reply.failure ? [] : [rows, hint && element('li', { class: 'facts' }, hint)]);
   showFailure(reply.failure, puzzle);
 }
@@ -80,13 +38,15 @@ function showFailure(failure, puzzle) {
   }
   return patch(by('failure'), [
     element('h2', {}, failure.isHarm ? `✓ Solved: ${inWords(failure.kind)}` : `✗ Not solved: ${inWords(failure.kind)}`),
-    element('div', { class: 'outcome', tabindex: 0 }, element('p', {}, failure.message ?? failure.report),
+    element('div', { class: 'outcome', tabindex: 0 }, element('p', {}, capitalised(readable(failure.message ?? failure.report))),
+      failure.story?.steps.length > 0 && [element('b', {}, 'How it happened'), element('ol', { start: failure.story.start },
+        failure.story.steps.map(({ text, isMistake }) => element('li', { class: isMistake && 'mistake' }, text)))],
       !failure.isHarm && element('p', {}, 'A server stopped before any harm was done. Undo a move, and find a way that it does not notice.')),
   ]);
 }
 
 /** The report is wrapped for a terminal, so each field's lines are joined for the browser to wrap. */
-const reportLines = (report) => report.replace(/\n {15}(?=\S)/g, ' ').split('\n')
+const reportLines = (report) => readable(report).replace(/\n {15}(?=\S)/g, ' ').split('\n')
   .map((line) => element('div', { class: /^ {2}\w+: /.test(line) && 'field' }, `${line}\n`));
 
 /** Touches only the rows that change, because a game can have thousands. */

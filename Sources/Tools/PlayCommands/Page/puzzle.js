@@ -1,8 +1,7 @@
-/* global by, element, keyHint, patch, ui */
-/* exported puzzleNotes, showPuzzle */
+/* global by, counted, element, isIntroduction, keyHint, nextStep, patch, showPrimer, ui */
+/* exported puzzleNotes, revealedLabs, showPuzzle */
 // A puzzle: its changed lines, its goal and hints, and afterwards its rule and what the correct code does.
 
-const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 const puzzleNotes = ({ number, name, goal, about, change, rule }) => [`Puzzle ${number}: ${name}. ${goal}`, about, change, rule].filter(Boolean);
 
 function changedLines(change, showsCorrect) {
@@ -10,11 +9,32 @@ function changedLines(change, showsCorrect) {
   const indentation = Math.min(...lines.filter((line) => !line.startsWith('@@')).map((line) => line.slice(1).search(/\S|$/)));
   return lines.map((line) => {
     if (line.startsWith('@@')) {
-      const legend = showsCorrect ? '− is the correct code, which runs now' : '− is the correct code, + is what runs';
+      const legend = showsCorrect ? 'The correct lines (−) run now.' : 'Correct lines were removed (−), and faulty ones added (+).';
       return element('h2', {}, `The change, in ${line.split(' ').at(-1)} `, element('small', { class: 'facts' }, legend));
     }
     return element('code', { class: { '+': 'added', '-': 'removed' }[line[0]] }, `${line[0]} ${line.slice(1 + indentation)}`);
   });
+}
+
+/** The labs whose code the player has agreed to see. */
+const revealedLabs = new Set();
+
+/** The change is part of a lab's solution. After the introduction, it stays hidden until the player asks for it. */
+function changePanel(puzzle, part) {
+  const lab = `Lab ${part.match(/\d+/)[0]}`;
+  if (isIntroduction(puzzle) || puzzle.best || revealedLabs.has(lab)) return changedLines(puzzle.change, ui.showsCorrect);
+  return [
+    element('h2', {}, 'Spoiler warning'),
+    element('p', {}, `The puzzles on ${lab} show its common mistakes, and the correct code. If you want to solve that lab yourself, do it first.`),
+    element('p', {}, element('button', { 'data-reveal': lab, class: 'primary' }, 'Show the change')),
+  ];
+}
+
+function scoreText({ best, shortest }) {
+  const known = `Shortest known solution: ${counted(shortest, 'move')}.`;
+  if (!best) return known;
+  if (best.usesRun) return `${known} Yours uses Run, which makes many moves at once, so it sets no record.`;
+  return `${known} Yours: ${counted(best.moves, 'move')}.${best.moves < shortest ? ' That is a new record.' : ''}`;
 }
 
 /** What the same moves do to the correct code. */
@@ -25,20 +45,32 @@ function correctOutcome({ correctEnd: { steps, misfit, failure } }, game) {
   return difference + (misfit ? `Move ${steps.length + 1} (${game.moves[steps.length]}) is impossible: ${misfit}` : 'After the same moves, no harm is done. Replay them to see what it does instead.');
 }
 
+let shownPuzzle;
+
 function showPuzzle(game) {
   const { puzzle } = game;
   document.body.classList.toggle('puzzle', Boolean(puzzle));
   if (!puzzle) return;
-  const { all, number, best, shortest, hints, hintsLeft, solvedAt } = puzzle;
+  document.body.classList.toggle('introduction', isIntroduction(puzzle));
+  by('run').classList.remove('primary');
+  const { all, number, hints, hintsLeft, solvedAt } = puzzle;
   patch(by('puzzles'), all.map((each) => element('option', { value: each.number }, `${each.number}. ${each.name} (${each.topic})${each.isSolved ? ' ✓' : ''}`)));
-  by('puzzles').value = number;
-  patch(by('change'), changedLines(puzzle.change, ui.showsCorrect));
+  if (shownPuzzle !== number) {
+    shownPuzzle = number;
+    by('puzzles').value = number;
+    showPrimer(puzzle, game.reply.start.lab);
+  }
+  patch(by('change'), changePanel(puzzle, game.reply.start.lab));
+  const isGuided = isIntroduction(puzzle) && !game.reply.failure && !ui.showsCorrect;
+  patch(by('advice'), [isGuided && element('span', {}, nextStep(game.reply.view))]);
   const next = all.find((each) => each.number > number);
   const task = [
+    isIntroduction(puzzle) && element('p', {}, 'These servers run Raft with one faulty line. Find an order of events in which it does harm.'),
     element('p', {}, puzzle.about),
     hints.map((hint, index) => element('p', { class: 'hint' }, element('b', {}, `Hint ${index + 1}. `), hint)),
     element('div', { class: 'bar' }, hintsLeft > 0 && element('button', { 'data-press': 'n' }, `Hint (${hintsLeft} left)`, keyHint('n')),
       element('button', { 'data-restart': '' }, 'Start again'), element('button', { 'data-press': '?' }, 'How to play')),
+    isIntroduction(puzzle) && element('p', { class: 'facts' }, "Puzzles show lines of the labs' solutions. The later ones ask before they do."),
   ];
   const explanation = solvedAt && [
     element('p', {}, element('b', {}, 'The rule. '), puzzle.rule),
@@ -51,8 +83,7 @@ function showPuzzle(game) {
   ];
   patch(by('task'), [
     element('p', { class: 'goal' }, `Goal: ${puzzle.goal}`),
-    element('p', { class: 'facts' }, `Shortest known solution: ${counted(shortest, 'move')}.`, best && ` Yours: ${counted(best, 'move')}.`,
-      best < shortest && ' That is a new record.'),
+    element('p', { class: 'facts' }, scoreText(puzzle)),
     ...((solvedAt && game.position > 0 && explanation) || task),
   ]);
 }

@@ -1,4 +1,4 @@
-/* global by, element */
+/* global by, element, readable */
 /* exported showTimeline */
 // Shows the page of `labs replay --html` in a frame.
 
@@ -9,7 +9,7 @@ const framedStyle = 'header, footer { display: none !important; } body { grid-te
 function showTimeline(html) {
   const { nonce } = document.querySelector('script[type=module]');
   const script = html.lastIndexOf('<script type="module">') + '<script'.length;
-  const trusted = `${html.slice(0, script)} nonce="${nonce}"${html.slice(script)}`
+  const trusted = `${readable(html.slice(0, script))} nonce="${nonce}"${html.slice(script)}`
     .replace('<style>', `<style nonce="${nonce}">${framedStyle}`);
   const address = URL.createObjectURL(new Blob([trusted], { type: 'text/html' }));
   const frame = element('iframe', { src: address, title: 'Timeline', class: 'loading' });

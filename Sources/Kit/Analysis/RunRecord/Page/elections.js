@@ -11,6 +11,15 @@ function voteOf(server, term) {
   return place < 0 ? undefined : variable(server, 'votedFor', (terms[place + 1]?.event.i ?? Infinity) - 1);
 }
 
+/**
+ * Whether a reply grants a vote, in the words of Figure 2. A faulty server can do so without changing its votedFor.
+ * A request with a flag that is set may be a pre-vote.
+ */
+function grantsVote(request, reply) {
+  return request.rpc === 'RequestVote' && reply?.body?.voteGranted === true && reply.body.term === request.body?.term
+    && !Object.values(request.body ?? {}).includes(true);
+}
+
 /** Whether a log is more up-to-date than another, as section 5.4.1 has it. */
 const isNewer = (log, other) => (log.at(-1) ?? 0) > (other.at(-1) ?? 0)
   || (log.at(-1) ?? 0) === (other.at(-1) ?? 0) && log.length > other.length;
@@ -24,8 +33,8 @@ function fateOfVote(candidacy, voter) {
   const arrival = request?.receives[0];
   if (!request) return `${voter.name} was not asked for its vote`;
   if (!arrival) return `${voter.name} was not reached`;
-  if (vote === candidacy.on) {
-    const reply = all.find(({ send }) => send.answers === request.send.id);
+  const reply = all.find(({ send }) => send.answers === request.send.id);
+  if (vote === candidacy.on || grantsVote(request.send, reply?.send)) {
     return `${voter.name} voted for it${reply && !reply.receives.length ? ', but its reply did not arrive' : ''}`;
   }
   if (vote) return `${voter.name} had voted for ${vote}`;

@@ -20,7 +20,7 @@ final class Lab2Play: PlayableLab {
 
 extension RaftCluster: Playable {
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
-        var rules = rulesOfRaft
+        var rules = beginPlay()
         guard stage != .election else { return rules }
         rules.operations = (0..<size).map { server in
             PlayOperation("submit", on: server, .init("command", "x")) { [self] arguments in
@@ -31,10 +31,10 @@ extension RaftCluster: Playable {
         return rules
     }
 
-    /// The rules of any lab on Raft, without operations.
-    var rulesOfRaft: PlayRules {
-        // Making a target also warns the invariants that any request can be late or lost.
-        _ = target
+    /// Prepares the invariants for a player.
+    /// - Returns: the rules that all labs on Raft share, without operations.
+    func beginPlay() -> PlayRules {
+        expectPlayer()
         var rules = PlayRules()
         rules.allowsCrashes = stage == .persistence
         rules.leads = { [self] in inspect($0)?.role == .leader }
@@ -42,7 +42,7 @@ extension RaftCluster: Playable {
         return rules
     }
 
-    /// A leader's `matchIndex`, the service's values, and whatever the solution's Raft says of itself.
+    /// A leader's `matchIndex`, the service's values, and the `debugDescription` of the solution's Raft.
     private func details(of server: Int) -> [PlayView.Variable] {
         guard let running = group.running[server] else { return [] }
         let raft = running.replica.raft

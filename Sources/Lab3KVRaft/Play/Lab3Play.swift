@@ -16,7 +16,7 @@ final class Lab3Play: PlayableLab {
 
 extension KVCluster: Playable {
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
-        var rules = servers.rulesOfRaft
+        var rules = servers.beginPlay()
         rules.operations = [makeClient(), makeClient()].flatMap {
             PlayOperation.store(on: $0.machineNumber, get: $0.get, put: $0.put, append: $0.append)
         }

@@ -15,7 +15,7 @@ final class Lab6Play: PlayableLab {
 
 extension ReadCluster: Playable {
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
-        var rules = servers.rulesOfRaft
+        var rules = servers.beginPlay()
         // A test may have set clocks beyond the bound, and a correct lease is then unsafe.
         let hasLeases =
             part.description == "Lab6B"

@@ -20,7 +20,7 @@ extension SingleServerCluster: Playable {
         rules.allowsCrashes = false
         rules.add(clients)
         guard part.description == "MIT2B" else { return rules }
-        let locks = clients.map { PlayersLock(makeLock(ClerkLock.self, named: "played", for: $0)) }
+        let locks = clients.map { CheckedLock(makeLock(ClerkLock.self, named: "played", for: $0)) }
         for (client, lock) in zip(clients, locks) {
             rules.operations += [
                 PlayOperation("acquire", on: client.machineNumber) { _ in try await lock.acquire() },
@@ -33,7 +33,7 @@ extension SingleServerCluster: Playable {
 }
 
 extension PlayRules {
-    /// Adds the gets and puts of clients of a store with versions.
+    /// Adds the gets and puts of a versioned store's clients.
     mutating func add<Clerk>(_ clients: [VersionedClient<Clerk>]) {
         // A clerk cannot know that the network has copied its put, so it could not answer `maybe`.
         duplicatesClientRequests = false
@@ -62,8 +62,8 @@ extension PlayRules {
     }
 }
 
-/// Keeps a player to the rules for the callers of a lock.
-private final class PlayersLock: @unchecked Sendable {
+/// Stops a player from acquiring a lock twice, or releasing one that the client does not hold.
+private final class CheckedLock: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     private let handle: LockHandle

@@ -16,7 +16,7 @@ final class MIT4Play: PlayableLab {
 
 extension RSMCluster: Playable {
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
-        var rules = servers.rulesOfRaft
+        var rules = servers.beginPlay()
         rules.operations = world.names.numbers.filter(world.names.isServer).map { server in
             PlayOperation("increment", on: server) { [self] _ in
                 guard let call = submit(.increment, to: server) else { return "not submitted" }
@@ -31,7 +31,7 @@ extension RSMCluster: Playable {
 
 extension StoreCluster: Playable {
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
-        var rules = servers.rulesOfRaft
+        var rules = servers.beginPlay()
         rules.add([makeClient(), makeClient()])
         return rules
     }

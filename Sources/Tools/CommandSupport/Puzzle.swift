@@ -28,7 +28,7 @@ package struct Puzzle {
 
     /// Where a release keeps the code that its puzzles change, because it has no references.
     package static let releasedCode: String = "\(TestCatalogue.puzzleFolder)/Code"
-    /// The stored solutions, as a file of progress.
+    /// The stored solutions, as a progress file.
     package static let solutions: String = "Tests/Puzzles/puzzles.json"
 
     /// The puzzles of a kit, in order.
@@ -70,7 +70,7 @@ package struct Puzzle {
         change = String(text[edits.lowerBound...].dropFirst())
     }
 
-    /// The labs whose code some puzzles run.
+    /// The labs whose code these puzzles run.
     package static func labs(of puzzles: [Puzzle], in kit: String = Kit.root) throws -> [CourseLab] {
         let all = try CourseLab.all(in: kit)
         let needed = all.filter { lab in
@@ -91,7 +91,7 @@ package struct Puzzle {
         return try CourseLab.references(for: labs.map(\.number)).filter { labs.map(\.name).contains($0.key) }
     }
 
-    /// The last of some parts that its code solves. An extended lab counts for every lab that adds to it.
+    /// The last of `parts` that the puzzle's code solves. An extended lab counts for every lab that adds to it.
     package func lastSolved(of parts: [String], in catalogue: TestCatalogue) throws -> String? {
         let shown: [CourseLab] = try Self.labs(of: [self])
         let extended: [String] = shown.flatMap(\.replacements.values)

@@ -13,13 +13,13 @@ final class Game {
         /// The number of moves that lead to `reply`.
         var position: Int = 0
         var reply: PlayReply
-        /// How the test that the game continues fails, until the code changes.
+        /// How the original test fails, if the game continues one. A rebuild clears it.
         var outlook: String?
         var isBuilding: Bool = false
         var buildErrors: String?
         /// What the last rebuild changed, until the next move.
         var comparison: String?
-        /// The first move that had another effect after that rebuild, counted from 1; 0 for the start.
+        /// The first move that had a different effect after that rebuild, counted from 1; 0 for the start.
         var firstDifference: Int?
         var puzzle: PuzzleSession.Shown?
     }
@@ -37,7 +37,7 @@ final class Game {
     /// The moves up to the current position.
     var file: MovesFile { MovesFile(start: engine.game.start, moves: Array(state.moves.prefix(state.position))) }
 
-    /// - Parameter revision: the last one of the game that this one replaces.
+    /// - Parameter revision: the last revision of the previous game.
     init(_ engine: PlayEngine, after revision: Int = 0) throws {
         let moves = engine.game.moves
         let reply = try engine.play(moves, wantsRecord: false)
@@ -114,7 +114,7 @@ final class Game {
     }
 
     private func compare(with new: PlayReply) {
-        // A move that ends the process has no step, so the way in which it does that takes the place of its digest.
+        // A move that ends the process has no step, so the failure's kind is compared instead of a digest.
         let wasAtEnd = state.position > state.steps.count || state.reply.startDigest.isEmpty
         let before = [state.reply.startDigest] + state.steps.map(\.digest) + (wasAtEnd ? state.reply.death : [])
         let after = [new.startDigest] + new.steps.map(\.digest) + new.death
@@ -142,7 +142,7 @@ final class Game {
         state.position = min(target, reply.steps.count + reply.death.count)
         if reply.steps.count > state.steps.count { state.steps = reply.steps }
         state.reply = reply
-        // Sending them twice would slow down every move of a long game.
+        // Sending the steps twice would slow down every move of a long game.
         state.reply.steps = []
         state.revision += 1
     }

@@ -63,11 +63,11 @@ struct Request {
 struct Response: Error {
     var status: Int = 200
     var type: String = "application/json"
-    /// The content security policy.
+    /// The Content-Security-Policy header.
     var policy: String = "default-src 'none'"
     let body: Data
 
-    /// - Parameter method: that of the request, if it is known.
+    /// - Parameter method: the request's method, if it is known.
     func bytes(answering method: String?) -> Data {
         let head = [
             "HTTP/1.1 \(status) \(status == 200 ? "OK" : "Refused")", "Content-Type: \(type); charset=utf-8",

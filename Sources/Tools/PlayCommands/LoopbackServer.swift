@@ -5,14 +5,14 @@ import Foundation
 final class LoopbackServer {
     private struct Connection {
         let descriptor: Int32
-        var deadline: ContinuousClock.Instant = .now + LoopbackServer.patience
+        var deadline: ContinuousClock.Instant = .now + LoopbackServer.timeLimit
         var input: Data = Data()
         /// The unsent part of the response; nil until the request is complete.
         var output: Data?
     }
 
     /// The time that a client has to send its request, and then to read the response.
-    private static let patience: Duration = .seconds(5)
+    private static let timeLimit: Duration = .seconds(5)
     private static let connectionLimit: Int = 64
 
     let port: Int
@@ -66,7 +66,7 @@ final class LoopbackServer {
         let accepted = accept(listener, nil, nil)
         guard accepted >= 0 else { return }
         Self.configure(accepted)
-        // The oldest one gives way, so that idle connections cannot lock the page out.
+        // The oldest connection is closed, so that idle connections cannot lock the page out.
         if connections.count == Self.connectionLimit { close(connections.removeFirst().descriptor) }
         connections.append(Connection(descriptor: accepted))
     }
@@ -95,7 +95,7 @@ final class LoopbackServer {
         } catch {
             connection.output = error.bytes(answering: method)
         }
-        connection.deadline = .now + Self.patience
+        connection.deadline = .now + Self.timeLimit
         return true
     }
 }

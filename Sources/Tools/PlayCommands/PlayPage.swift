@@ -9,7 +9,7 @@ struct PlayPage {
         "timeline", "game", "controls",
     ]
 
-    /// Only styles and scripts that carry it are allowed.
+    /// Only styles and scripts with this nonce are allowed.
     private let nonce: String = randomToken()
     private let style: String
     private let body: String

@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 import PlayProtocol
 
-/// `labs puzzles --check`: shows that each puzzle can be solved, only through its change, and not by waiting.
+/// `labs puzzles --check`: checks that each puzzle can be solved, and that this takes both its change and a fault.
 struct PuzzleCheck {
     private let solutions: PuzzleProgress
     private let program: PuzzleProgram

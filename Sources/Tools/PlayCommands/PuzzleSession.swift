@@ -2,7 +2,7 @@ import PlayProtocol
 
 /// The puzzle that is open, and the player's progress.
 final class PuzzleSession {
-    /// What the page shows of them. Hints and the explanation are left out until they are due.
+    /// What the page shows. It has only the hints that were requested, and the explanation only after a solution.
     struct Shown: Encodable {
         struct Title: Encodable {
             let number: Int
@@ -62,7 +62,7 @@ final class PuzzleSession {
         engines = (changed, program.engine(for: puzzle, isCorrect: true))
     }
 
-    /// Goes on with another puzzle, where the player left it.
+    /// Resumes another puzzle where the player left it.
     func open(_ number: Int) throws {
         guard let next = puzzles.first(where: { $0.number == number }) else {
             throw CommandError("there is no puzzle \(number).")
@@ -82,7 +82,7 @@ final class PuzzleSession {
         engines.correct.end()
     }
 
-    /// Notices a solution, and saves the progress.
+    /// Checks whether the moves solve the puzzle, and saves the progress.
     func update() throws -> Shown {
         let moves = game.file.moves
         if game.state.reply.failure?.isHarm == true {

@@ -13,7 +13,6 @@ struct Site {
     private struct Part: Decodable { let part: String? }
     private struct Choice: Decodable { let number: Int }
 
-    /// What is played.
     enum Subject {
         case solution(Game)
         case puzzles(PuzzleSession)

@@ -1,20 +1,17 @@
 import Foundation
 import GradePolicy
-import PlayProtocol
 import Weaving
 
-/// One program that plays all puzzles, and the correct code.
+/// The executable that contains the correct code and the change of every puzzle.
 package struct PuzzleProgram {
-    /// Relative to the kit, because SwiftPM wants a solution there.
-    private static let home: String = ".build/puzzles"
-    /// Moves that were handed in must keep their meaning, whatever profile a course has.
-    private static let profile: Profile = Profile("standard 3") ?? .standard
+    /// Relative to the kit, because SwiftPM requires a solution to be inside the package.
+    static let home: String = ".build/puzzles"
 
-    /// Covers everything that decides what a move does.
+    /// A hash of all sources that decide what a move does.
     package let fingerprint: String
-    private let path: String
+    let path: String
 
-    /// Builds it, unless it was built from the same sources before.
+    /// Builds the program, unless it was built from the same sources before.
     /// - Parameter edition: one of `PuzzleEditions`; nil for the kit's own code.
     /// - Throws: `CommandError`, with status 3 if it does not build.
     package init(_ puzzles: [Puzzle], in edition: String? = nil) throws {
@@ -73,34 +70,8 @@ package struct PuzzleProgram {
         let (files, folder) = (FileManager.default, URL(fileURLWithPath: path).deletingLastPathComponent())
         try? files.removeItem(at: folder)
         try files.createDirectory(at: folder, withIntermediateDirectories: true)
-        // An interrupted copy must not pass for the program.
+        // An interrupted copy must not be mistaken for the program.
         try files.copyItem(atPath: "\(build.products)/PuzzleEngine", toPath: "\(path).new")
         try files.moveItem(atPath: "\(path).new", toPath: path)
-    }
-
-    /// - Parameter isCorrect: whether to play the puzzle's cluster without its change.
-    package func engine(for puzzle: Puzzle, isCorrect: Bool = false, moves: [String] = []) -> PlayEngine {
-        let start = PlayStart(lab: puzzle.part, servers: puzzle.servers, seed: 1, profile: Self.profile)
-        return PlayEngine(
-            MovesFile(start: start, moves: moves), program: path,
-            variables: [WovenSolution.variable: "\(isCorrect ? 0 : puzzle.number)"])
-    }
-
-    /// Why some moves do not solve a puzzle; nil if they do. Any harm counts, not only the one that the goal names.
-    package func objection(to moves: [String], in puzzle: Puzzle) throws -> String? {
-        let engine = engine(for: puzzle)
-        defer { engine.end() }
-        let reply = try engine.play(moves, wantsRecord: false)
-        // A broken machine must not pass for a wrong answer.
-        guard !reply.startDigest.isEmpty else {
-            throw CommandError(
-                "the puzzles' program does not start. Delete \(Kit.path(Self.home)), and try again.\n"
-                    + (reply.failure?.report ?? ""), status: 2)
-        }
-        if let failure = reply.failure {
-            return failure.isHarm ? nil : "The run ends with \(failure.kind), which is not a violation of safety."
-        }
-        guard let misfit = reply.misfit else { return "The moves cause no harm." }
-        return "Move \(reply.steps.count + 1) cannot be made: \(misfit)"
     }
 }

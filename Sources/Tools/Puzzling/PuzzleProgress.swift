@@ -5,9 +5,9 @@ import PlayProtocol
 /// What a player has done in each puzzle. The same format holds the moves that are handed in, and the stored solutions.
 package struct PuzzleProgress {
     package struct Entry: Codable, Equatable {
-        /// The player's shortest solution.
+        /// The player's best solution.
         package var solution: [String]?
-        /// The moves that were on the page last.
+        /// The moves of the latest attempt.
         package var attempt: [String]?
         /// How many hints the player has asked for.
         package var hints: Int?
@@ -21,9 +21,9 @@ package struct PuzzleProgress {
         var puzzles: [String: Entry] = [:]
     }
 
-    /// Its name in a solution's folder.
+    /// The file's name in a solution's folder.
     package static let fileName: String = "puzzles.json"
-    private static let mostBytes: Int = 16_000_000
+    private static let sizeLimit: Int = 16_000_000
 
     package var entries: [Int: Entry] = [:]
 
@@ -33,7 +33,7 @@ package struct PuzzleProgress {
         guard FileManager.default.fileExists(atPath: path) else { return }
         do {
             guard let file = FileHandle(forReadingAtPath: path),
-                let data = try? file.read(upToCount: Self.mostBytes + 1) ?? Data()
+                let data = try? file.read(upToCount: Self.sizeLimit + 1) ?? Data()
             else { throw CommandError("cannot be read. Check that it is a file, and its permissions.") }
             entries = try PuzzleProgress(reading: data).entries
         } catch let error as CommandError {
@@ -41,13 +41,13 @@ package struct PuzzleProgress {
         }
     }
 
-    /// - Throws: `CommandError` with the cause and the remedy, to follow the file's name.
+    /// - Throws: `CommandError` with the cause and the remedy. The caller puts the file's name in front.
     package init(reading data: Data) throws {
         func damage(_ cause: String) -> CommandError {
             CommandError("\(cause). Correct it, or move it away to start again with labs puzzles.")
         }
         guard !data.isEmpty else { throw damage("is empty") }
-        guard data.count <= Self.mostBytes else { throw damage("is larger than 16 MB") }
+        guard data.count <= Self.sizeLimit else { throw damage("is larger than 16 MB") }
         guard let json = (try? UserText.text(of: data)).map({ Data($0.utf8) }),
             let fields = (try? JSONSerialization.jsonObject(with: json)) as? [String: Any]
         else { throw damage("is not a JSON object") }
@@ -79,7 +79,7 @@ package struct PuzzleProgress {
         }
     }
 
-    /// Only what is graded.
+    /// A copy without attempts and hints, which are not graded.
     package var solutions: PuzzleProgress {
         var copy = self
         copy.entries = entries.filter { $0.value.solution != nil }.mapValues { entry in
@@ -90,7 +90,7 @@ package struct PuzzleProgress {
         return copy
     }
 
-    /// The contents of its file.
+    /// The contents of the progress file.
     package var data: Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

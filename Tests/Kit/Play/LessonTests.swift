@@ -18,7 +18,7 @@ final class LessonTests: XCTestCase {
         XCTAssertEqual(try play(first + moves("heal; timeout S2; settle")).logs, [[2], [2], [2], [2], [2]])
     }
 
-    func testFigure8FitsEverySeed() throws {
+    func testFigure8CanBePlayedWithDifferentSeeds() throws {
         for seed: UInt64 in 1...5 {
             let majority = try play(figure8, seed: seed)
             XCTAssertEqual(majority.logs, [[1], [1], [1], [], [2]])

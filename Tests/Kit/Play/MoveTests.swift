@@ -33,7 +33,7 @@ final class MoveTests: XCTestCase {
         XCTAssertEqual(reply.view.cutLinks, [["S0", "S1"], ["S1", "S0"]])
     }
 
-    func testAMoveThatDoesNotFitChangesNothing() throws {
+    func testAnIllegalMoveChangesNothing() throws {
         let before = try play(["partition S0"])
         for move in ["deliver \(vote)", "elect S0", "restart S1", "ask S1 submit", "run 0", "crash S9", "dance", ""] {
             let reply = try play(["partition S0", move, "heal"])
@@ -70,7 +70,7 @@ final class MoveTests: XCTestCase {
         XCTAssertNotEqual(try play(["run 900"], seed: 2).steps.last?.digest, digest)
     }
 
-    func testARunThatGoesOnEqualsANewOne() throws {
+    func testAddingMovesEqualsReplayingFromTheStart() throws {
         let game = try game(PlayStart(lab: "Lab2", seed: 1, profile: .standard))
         var requests = [figure8, figure8 + ["run 10"], figure8 + ["run 700", "settle"]].map {
             var request = PlayRequest(MovesFile(start: game.start, moves: $0))

@@ -13,12 +13,12 @@ final class MovesFileTests: XCTestCase {
         return try MovesFile(contentsOf: url.path)
     }
 
-    func testAFileIsReadBack() throws {
+    func testMovesAndSeedSurviveARoundTrip() throws {
         XCTAssertEqual(try read(file.text).moves, file.moves)
         XCTAssertEqual(try read(file.text).start.seedNumber, .max)
     }
 
-    func testEachMistakeIsNamed() {
+    func testAMalformedFileIsRejectedWithItsCause() {
         let mistakes = [
             ("\"version\" : 1", "\"version\" : 2", "has version 2"), ("\"seed\"", "\"sed\"", "\"sed\" is not known"),
             ("0xf", "0xff", "\"seed\" must be"), ("\"elect S0\"", "5", "\"moves\" has the wrong type"),

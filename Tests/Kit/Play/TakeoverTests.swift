@@ -3,7 +3,7 @@ import XCTest
 
 private struct Add: RPC { typealias Reply = Int }
 
-/// It counts every request that arrives, so it counts a duplicate twice.
+/// Counts every request that arrives, so it counts a duplicate twice.
 private actor Counter: LabActor {
     nonisolated let node: Node
     var count = 0
@@ -60,7 +60,7 @@ final class TakeoverTests: XCTestCase {
         return try XCTUnwrap(reply)
     }
 
-    func testTheDefaultMomentLeadsToTheFailure() throws {
+    func testTheDefaultTakeoverTimeReproducesTheFailure() throws {
         let start = try takeOver([])
         XCTAssertEqual(Double(start.view.time), 2.05e9, accuracy: 1e6)
         XCTAssertEqual(start.view.messages.map(\.id), ["C0>S0:Add#1"])
@@ -69,7 +69,7 @@ final class TakeoverTests: XCTestCase {
         XCTAssertNil(try takeOver(["drop C0", "run 20000"]).failure)
     }
 
-    func testTheScriptStops() throws {
+    func testTakingOverStopsTheTestScript() throws {
         let reply = try takeOver(at: 500_000_000, ["run 20000"])
         XCTAssertNil(reply.failure)
         XCTAssertEqual(reply.view.time, 20_500_000_000)
@@ -85,7 +85,7 @@ final class TakeoverTests: XCTestCase {
         XCTAssertTrue(report.contains("failed: countedTwice (safety)") && !report.contains("Replay it"), report)
     }
 
-    func testASavedTestThatDoesNotFitMissesItsSituation() throws {
+    func testASavedTestWithAnIllegalMovePassesButIsMarkedAsMissed() throws {
         var start = try game(PlayStart(lab: "Lab2", seed: 1, profile: .standard)).start
         let cluster = try NewCluster(for: &start)
         let judge = Judge(test: "HiddenTests.Saved/testMoves", rubric: cluster.rubric, profile: .standard)

@@ -5,11 +5,11 @@ import Wire
 
 /// Holds every event that the simulator schedules after a player has taken over, until a move lets it happen.
 ///
-/// No clock is ever changed. A timer that the player passes over fires late, as it would on a machine that was paused.
+/// No clock is ever changed. A timer that the player skips fires late, as it would on a machine that was paused.
 final class Board {
     /// A message on its way.
     final class Flight {
-        /// Counts the flights of a game.
+        /// Flights are numbered in the order in which they were sent.
         let number: Int
         let message: Message
         let arrival: any Event
@@ -40,8 +40,8 @@ final class Board {
         var isTimer: Bool { event.isTimer || event.isCallPending == true }
     }
 
-    /// A shorter sleep may stand for work, such as a write to a disk. It ends without the player, but only this soon
-    /// after its machine has had something to do, because it may also belong to a loop that polls.
+    /// A shorter sleep may model work, such as a disk write, so it ends without a move. It may also belong to a polling
+    /// loop, so that happens only within this time after its machine has handled a message, timer or operation.
     static let briefSleep: Duration = .milliseconds(10)
 
     let world: World
@@ -51,7 +51,7 @@ final class Board {
     /// In order of time.
     private(set) var pending: [Pending] = []
     var operations: [PlayView.Operation] = []
-    /// Covers what a player can see, so that a new line of logging does not change it.
+    /// Hashes only what a player can see, so that a new line of logging does not change it.
     var digest: Digest = Digest()
     /// Until when each machine's brief sleeps end without the player.
     private var busyUntil: [Int: VirtualTime] = [:]
@@ -66,7 +66,7 @@ final class Board {
     /// The names of the machines that have been shown, which stay known after the run.
     private(set) var names: [Int: String] = [:]
 
-    /// Create it before the run starts, because a record has only the changes of each log.
+    /// Create the board before the run starts, because a record has only the changes of each log.
     init(in world: World) {
         self.world = world
         world.recorder?.didChange = { [weak self] machine, changes in
@@ -111,11 +111,11 @@ final class Board {
         flightCount += 1
     }
 
-    /// Ends a flight now.
+    /// Delivers or drops a message now.
     func land(_ flight: Flight, isLost: Bool = false) {
         flights.removeAll { $0 === flight }
         if isLost { flight.message.doom() }
-        if let machine = flight.arrival.machine { giveWork(to: machine.number) }
+        if let machine = flight.arrival.machine { markBusy(machine: machine.number) }
         let isFromClient = !isLost && !world.names.isServer(flight.message.sender)
         let operation = operations.last { isFromClient && $0.machine == flight.shown.from && $0.result == nil }
         noteRequest(operation?.text, at: flight.message.receiver)
@@ -127,9 +127,9 @@ final class Board {
         requests[server] = machines[server]?.role == "leader" ? text.map { ($0, world.now + Self.briefSleep) } : nil
     }
 
-    func giveWork(to machine: Int) { busyUntil[machine] = world.now + Self.briefSleep }
+    func markBusy(machine: Int) { busyUntil[machine] = world.now + Self.briefSleep }
 
-    /// Other events, such as the failure of a call, happen when their time comes.
+    /// Only timers wait for a move. Other events, such as the failure of a call, happen when they are due.
     private func waitsForPlayer(_ item: Pending) -> Bool {
         guard item.isTimer, item.isBrief, let end = item.event.machine.flatMap({ busyUntil[$0.number] }) else {
             return item.isTimer
@@ -137,12 +137,11 @@ final class Board {
         return max(item.time, world.now) > end
     }
 
-    /// Lets the pending event at an index happen now.
     func fire(at index: Int) { happen(pending.remove(at: index).event) }
 
     private func happen(_ event: any Event) { world.simulator.perform(as: event.machine) { event.happen() } }
 
-    /// The index of the earliest timer of some machines.
+    /// The index of the earliest timer of these machines.
     func nextTimer(of machines: [Int]) -> Int? {
         pending.firstIndex { $0.isTimer && $0.event.machine.map { machines.contains($0.number) } == true }
     }
@@ -157,7 +156,7 @@ final class Board {
     }
 
     /// Lets the earliest events happen, as the simulator would.
-    /// - Returns: true if there are none until `end`, which is then the time.
+    /// - Returns: true if there are none until `end`, to which the clock then advances.
     func run(until end: VirtualTime) -> Bool {
         let free = flights.filter { !$0.isHeld }
         let time = min(free.map(\.due).min() ?? end + .seconds(1), pending.first?.time ?? end + .seconds(1))

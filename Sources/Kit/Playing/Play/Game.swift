@@ -2,7 +2,7 @@ import Harness
 import PlayProtocol
 import RunRecord
 
-/// Turns a start and moves into a state.
+/// Computes the state that a list of moves leads to.
 package struct Game {
     /// Set if the process was started with the test that the game continues.
     package typealias Test = (rubric: Rubric, series: (Judge) -> Series)
@@ -58,7 +58,7 @@ package struct Game {
         (player.willMove, player.reply.views) = (willMove, first.wantsEveryView ? [] : nil)
         player.reply.outlook = outlook
         var isAnswered = false
-        player.didRunOut = { player in
+        player.didFinishMoves = { player in
             guard player.reply.misfit == nil, let board = player.board, let cluster = player.cluster else {
                 return player.stop()
             }
@@ -111,7 +111,7 @@ package struct Game {
         return true
     }
 
-    /// The run's record. Its usual first line would name a command that makes another run.
+    /// The run's record. Its usual first line would name a replay command that ignores the moves.
     private func record(_ result: RunResult) -> String {
         let header = RecordWriter()
         header.line(.run, at: 0, on: nil) { line in
@@ -125,9 +125,9 @@ package struct Game {
         return String(decoding: header.bytes + lines, as: UTF8.self)
     }
 
-    // MARK: - The moment
+    // MARK: - When to take over
 
-    /// Completes a start that names a test.
+    /// Chooses the seed and the time at which the player takes over from a test.
     ///
     /// The test's script stops when the player takes over. So the default is the earliest of a few moments from which
     /// the violation still happens if the player only lets time pass.

@@ -40,7 +40,7 @@ extension LabTestCase {
         var free = cluster.scenario(judge) { await gate.wait() }
         free.willStart = { cluster, world in
             let (player, mark) = (Player(game), world.mark("all saved moves fit the solution's messages"))
-            player.didRunOut = { player in
+            player.didFinishMoves = { player in
                 mark.reach(if: player.reply.misfit == nil)
                 player.handBack()
                 gate.open()

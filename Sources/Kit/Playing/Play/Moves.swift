@@ -1,7 +1,7 @@
 import Harness
 import PlayProtocol
 
-/// A move that fits the current state.
+/// A move that is legal in the current state.
 struct Plan {
     let sentence: String
     /// Called whenever no job is ready, until it returns true.
@@ -23,7 +23,7 @@ struct Plan {
 /// The meaning of each move. The offers are the candidates for which `plan` succeeds, so the two cannot disagree.
 struct Moves {
     /// How long `timeout` and `elect` try.
-    private static let patience: Duration = .seconds(10)
+    private static let waitLimit: Duration = .seconds(10)
 
     let board: Board
     let rules: PlayRules
@@ -148,7 +148,7 @@ struct Moves {
     // MARK: - Timers
 
     private func planTimers(_ verb: String, of name: String) throws(Misfit) -> Plan {
-        let (number, end) = (try activeMachine(name), world.now + Self.patience)
+        let (number, end) = (try activeMachine(name), world.now + Self.waitLimit)
         guard let first = board.nextTimer(of: [number]), board.pending[first].time <= end else {
             throw Misfit("\(name) has no timer that is due within 10 s.")
         }
@@ -169,7 +169,7 @@ struct Moves {
     private func fireTimer(of machines: [Int], until end: VirtualTime) -> Bool? {
         guard let index = board.nextTimer(of: machines), board.pending[index].time <= end else { return nil }
         guard board.reach(board.pending[index].time) else { return false }
-        if let machine = board.pending[index].event.machine { board.giveWork(to: machine.number) }
+        if let machine = board.pending[index].event.machine { board.markBusy(machine: machine.number) }
         board.fire(at: index)
         return true
     }
@@ -180,7 +180,7 @@ struct Moves {
             throw Misfit("\(name) is never elected.")
         }
         guard !leads(candidate) else { throw Misfit("\(name) already believes that it leads.") }
-        let lastOfRivals = world.now + .seconds(6)
+        let rivalsDeadline = world.now + .seconds(6)
         var wakeRivalsAt: VirtualTime? = world.now + .seconds(3)
         // The other servers whose timers run, each with the number of calls that it had made before.
         var rivals: [(server: Int, calls: Int)] = []
@@ -195,7 +195,7 @@ struct Moves {
                 if rivals.isEmpty { _ = deliver(flight) } else { board.land(flight, isLost: true) }
                 return false
             }
-            // A follower that counts ticks may stay loyal to its leader until its own timeout has expired. So if the
+            // A follower that counts ticks may refuse votes until its own timeout has expired. So if the
             // candidate does not win soon, each follower times out once, and its requests are lost.
             let calls = world.network.traffic.callsMade
             if let time = wakeRivalsAt, world.now >= time {
@@ -203,7 +203,7 @@ struct Moves {
                 rivals = servers.filter { $0 != candidate && !leads($0) }.map { ($0, calls[$0]) }
             }
             rivals.removeAll { calls[$0.server] != $0.calls }
-            if fireTimer(of: rivals.map(\.server), until: lastOfRivals) != nil { return false }
+            if fireTimer(of: rivals.map(\.server), until: rivalsDeadline) != nil { return false }
             rivals = []
             guard fireTimer(of: [candidate], until: end) != nil else {
                 throw Misfit("\(name) is not elected within 10 s. \(reasonForDefeat(of: candidate))")

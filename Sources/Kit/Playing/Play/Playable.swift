@@ -21,7 +21,7 @@ package struct PlayRules {
     package var operations: [PlayOperation] = []
     /// What the view shows of a running server, besides the variables of the run's record.
     package var details: (_ server: Int) -> [PlayView.Variable] = { _ in [] }
-    /// Called before the cluster's recovery is checked, to give up what the player's clients hold.
+    /// Called before the cluster's recovery is checked, to release any locks that the player's clients hold.
     package var endOperations: () -> Void = {}
 
     package init() {}
@@ -107,7 +107,7 @@ package struct NewCluster {
         }
     }
 
-    /// Finds the cluster that a start names, and replaces a lab's name in it with that of the usual part.
+    /// Finds the cluster that a start names, and resolves a lab's name in `start` to its default part.
     package init(for start: inout PlayStart) throws(Misfit) {
         let name = start.lab
         let lab = NSClassFromString("LabPlay.\(LabName.lab(of: name) ?? "")Play") as? any PlayableLab.Type

@@ -13,14 +13,14 @@ final class Player: Event, @unchecked Sendable {
     /// The moves that have not begun.
     var queue: ArraySlice<String>
     /// Called when the queue is empty or a move does not fit. It must add moves, or call `stop` or `handBack`.
-    var didRunOut: (Player) -> Void = { $0.stop() }
+    var didFinishMoves: (Player) -> Void = { $0.stop() }
     /// Called with the index of each move before it begins.
     var willMove: (Int) -> Void = { _ in }
-    /// The steps, the misfit and, if they are not nil, the views.
+    /// Collects the steps and the misfit. It also collects views, unless `views` is nil.
     var reply: PlayReply
     private(set) var board: Board?
     private(set) var cluster: (any Playable)?
-    /// Nil until it has taken over.
+    /// Nil until the player has taken over.
     private(set) var moves: Moves?
     /// What the player saw when a failure ended the run. Afterwards all machines are down.
     private(set) var lastView: PlayView?
@@ -33,7 +33,7 @@ final class Player: Event, @unchecked Sendable {
         (queue, reply) = (game.moves[...], PlayReply(start: game.start))
     }
 
-    /// Call it before the run starts.
+    /// Call this before the run starts.
     func join(_ cluster: any Cluster, in world: World) {
         (self.cluster, board) = (cluster as? any Playable, Board(in: world))
         world.simulator.schedule(self, at: VirtualTime(nanoseconds: reply.start.at ?? 0))
@@ -59,7 +59,7 @@ final class Player: Event, @unchecked Sendable {
         world.beginFaults(named: "faults that a player chose")
         board.collect()
         let free = board.flightCount
-        endTheTestsFaults(in: world)
+        endScriptedFaults(in: world)
         board.collect()
         for flight in board.flights where flight.number >= free { flight.isHeld = true }
         let rules = cluster.makeRules(for: part, in: world)
@@ -82,7 +82,7 @@ final class Player: Event, @unchecked Sendable {
     }
 
     /// Crashes, partitions and pauses remain, but messages are lost only by a move.
-    private func endTheTestsFaults(in world: World) {
+    private func endScriptedFaults(in world: World) {
         var conditions = world.faults.reliable
         conditions.repliesOutliveServers = true
         world.network.conditions = conditions
@@ -102,20 +102,20 @@ final class Player: Event, @unchecked Sendable {
         if reply.startDigest.isEmpty { noteStart() }
         do throws(Misfit) {
             if reply.misfit != nil || current == nil && queue.isEmpty {
-                didRunOut(self)
+                didFinishMoves(self)
             } else if let pauseEnd {
                 if board.reach(pauseEnd) { endMove() }
             } else if let plan = current?.plan {
                 guard world.now <= deadline, world.simulator.steps < world.simulator.limits.steps * 4 / 5 else {
                     throw Misfit("the game would be too long. The limits are 120 virtual seconds and 800,000 steps.")
                 }
-                if try plan.proceed() { pauseEnd = world.now + .milliseconds(isRunning ? 0 : 1) }
+                if try plan.proceed() { pauseEnd = world.now + .milliseconds(isRunMove ? 0 : 1) }
             } else if let move = queue.popFirst() {
                 willMove(reply.steps.count)
                 // What is left of the test's script may have begun new faults.
-                endTheTestsFaults(in: world)
+                endScriptedFaults(in: world)
                 current = (move, try moves.plan(Self.words(of: move)))
-                if !isRunning { world.simulator.trace.record(.move, subject: MachineNames.tester, text: move) }
+                if !isRunMove { world.simulator.trace.record(.move, subject: MachineNames.tester, text: move) }
             }
         } catch {
             reply.misfit = error.reason
@@ -125,9 +125,9 @@ final class Player: Event, @unchecked Sendable {
     static func words(of move: String) -> [String] { move.split(whereSeparator: \.isWhitespace).map(String.init) }
 
     /// Whether the current move is `run`. It leaves no trace, so that two short runs equal a long one.
-    private var isRunning: Bool { current.map { Self.words(of: $0.move).first == "run" } ?? false }
+    private var isRunMove: Bool { current.map { Self.words(of: $0.move).first == "run" } ?? false }
 
-    /// Lets the last move, a `run`, go on as the longer `move`.
+    /// Extends the last move, a `run`, to the duration of `move`.
     /// - Returns: false if it is not a longer run.
     func extendLastMove(to move: String) -> Bool {
         guard let last = reply.steps.last, let board, let old = Moves.milliseconds(ofRun: Self.words(of: last.move)),
@@ -179,7 +179,7 @@ final class Player: Event, @unchecked Sendable {
         let (world, index) = (board.world, board.operations.count)
         let text = ([operation.name] + arguments).joined(separator: " ")
         board.operations.append(PlayView.Operation(machine: world.names[operation.machine], text: text))
-        board.giveWork(to: operation.machine)
+        board.markBusy(machine: operation.machine)
         board.noteRequest(text, at: operation.machine)
         world.spawn { [self] in
             do {

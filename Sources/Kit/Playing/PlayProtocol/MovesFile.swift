@@ -44,14 +44,14 @@ package struct MovesFile: Codable, Sendable {
 
     package init(start: PlayStart, moves: [String] = []) { (self.start, self.moves) = (start, moves) }
 
-    /// The contents of its file.
+    /// The game as JSON.
     package var text: String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         return String(decoding: (try? encoder.encode(self)) ?? Data(), as: UTF8.self) + "\n"
     }
 
-    /// Whether a file is meant as one of moves, even if it is damaged. A record has the same words only within a text.
+    /// Whether a file holds saved moves, even if it is damaged. A run record that quotes the format's name does not.
     package static func isMeant(at path: String) -> Bool {
         let head = (try? FileHandle(forReadingAtPath: path)?.read(upToCount: limits.bytesOfFile)) ?? Data()
         return head.range(of: Data("\"\(formatName)\"".utf8)) != nil && !head.starts(with: "{\"t\":".utf8)

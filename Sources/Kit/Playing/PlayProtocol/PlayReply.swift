@@ -1,7 +1,7 @@
 /// Asks the graders for the state after some moves. `labs` sends it as one line of JSON.
 package struct PlayRequest: Codable, Sendable {
     package var game: MovesFile
-    /// Whether to complete a start that names a test: to find the run of its seed that fails, and a moment in it.
+    /// Whether to find the test's failing run, and the time at which the player takes over.
     package var findsMoment: Bool = false
     package var wantsRecord: Bool = false
     package var wantsEveryView: Bool = false
@@ -16,7 +16,7 @@ package struct PlayReply: Codable, Sendable {
     /// Begins the line that announces the index of the next move, so that a crash can be traced to it.
     package static let progressMarker: String = "quorum-move "
 
-    /// A move that was made.
+    /// A completed move.
     package struct Step: Codable, Sendable {
         package let move: String
         package let sentence: String

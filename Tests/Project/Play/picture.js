@@ -10,7 +10,7 @@ const [labs, program, profile, file] = process.argv.slice(2);
   await browser.open(play.address, 1280, 720);
   await browser.press('l', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Escape', ...'nnn0o0');
   await browser.shows('#moves [aria-current] b', '15');
-  await browser.screenshot(file, { clip: { x: 0, y: 0, width: 1280, height: 690, scale: 1 } });
+  await browser.screenshot(file, { clip: { x: 0, y: 0, width: 1280, height: 698, scale: 1 } });
   await browser.close();
   await stopPlay(play);
   console.log(file);

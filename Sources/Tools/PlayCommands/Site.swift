@@ -13,7 +13,6 @@ struct Site {
     private struct Part: Decodable { let part: String? }
     private struct Choice: Decodable { let number: Int }
 
-    /// What is played.
     enum Subject {
         case solution(Game)
         case puzzles(PuzzleSession)
@@ -52,6 +51,8 @@ struct Site {
             return Response(type: "text/html", policy: page.policy(isLive: true), body: page.html(showing: nil))
         case ("POST", "timeline"):
             return Response(type: "text/plain", body: try game.recording(withEveryView: false).timeline)
+        case ("POST", "record"):
+            return Response(200, try game.recording(withEveryView: false).record ?? "")
         case ("POST", "save"):
             return Response(200, try body(Save.self).write(game, page))
         case ("POST", "state"):

@@ -56,7 +56,8 @@ package final class PlayEngine: @unchecked Sendable {
             try refuse(["--at": at != nil], for: "a new cluster")
             let catalogue = TestCatalogue(kit: Kit.root)
             guard catalogue.canPlay(name) || !catalogue.names.contains(name) else {
-                throw CommandError("\(name) cannot be played. Run 'labs help play' to see which labs can.", status: 2)
+                let labs: [String] = catalogue.names.filter { LabName.lab(of: $0) == $0 && catalogue.canPlay($0) }
+                throw CommandError("\(name) cannot be played. These can: \(labs.joined(separator: ", ")).", status: 2)
             }
             self.init(MovesFile(start: start), graders: graders)
             askedServers = servers

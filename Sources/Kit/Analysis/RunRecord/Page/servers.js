@@ -24,8 +24,8 @@ function votesOf(on, number) {
 }
 
 /**
- * For each server that voted for a candidate in a term the number of the event with which its vote arrived. No field of a
- * message says what a vote is: it is what a candidate hears from somebody who has voted for it.
+ * For each server that voted for a candidate in a term the number of the event with which its vote arrived. A vote is a
+ * reply from a server whose votedFor names the candidate, or a reply that explicitly grants it.
  */
 function votesIn(on, term) {
   on.votes ??= new Map();
@@ -38,7 +38,7 @@ function votesIn(on, term) {
     const voter = machine(reply.on);
     const isAskedForIt = variable(on, 'role', request.i) === 'candidate' && variable(on, 'term', request.i) === term;
     const hasVoted = variable(voter, 'term', reply.i) === term && variable(voter, 'votedFor', reply.i) === on.name;
-    if (isAskedForIt && hasVoted) votes.set(voter.name, event.i);
+    if (isAskedForIt && (hasVoted || grantsVote(request, reply))) votes.set(voter.name, event.i);
   }
   on.votes.set(term, votes);
   return votes;

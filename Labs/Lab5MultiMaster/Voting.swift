@@ -31,7 +31,7 @@ struct Voting: Codable, Sendable {
         nil
     }
 
-    /// Handles the reply that the other replica accepted. It counts only if no larger ballot was promised since.
+    /// Handles the other replica's vote. It counts only if this replica has promised no larger ballot since.
     /// - Returns: whether this reply decides the slot.
     mutating func finish(_ request: AcceptSlot, _ value: SlotValue) -> Bool {
         false

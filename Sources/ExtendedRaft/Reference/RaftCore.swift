@@ -372,7 +372,7 @@ struct RaftCore {
     /// Runs after every step, and adopts the last membership in the log. The step may have appended or removed one.
     mutating func followMembership() {
         guard firstMembership != nil, let last = membership else { return }
-        // A leader that was elected without a vote can commit its removal only with an entry of its own term.
+        // A leader that is not a voter can commit its own removal only with an entry of its own term.
         if isLeader, log.lastTerm != term, !last.membership.voters.contains(me) { _ = append([]) }
         quorum = Quorum(of: last.membership.voters)
         // The new quorum may be smaller, and may already have more entries.

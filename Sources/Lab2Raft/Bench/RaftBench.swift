@@ -7,7 +7,7 @@ package final class Lab2RaftBenchmark: Benchmark {
 
     static func run() -> BenchResult {
         let growth = Growth(of: "one idle cluster", sizes: [3, 5, 7, 15, 51], name: { "idle cluster of \($0)" }) {
-            // The same number of heartbeats, whatever the size.
+            // Scale the duration so that every cluster size sends the same number of heartbeats.
             let time = Duration.seconds(4000 / ($0 - 1))
             return measure(servers: $0, stage: nil, limit: time * 2) { cluster in
                 try await cluster.checkOneLeader()
@@ -18,7 +18,7 @@ package final class Lab2RaftBenchmark: Benchmark {
     }
 }
 
-/// Five servers with nothing to do: heartbeats, for an hour.
+/// Measures five servers that exchange only heartbeats for an hour of virtual time.
 private func idleCluster() -> [Figure] {
     func hour(stage: Stage?) -> BenchRun {
         measure(servers: 5, stage: stage, limit: .seconds(4000)) { cluster in

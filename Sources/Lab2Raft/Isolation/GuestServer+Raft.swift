@@ -3,9 +3,9 @@ import LabKit
 extension GuestServer {
     /// The state includes the terms of this many entries at the end of the log. The invariants rarely need earlier
     /// ones.
-    private static let lastTerms = 3
-    /// When they do, this many are sent at once.
-    private static let moreTerms = 256
+    private static let termsInState = 3
+    /// The number of terms in one reply when the host asks for earlier ones.
+    private static let termsPerReply = 256
 
     /// Adapts the submission's Raft server.
     package static func raft<Raft: RaftPeer>(
@@ -21,12 +21,12 @@ extension GuestServer {
                 var bytes: [UInt8] = []
                 let state = raft.inspect()
                 state.put(in: &bytes)
-                putTerms(of: raft, upTo: state.lastIndex, count: lastTerms, in: &bytes)
+                putTerms(of: raft, upTo: state.lastIndex, count: termsInState, in: &bytes)
                 return bytes
             }
-        } handleCall: { question in
-            var question = question
-            return try raft.assumeIsolated { try answer(&question, by: $0) }
+        } handleCall: { call in
+            var call = call
+            return try raft.assumeIsolated { try answer(&call, by: $0) }
         }
     }
 
@@ -38,16 +38,16 @@ extension GuestServer {
         }
     }
 
-    private static func answer(_ question: inout ByteReader, by raft: isolated some RaftPeer) throws -> [UInt8] {
+    private static func answer(_ call: inout ByteReader, by raft: isolated some RaftPeer) throws -> [UInt8] {
         var answer: [UInt8] = []
-        switch RaftQuestion(rawValue: try question.number()) {
-        case .start: raft.start(try question.block()).put(in: &answer)
+        switch RaftCall(rawValue: try call.number()) {
+        case .start: raft.start(try call.block()).put(in: &answer)
         case .status:
             let (term, isLeader) = raft.status()
             answer.put(term)
             answer.put(isLeader)
-        case .logTerms: putTerms(of: raft, upTo: try question.integer(), count: moreTerms, in: &answer)
-        case .snapshot: raft.snapshot(upTo: try question.integer(), state: try question.block())
+        case .logTerms: putTerms(of: raft, upTo: try call.integer(), count: termsPerReply, in: &answer)
+        case .snapshot: raft.snapshot(upTo: try call.integer(), state: try call.block())
         case nil: throw ByteReader.Malformed()
         }
         return answer

@@ -3,14 +3,14 @@ import LabKit
 // How the values of Lab 2's contract are encoded on the pipe between a guest and its host.
 
 /// The methods that the host calls between two of the server's steps, with their arguments.
-package enum RaftQuestion: UInt64 {
-    /// `start`: the command.
+package enum RaftCall: UInt64 {
+    /// Calls `start`. The argument is the command.
     case start
-    /// `status`.
+    /// Calls `status`, without arguments.
     case status
-    /// An index. The result is the terms of the entries up to it, the last one first.
+    /// Returns the terms of the entries up to an index, last entry first. The argument is the index.
     case logTerms
-    /// `snapshot`: the index, the service's state.
+    /// Calls `snapshot`. The arguments are the index and the service's state.
     case snapshot
 }
 

@@ -62,7 +62,8 @@ public enum CommandOutcome: Sendable, Hashable {
 
 /// The state of a server that the graders check.
 public struct CurpState: Sendable, Equatable {
-    /// The view of the last executed marker, ignoring markers that arrived while it was frozen for a newer leader.
+    /// The view of the last executed marker, ignoring markers that arrived while the witness was frozen for a newer
+    /// leader.
     public var view: View
     /// The term of the newest leader that froze the witness, or 0 if none has. The witness records nothing until the
     /// server has executed a marker of this term or a later one.

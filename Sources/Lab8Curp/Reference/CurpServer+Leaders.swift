@@ -95,7 +95,8 @@ extension CurpServer {
             try await node.clock.sleep(for: .milliseconds(150))
             let orphans = witness.commands.filter { earlier.contains($0.id) }
             earlier = Set(witness.commands.map(\.id))
-            // The leader may be this server: a client that believes in a different leader uses it as a witness.
+            // The leader may be this server: a client that takes another server for the leader uses this one as a
+            // witness.
             guard let leader = await raft.leader() else { continue }
             for command in orphans {
                 Task { await peers[leader].call(ReportOrphan(command: command), timeout: Self.patience) }

@@ -34,7 +34,7 @@ public struct MapReduceApplication: Sendable, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: []) }
 }
 
-/// What the graders implement behind a `MapReduceApplication`.
+/// The implementation of a `MapReduceApplication`, which the graders provide.
 package protocol MapReduceFunctions: Sendable {
     func map(file: String, contents: String) async throws -> [KeyValue]
     func reduce(key: String, values: [String]) async throws -> String

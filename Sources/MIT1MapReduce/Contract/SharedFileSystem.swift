@@ -53,7 +53,7 @@ public struct SharedFileSystem: Sendable, CustomReflectable {
     public var customMirror: Mirror { Mirror(self, children: []) }
 }
 
-/// What the graders implement behind a `SharedFileSystem`.
+/// The implementation of a `SharedFileSystem`, which the graders provide.
 package protocol SharedFileOperations: Sendable {
     func read(_ name: String) async throws -> [UInt8]
     func write(_ bytes: [UInt8], to name: String, truncating: Bool) async throws

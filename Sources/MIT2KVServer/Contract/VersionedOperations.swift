@@ -2,7 +2,7 @@
 public struct VersionedValue: Codable, Hashable, Sendable {
     /// The value of the last put that succeeded.
     public var value: String
-    /// One after the put that created the key, and one more after each later put.
+    /// The key's version. It is 1 after the put that creates the key, and each later put increments it.
     public var version: Int
 
     /// Creates a value with its version.

@@ -10,7 +10,7 @@ public struct ShardMap: Codable, Hashable, Sendable {
     /// The group that owns every shard in configuration 1.
     public static let firstGroup: Int = 1
 
-    /// One in the first configuration, and one more in each later one.
+    /// The configuration's number. The first configuration has number 1, and each change increments it.
     public var number: Int = 0
     /// The group that owns each shard, or 0 if there are no groups.
     public var shards: [Int] = Array(repeating: 0, count: shardCount)

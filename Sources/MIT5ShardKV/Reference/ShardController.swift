@@ -34,7 +34,7 @@ public actor ShardController: NodeActor {
         try await completeChange()
     }
 
-    /// Proposes a configuration, and completes the change that has won its number.
+    /// Proposes a configuration, and completes the change to whichever proposal was stored first for that number.
     public func changeConfig(to next: ShardMap) async throws {
         try await write(next, to: .next)
         try await completeChange()

@@ -83,13 +83,13 @@ struct ShardStore: ReplicatedService, Codable {
         return isFrozen(shard, for: number) ? .frozen(shards[shard].data) : .done
     }
 
-    /// A second copy must not erase the puts that followed the first.
+    /// Ignores a duplicate request, which would erase the puts since the first installation.
     private mutating func install(_ shard: Int, for number: Int, _ data: VersionedStore) -> Response {
         if number > shards[shard].number { shards[shard] = Shard(status: .serving, number: number, data: data) }
         return .done
     }
 
-    /// The number stays, so that a late installation cannot bring the shard back.
+    /// Keeps the configuration number, so that a late install request cannot bring the shard back.
     private mutating func delete(_ shard: Int, for number: Int) -> Response {
         if isFrozen(shard, for: number) { shards[shard] = Shard(status: .absent, number: number) }
         return .done

@@ -2,11 +2,11 @@ import XCTest
 
 @testable import Lab2Raft
 
-/// Section 5.2: how candidates become leaders, and how they don't.
+/// Section 5.2: how candidates win and lose elections.
 final class CandidateTests: XCTestCase {
     /// Section 5.2: "To begin an election, a follower increments its current term and transitions to candidate state.
     /// It then votes for itself and issues RequestVote RPCs".
-    func testElectionBegins() {
+    func testElectionIncrementsTermAndRequestsVotes() {
         var core = RaftCore.follower(2, of: 5, term: 4, votedFor: 1, log: [1, 3, 3])
         let request = core.standForElection()
         XCTAssertEqual(core.persistent.currentTerm, 5)
@@ -41,7 +41,7 @@ final class CandidateTests: XCTestCase {
     }
 
     /// Section 5.2: "A candidate wins an election if it receives votes from a majority of the servers in the full
-    /// cluster for the same term." One vote fewer is not enough, in clusters of even size neither.
+    /// cluster for the same term." One vote fewer is not enough, even if it is exactly half.
     func testMajorityWins() {
         for (size, needed) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4)] {
             var core = RaftCore.candidate(of: size, term: 1)
@@ -53,8 +53,8 @@ final class CandidateTests: XCTestCase {
         }
     }
 
-    /// The vote that wins is reported, once: that is when the first heartbeats go out.
-    func testWinningVoteIsReported() {
+    /// Only the vote that completes the majority starts the heartbeats.
+    func testWinningVoteStartsHeartbeatsOnce() {
         var core = RaftCore.candidate(of: 5, term: 1)
         let yes = RequestVote.Reply(term: 1, voteGranted: true)
         let wins = (1...4).map { peer in
@@ -85,8 +85,7 @@ final class CandidateTests: XCTestCase {
         XCTAssertTrue(core.isLeader)
     }
 
-    /// A vote that arrives after the election is over changes nothing: neither for one that lost, nor for one that won
-    /// and has learnt about its followers since.
+    /// A vote that arrives after the election neither elects the loser nor resets the winner's follower progress.
     func testVotesAfterTheElectionChangeNothing() {
         var loser = RaftCore.candidate(of: 3, term: 4)
         _ = loser.answer(heartbeat(term: 4))
@@ -100,8 +99,8 @@ final class CandidateTests: XCTestCase {
         XCTAssertEqual(winner.role, before)
     }
 
-    /// Section 5.2: a candidate that hears from a leader of its own term or of a newer one follows; "if the term in the
-    /// RPC is smaller than the candidate's current term, then the candidate rejects the RPC and continues".
+    /// Section 5.2: a candidate that receives a request from a leader of the same or a newer term steps down; "if the
+    /// term in the RPC is smaller than the candidate's current term, then the candidate rejects the RPC and continues".
     func testCandidateStepsDownForALegitimateLeader() {
         for (leaderTerm, stepsDown) in [(3, false), (4, true), (5, true)] {
             var core = RaftCore.candidate(term: 4)
@@ -111,8 +110,8 @@ final class CandidateTests: XCTestCase {
         }
     }
 
-    /// It does so even if its log is not yet in line with the leader's.
-    func testCandidateStepsDownForALeaderItCannotFollowYet() {
+    /// A candidate steps down even if the leader's request fails the consistency check.
+    func testCandidateStepsDownDespiteLogMismatch() {
         var core = RaftCore.candidate(term: 4)
         let reply = core.answer(heartbeat(term: 4, previous: 9, of: 3))
         XCTAssertFalse(reply.success)
@@ -120,9 +119,9 @@ final class CandidateTests: XCTestCase {
         XCTAssertTrue(core.isFollower)
     }
 
-    /// Figure 2, "Volatile state on leaders: reinitialized after election": a new leader hopes that all have its log,
-    /// and knows of nobody. What it knew in an earlier term may be wrong by now.
-    func testNewLeaderStartsFromNothing() {
+    /// Figure 2, "Volatile state on leaders: reinitialized after election": a new leader resets `nextIndex` and
+    /// `matchIndex`, because their values from an earlier term may be stale.
+    func testNewLeaderResetsFollowerProgress() {
         var core = RaftCore.leader(of: 3, term: 4, log: [1, 2])
         core.receiveSuccess(upTo: 2, from: 1)
         core.receiveRefusal(after: 2, index: 1, from: 2)
@@ -136,8 +135,8 @@ final class CandidateTests: XCTestCase {
         }
     }
 
-    /// Section 5.2 in a cluster of one: its own vote is the majority, its own log too.
-    func testSingleServer() {
+    /// Section 5.2: a single server is a majority, both for elections and for commits.
+    func testSingleServerElectsItselfAndCommits() {
         var core = RaftCore.follower(of: 1, term: 0)
         XCTAssertNil(core.append([1]), "not before it is elected")
         core.startElection()
@@ -149,7 +148,7 @@ final class CandidateTests: XCTestCase {
     }
 
     /// Section 5.4.2 in a cluster of one: even there, entries of an older term wait for one of the current term.
-    func testSingleServerAfterARestart() {
+    func testRestartedSingleServerCommitsOnlyWithCurrentTermEntry() {
         var core = RaftCore.follower(of: 1, term: 3, log: [1, 3])
         core.startElection()
         XCTAssertEqual(core.commitIndex, 0)

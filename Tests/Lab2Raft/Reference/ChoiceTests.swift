@@ -8,7 +8,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What a run chose makes the same run again, with all that may go wrong in one.
+/// Tests recording, replaying and changing the random choices of a run with faults.
 final class ChoiceTests: XCTestCase {
     private let scenario = Scenario(
         RaftCluster<Raft>.self, .init(servers: 5, stage: .persistence), isUnreliable: true, timeLimit: .seconds(60)
@@ -24,7 +24,7 @@ final class ChoiceTests: XCTestCase {
         return scenario.run(experiment)
     }
 
-    func testABookChangesNothing() {
+    func testRecordingChoicesDoesNotChangeDigest() {
         for seed in 1...5 as ClosedRange<UInt64> {
             let outcome = recorded(seed: seed)
             XCTAssertNil(outcome.failure)
@@ -33,7 +33,7 @@ final class ChoiceTests: XCTestCase {
         }
     }
 
-    func testAScriptMakesTheSameRunAgain() {
+    func testRecordedChoicesReplayTheSameRun() {
         for seed in 1...5 as ClosedRange<UInt64> {
             let outcome = recorded(seed: seed)
             let again = scenario.run(Experiment(seed: seed, plan: ChoicePlan(script: outcome.script)))
@@ -42,8 +42,8 @@ final class ChoiceTests: XCTestCase {
         }
     }
 
-    /// Up to the turn all is as before, and after it not.
-    func testATurnChangesWhatFollows() {
+    /// Reseeding at a step leaves the run unchanged before that step, and changes it afterwards.
+    func testReseedingChangesOnlyLaterSteps() {
         let original = recorded(seed: 1)
         func digest(from turn: Int?, to end: Int) -> String {
             var experiment = Experiment(seed: 1)
@@ -56,9 +56,9 @@ final class ChoiceTests: XCTestCase {
         XCTAssertNotEqual(digest(from: middle, to: original.steps), digest(from: nil, to: original.steps))
     }
 
-    /// Where nothing odd is chosen, messages take the shortest time, nothing is lost, and nobody crashes by chance.
-    func testNothingOddIsARunToo() {
-        // No chaos: where all pauses are as short as can be, its loop would never let time pass.
+    /// With default choices only, messages have the minimum delay, none is lost, and no server crashes at random.
+    func testDefaultChoicesGiveShorterPassingRun() {
+        // The scenario has no fault loop, because with minimal pauses that loop would never let time pass.
         let calm = Scenario(
             RaftCluster<Raft>.self, .init(servers: 5, stage: .persistence), isUnreliable: true, timeLimit: .seconds(60)
         ) { cluster in
@@ -69,8 +69,8 @@ final class ChoiceTests: XCTestCase {
         XCTAssertLessThan(outcome.steps, calm.run(Experiment(seed: 1)).steps)
     }
 
-    /// Two servers fewer and half of the commands: a server that the test names and isn't there counts as down.
-    func testATestCanDoLess() {
+    /// The script removes two servers and half of the commands. A removed server counts as crashed.
+    func testScriptCanRemoveServersAndCommands() {
         let scenario = Scenario(
             RaftCluster<Raft>.self, .init(servers: 5, stage: .persistence), timeLimit: .seconds(60)
         ) { cluster in
@@ -82,7 +82,7 @@ final class ChoiceTests: XCTestCase {
         whole.wantsScript = true
         let spare = scenario.run(whole).spare
         XCTAssertEqual(spare["without servers"], Spare(count: 1, most: 4))
-        // Ten, and the one after every scenario.
+        // Ten agreements in the body, plus the one that ends every scenario.
         XCTAssertEqual(spare["without agreements"], Spare(count: 11, most: 1))
         var less = whole
         less.plan.script = ChoiceScript()
@@ -94,8 +94,8 @@ final class ChoiceTests: XCTestCase {
         XCTAssertEqual(outcome.script?["without servers"], [2])
     }
 
-    /// Where all messages are lost from some step on, nothing more is agreed on.
-    func testATurnCanLoseMessages() {
+    /// If all messages are lost from some step on, the cluster cannot recover.
+    func testTotalMessageLossMidRunPreventsRecovery() {
         let original = recorded(seed: 1)
         var experiment = Experiment(seed: 1)
         experiment.plan.turn = ChoicePlan.Turn(step: original.steps / 2, seed: 5, loss: 1)

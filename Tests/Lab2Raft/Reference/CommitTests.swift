@@ -18,7 +18,7 @@ final class CommitTests: XCTestCase {
         }
     }
 
-    /// One follower that confirms again and again is still one.
+    /// Repeated acknowledgements from one follower count once.
     func testDuplicateConfirmationsCountOnce() {
         var core = RaftCore.leader(of: 5, term: 1)
         _ = core.append([1])
@@ -30,7 +30,7 @@ final class CommitTests: XCTestCase {
 
     /// Section 5.3: committing an entry "also commits all preceding entries in the leader's log, including entries
     /// created by previous leaders".
-    func testPrecedingEntriesAreCommittedAlong() {
+    func testCommitIncludesPrecedingEntries() {
         var core = RaftCore.leader(of: 3, term: 5, log: [1, 2, 4])
         _ = core.append([5])
         core.receiveSuccess(upTo: 4, from: 1)
@@ -51,7 +51,7 @@ final class CommitTests: XCTestCase {
         XCTAssertEqual(core.commitIndex, 3)
     }
 
-    /// A leader that loses its office keeps what it knows to be committed, and commits nothing by itself any more.
+    /// A deposed leader keeps its commit index, and late acknowledgements do not advance it.
     func testFormerLeaderCommitsNothing() {
         var core = RaftCore.leader(of: 3, term: 5)
         _ = core.append([1])
@@ -62,10 +62,10 @@ final class CommitTests: XCTestCase {
         XCTAssertEqual(core.commitIndex, 1)
     }
 
-    /// The commit index of a leader against an oracle that is slow and obviously right: Figure 2's sentence "If there
-    /// exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm: set
-    /// commitIndex = N", tried for every N.
-    func testCommitIndexAgainstAnOracle() {
+    /// Compares a leader's commit index with a brute-force oracle: Figure 2's sentence "If there exists an N such that
+    /// N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm: set commitIndex = N", tried
+    /// for every N.
+    func testCommitIndexMatchesBruteForceOracle() {
         var random = SplitMix(seed: 1)
         for round in 0..<2_000 {
             let size = random.below(7) + 1

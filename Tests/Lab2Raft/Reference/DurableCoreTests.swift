@@ -5,9 +5,8 @@ import XCTest
 
 /// Figure 2, "Persistent state on all servers: updated on stable storage before responding to RPCs".
 final class DurableCoreTests: XCTestCase {
-    /// Whatever a rule changes is on the disk when its result is out: a server that crashes at any moment comes back
-    /// with all that others may know of.
-    func testEveryChangeIsSavedBeforeTheResultIsOut() {
+    /// A step saves its changes before it returns, so a crash never loses state that another server has seen.
+    func testEveryChangeIsSavedBeforeStepReturns() {
         let rules: [(name: String, rule: (inout RaftCore) -> Void)] = [
             ("a candidacy", { $0.startElection() }),
             ("a vote", { _ = $0.answer(voteRequest(term: 2, lastIndex: 9, lastTerm: 2)) }),
@@ -43,9 +42,8 @@ final class DurableCoreTests: XCTestCase {
         XCTAssertEqual(platform.saves, rules.count, "one save for each rule")
     }
 
-    /// The other direction: what changes nothing that must survive is not saved. A disk is slow, and heartbeats are
-    /// frequent.
-    func testNothingIsSavedWithoutNeed() {
+    /// A step that leaves the persistent state unchanged does not save. Disks are slow, and heartbeats are frequent.
+    func testUnchangedStateIsNotSaved() {
         let platform = MemoryPlatform()
         var durable = DurableCore(me: 0, peerCount: 3, disk: Node(platform: platform).disk)
         _ = durable.step { $0.answer(appendRequest(term: 4, terms: [4])) }
@@ -83,7 +81,7 @@ final class DurableCoreTests: XCTestCase {
     }
 
     /// On a new disk a server begins in term 0, without a vote, with an empty log (Figure 2).
-    func testNewDisk() {
+    func testEmptyDiskGivesInitialState() {
         let durable = DurableCore(me: 0, peerCount: 3, disk: Node(platform: MemoryPlatform()).disk)
         XCTAssertEqual(durable.core.persistent, RaftCore.PersistentState(currentTerm: 0, votedFor: nil, log: Log()))
     }

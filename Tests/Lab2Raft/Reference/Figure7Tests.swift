@@ -5,8 +5,8 @@ import XCTest
 /// Figure 7: the logs that a leader of term 8 may find when it comes to power.
 enum Figure7 {
     static let leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
-    /// With the round trips that it takes to bring each into line: the last one brings the entries, each one before
-    /// skips what is missing or one term that the leader lacks (section 5.3, last paragraphs).
+    /// Each follower's log, and the round trips needed to repair it. The last round trip delivers the entries. Each
+    /// earlier one skips the missing suffix or one conflicting term (end of section 5.3).
     static let followers: [(name: String, log: [Int], roundTrips: Int)] = [
         ("a: an entry is missing", [1, 1, 1, 4, 4, 5, 5, 6, 6], 2),
         ("b: six entries are missing", [1, 1, 1, 4], 2),
@@ -17,11 +17,11 @@ enum Figure7 {
     ]
 }
 
-/// Section 5.3: how a leader brings followers' logs into line with its own.
+/// Section 5.3: how a leader makes its followers' logs match its own.
 final class Figure7Tests: XCTestCase {
     /// Section 5.3: "the leader must find the latest log entry where the two logs agree, delete any entries in the
     /// follower's log after that point, and send the follower all of the leader's entries after that point."
-    func testAllSixFollowersAreBroughtIntoLine() {
+    func testLeaderRepairsAllSixFollowerLogs() {
         for (name, log, roundTrips) in Figure7.followers {
             var servers = Servers(logs: [Figure7.leader, log, Figure7.leader])
             servers.elect(0, in: 8, asking: [2])
@@ -33,9 +33,8 @@ final class Figure7Tests: XCTestCase {
         }
     }
 
-    /// The other direction: a leader with nothing new to say leaves followers c and d their extra entries, which
-    /// contradict nothing it has.
-    func testExtraEntriesStayUntilContradicted() {
+    /// Until the leader appends an entry, the extra entries of followers c and d conflict with nothing, and are kept.
+    func testFollowerKeepsExtraEntriesWithoutConflict() {
         for (name, log, _) in Figure7.followers[2...3] {
             var servers = Servers(logs: [Figure7.leader, log, Figure7.leader])
             servers.elect(0, in: 8, asking: [2])
@@ -56,14 +55,14 @@ final class Figure7Tests: XCTestCase {
             var servers = Servers(logs: [common + right, common + wrong, []])
             servers.elect(0, in: 10, asking: [2])
             _ = servers.cores[0].append([10])
-            // One to find each conflicting term, and one for each portion of what follows.
+            // One round trip for each conflicting term, and one for each batch of entries.
             let portions = (right.count + RaftCore.batchSize) / RaftCore.batchSize
             XCTAssertEqual(servers.bringIntoLine(1, by: 0), wrongTerms + portions)
             XCTAssertEqual(servers.cores[1].log, servers.cores[0].log)
         }
     }
 
-    /// Section 5.3: a follower whose log is too short says so at once, however much it lacks.
+    /// Section 5.3: one rejection tells the leader where a short log ends, however many entries it lacks.
     func testShortLogTakesTwoRoundTrips() {
         for length in [0, 1, 50, 98] {
             let log = Array(repeating: 1, count: 99)

@@ -34,8 +34,8 @@ final class Figure8Tests: XCTestCase {
         XCTAssertEqual(servers.cores[0].commitIndex, 0)
     }
 
-    /// Figure 8 (d): for S5 can be elected with the votes of S2, S3 and S4 and overwrite it everywhere.
-    func testItCanStillBeOverwritten() {
+    /// Figure 8 (d): S5 can still be elected by S2, S3 and S4, and then overwrites index 2 on every server.
+    func testOldTermEntryOnMajorityCanBeOverwritten() {
         var servers = servers()
         _ = servers.cores[0].append([4])
         servers.restart(0)
@@ -47,7 +47,7 @@ final class Figure8Tests: XCTestCase {
     }
 
     /// Figure 8 (e): with an entry of term 4 on a majority, that one and all before it are committed, and S5 can't win.
-    func testItIsCommittedAlongWithAnEntryOfTheCurrentTerm() {
+    func testOldTermEntryCommitsWithCurrentTermEntry() {
         var servers = servers()
         _ = servers.cores[0].append([4])
         servers.bringIntoLine(1, by: 0)

@@ -3,17 +3,17 @@ import XCTest
 
 @testable import Lab2Raft
 
-// Cores and messages in the shape that a test needs, in one line each.
+// Helpers that build cores and messages for tests.
 
 extension LogEntry {
-    /// The entry that stands at `index` in every log in which it is of `term`: Log Matching holds by construction.
+    /// An entry whose command depends only on its index and term, so that Log Matching holds by construction.
     static func sample(index: Int, term: Int) -> LogEntry {
         LogEntry(term: term, command: [UInt8(index), UInt8(term)])
     }
 }
 
 extension Log {
-    /// A log written as the paper's figures write it: the terms of its entries.
+    /// Creates a log from the terms of its entries, as in the paper's figures.
     init(_ terms: [Int]) {
         self.init()
         for (place, term) in terms.enumerated() { append(.sample(index: place + 1, term: term)) }
@@ -23,7 +23,7 @@ extension Log {
 }
 
 extension RaftCore {
-    /// A server as it comes up from its disk.
+    /// A follower that has just restarted with this persistent state.
     static func follower(
         _ me: Int = 0, of peerCount: Int = 3, term: Int, votedFor: Int? = nil, log terms: [Int] = []
     ) -> RaftCore {
@@ -40,7 +40,7 @@ extension RaftCore {
         return core
     }
 
-    /// A leader that everybody voted for and nobody has answered yet.
+    /// A newly elected leader that has received no AppendEntries reply yet.
     static func leader(_ me: Int = 0, of peerCount: Int = 3, term: Int, log terms: [Int] = []) -> RaftCore {
         var core = candidate(me, of: peerCount, term: term, log: terms)
         for peer in 0..<peerCount where peer != me { core.receiveVote(from: peer) }
@@ -54,7 +54,7 @@ extension RaftCore {
     }
 
     /// Starts an election.
-    /// - Returns: what it asks of every peer; nil if it starts none.
+    /// - Returns: the request that the server sends to its peers, or nil if it sends none.
     mutating func standForElection() -> RequestVote? {
         effects = Effects()
         startElection()
@@ -62,7 +62,7 @@ extension RaftCore {
         return request
     }
 
-    /// What a heartbeat would bring a peer now.
+    /// The request that a heartbeat would send to a peer now.
     func nextRequest(to peer: Int) -> Request? {
         var copy = self
         copy.effects = Effects()
@@ -70,13 +70,13 @@ extension RaftCore {
         return copy.effects.requests.first { $0.peer == peer }?.request
     }
 
-    /// The entries that a heartbeat would bring a peer now; nil if it would be a snapshot, or nothing.
+    /// The AppendEntries that a heartbeat would send to a peer now, or nil if it would send a snapshot or nothing.
     func appendEntries(for peer: Int) -> AppendEntries? {
         guard case .entries(let request, _)? = nextRequest(to: peer) else { return nil }
         return request
     }
 
-    /// The peers that are sent something as soon as there are new entries.
+    /// The peers to which `replicate()` would send a request now.
     func idlePeersThatLackEntries() -> [Int] {
         var copy = self
         copy.effects = Effects()
@@ -84,19 +84,19 @@ extension RaftCore {
         return copy.effects.requests.map(\.peer)
     }
 
-    /// Receives the answer to a request, but not to the one that is awaited.
+    /// Delivers a reply without ending the wait for the request in flight.
     mutating func receive(_ reply: AppendEntries.Reply, to request: AppendEntries, from peer: Int) {
         receive(reply, to: request, number: 0, from: peer)
     }
 
-    /// Receives a vote in this server's present election, or one of another term.
+    /// Delivers a reply to RequestVote, by default in the current term.
     mutating func receiveVote(from peer: Int, granted: Bool = true, askedIn asked: Int? = nil) {
         let request = RequestVote(
             term: asked ?? term, candidateID: me, lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm)
         receive(RequestVote.Reply(term: asked ?? term, voteGranted: granted), to: request, from: peer)
     }
 
-    /// Receives a confirmation that a peer has all entries up to an index, for a request of this term or another.
+    /// Delivers a peer's acknowledgement of all entries up to `index`, by default in the current term.
     mutating func receiveSuccess(upTo index: Int, from peer: Int, sentIn sent: Int? = nil) {
         let request = heartbeat(term: sent ?? term, previous: index, of: 0)
         receive(AppendEntries.Reply(term: sent ?? term, success: true), to: request, from: peer)
@@ -118,7 +118,7 @@ extension RaftCore {
     var isCandidate: Bool { if case .candidate = role { true } else { false } }
     var isFollower: Bool { role == .follower }
 
-    /// All that is committed and not yet applied.
+    /// Applies the remaining committed entries, and returns their indexes.
     mutating func applyAll() -> [Int] {
         var applied: [Int] = []
         while case .command(let index, _, _)? = nextToApply() { applied.append(index) }
@@ -144,7 +144,7 @@ func heartbeat(term: Int, previous: Int = 0, of previousTerm: Int = 0, commit: I
     appendRequest(term: term, previous: previous, of: previousTerm, commit: commit)
 }
 
-/// Servers that talk exactly when a test says so.
+/// A cluster of cores in which the test delivers every message.
 struct Servers {
     var cores: [RaftCore]
 
@@ -155,8 +155,8 @@ struct Servers {
         }
     }
 
-    /// Lets a server stand for election in a term, and others hear of it.
-    /// - Returns: those that voted for it.
+    /// Starts an election in `term`, and delivers the requests to `voters` and their replies to the candidate.
+    /// - Returns: the servers that granted their vote.
     @discardableResult
     mutating func elect(_ candidate: Int, in term: Int, asking voters: [Int]) -> Set<Int> {
         let old = cores[candidate].persistent
@@ -178,7 +178,7 @@ struct Servers {
         cores[leader].receive(reply, to: request, from: follower)
     }
 
-    /// Sends AppendEntries until the follower has all, as the actor does.
+    /// Sends AppendEntries until the follower has caught up, as the actor does.
     /// - Returns: how many round trips it took; nil if it took more than a hundred.
     @discardableResult
     mutating func bringIntoLine(_ follower: Int, by leader: Int) -> Int? {

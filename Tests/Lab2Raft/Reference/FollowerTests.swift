@@ -5,8 +5,9 @@ import XCTest
 /// Section 5.3 and Figure 2, "AppendEntries RPC: receiver implementation": what a follower does with entries.
 final class FollowerTests: XCTestCase {
     /// Figure 2, step 2: "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm".
-    /// The log then stays as it is, and the conflict says where the leader may go on (last paragraphs of section 5.3).
-    func testConsistencyCheck() {
+    /// The log then stays as it is, and the conflict says where the leader should retry (last paragraphs of section
+    /// 5.3).
+    func testConsistencyCheckRejectsMismatchAndReportsConflict() {
         let cases: [(previous: (index: Int, term: Int), conflict: AppendEntries.Conflict?)] = [
             ((0, 0), nil),
             ((1, 1), nil),
@@ -32,8 +33,8 @@ final class FollowerTests: XCTestCase {
         }
     }
 
-    /// An empty log accepts what follows nothing, and refuses all else.
-    func testConsistencyCheckOfAnEmptyLog() {
+    /// An empty log accepts a request only if its `prevLogIndex` is 0.
+    func testEmptyLogAcceptsOnlyPrevLogIndexZero() {
         var core = RaftCore.follower(term: 5)
         let refusal = core.answer(appendRequest(term: 5, previous: 1, of: 5, terms: [5]))
         XCTAssertEqual(refusal.conflict, AppendEntries.Conflict(term: nil, index: 1))
@@ -66,7 +67,7 @@ final class FollowerTests: XCTestCase {
     }
 
     /// Section 5.5: "Raft RPCs are idempotent": the same request again changes nothing and needs no second save.
-    func testDuplicatesChangeNothing() {
+    func testAppendEntriesIsIdempotent() {
         var core = RaftCore.follower(term: 5, log: [1, 1, 2, 2])
         let request = appendRequest(term: 5, previous: 2, of: 1, terms: [5, 5], commit: 3)
         let first = core.answer(request)
@@ -79,7 +80,7 @@ final class FollowerTests: XCTestCase {
         XCTAssertFalse(core.effects.mustSave)
     }
 
-    /// Requests of one leader that overtake each other: the later one stays in force when the earlier one comes.
+    /// A delayed request does not undo a later request from the same leader.
     func testReorderedRequestsLoseNothing() {
         var core = RaftCore.follower(term: 5, log: [1])
         let early = appendRequest(term: 5, previous: 1, of: 1, terms: [5], commit: 1)
@@ -92,7 +93,7 @@ final class FollowerTests: XCTestCase {
     }
 
     /// Figure 2, step 5: "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)".
-    /// The log may go on behind the last new entry with entries that the leader doesn't have.
+    /// Later entries in the follower's log may differ from the leader's.
     func testCommitIndexIsBoundedByTheLastNewEntry() {
         let cases: [(previous: Int, terms: [Int], leaderCommit: Int, commitIndex: Int)] = [
             (4, [], 0, 0),
@@ -140,7 +141,7 @@ final class FollowerTests: XCTestCase {
 
     /// Figure 2: commitIndex and lastApplied are volatile. After a restart a server knows its log, but must learn anew
     /// how much of it is committed.
-    func testRestartForgetsWhatIsCommitted() {
+    func testRestartResetsCommitIndex() {
         var core = RaftCore.follower(term: 5, votedFor: 2, log: [1, 1])
         _ = core.answer(heartbeat(term: 5, previous: 2, of: 1, commit: 2))
         var restarted = RaftCore(me: 0, peerCount: 3, restored: core.persistent)

@@ -4,9 +4,9 @@ import XCTest
 
 /// Section 5.3 and Figure 2, "Rules for Servers: Leaders": what a leader sends, and what it learns from the answers.
 final class LeaderTests: XCTestCase {
-    // MARK: - What it sends
+    // MARK: - Requests
 
-    /// Section 5.3: "The leader appends the command to its log as a new entry"; nobody else takes commands.
+    /// Section 5.3: "The leader appends the command to its log as a new entry". Other servers reject commands.
     func testOnlyALeaderTakesCommands() {
         for var core in RaftCore.everyRole(term: 5, log: [1]) {
             core.effects = Effects()
@@ -19,7 +19,7 @@ final class LeaderTests: XCTestCase {
     }
 
     /// Figure 2: a request carries the entry before the new ones, all that follow it, and the leader's commit index.
-    func testRequestCarriesWhatThePeerLacks() {
+    func testAppendEntriesCarriesMissingEntries() {
         var core = RaftCore.leader(2, of: 3, term: 5, log: [1, 1, 4])
         _ = core.append([9])
         core.receiveSuccess(upTo: 4, from: 0)
@@ -33,8 +33,8 @@ final class LeaderTests: XCTestCase {
         XCTAssertEqual(request?.leaderCommit, 4)
     }
 
-    /// Section 5.2: heartbeats are "AppendEntries RPCs that carry no log entries": nothing is sent twice for nothing.
-    func testPeerThatHasAllGetsAHeartbeat() {
+    /// Section 5.2: heartbeats are "AppendEntries RPCs that carry no log entries". Acknowledged entries are not resent.
+    func testUpToDateFollowerGetsEmptyHeartbeat() {
         var core = RaftCore.leader(term: 5, log: [1])
         _ = core.append([9])
         core.receiveSuccess(upTo: 2, from: 1)
@@ -51,9 +51,8 @@ final class LeaderTests: XCTestCase {
         }
     }
 
-    /// A peer is sent new entries at once, unless it has yet to answer: then all that queue up go with the next
-    /// request.
-    func testEntriesWaitForTheAnswerToTheLastRequest() {
+    /// New entries are sent at once, unless a request to that peer is in flight. They then form the next batch.
+    func testEntriesAreBatchedWhileRequestIsInFlight() {
         var core = RaftCore.leader(term: 5)
         _ = core.append([1])
         core.replicate()
@@ -70,9 +69,9 @@ final class LeaderTests: XCTestCase {
         XCTAssertEqual(next.entries.map(\.command), [[2], [3]])
     }
 
-    /// A request that got lost is not sent again at once, but holds nothing up; nor does one that a heartbeat has
-    /// overtaken end the wait for that heartbeat.
-    func testLostRequestsHoldNothingUp() {
+    /// A lost request is not retried at once, and does not block later ones. Its failure does not end the wait for a
+    /// newer heartbeat.
+    func testLostRequestDoesNotBlockReplication() {
         var core = RaftCore.leader(term: 5)
         _ = core.append([1])
         core.replicate()
@@ -86,11 +85,11 @@ final class LeaderTests: XCTestCase {
         XCTAssertEqual(core.idlePeersThatLackEntries(), [1])
     }
 
-    // MARK: - What it learns
+    // MARK: - Replies
 
-    /// Figure 2: "If successful: update nextIndex and matchIndex for follower". What is confirmed is what was sent, not
-    /// what the log has grown to since.
-    func testSuccessConfirmsWhatWasSent() {
+    /// Figure 2: "If successful: update nextIndex and matchIndex for follower". A reply confirms only the entries that
+    /// were sent, even if the log has grown since.
+    func testSuccessAdvancesMatchIndexToLastSentEntry() {
         var core = RaftCore.leader(term: 5, log: [1])
         _ = core.append([2])
         let request = core.appendEntries(for: 1)!
@@ -102,17 +101,17 @@ final class LeaderTests: XCTestCase {
         XCTAssertEqual(core.commitIndex, 2)
     }
 
-    /// Successes that come late, twice or in another order take nothing back (Figure 2: matchIndex "increases
+    /// Late, duplicated or reordered acknowledgements never undo a follower's progress (Figure 2: matchIndex "increases
     /// monotonically").
-    func testReorderedSuccessesTakeNothingBack() {
+    func testReorderedRepliesNeverLowerMatchIndex() {
         var core = RaftCore.leader(term: 5, log: [1, 1, 1])
         for index in [2, 3, 1, 3, 0] { core.receiveSuccess(upTo: index, from: 1) }
         XCTAssertEqual(core.progress(of: 1)?.matchIndex, 3)
         XCTAssertEqual(core.progress(of: 1)?.nextIndex, 4)
     }
 
-    /// An answer to a request of an earlier term counts for nothing, even if this server leads again: the follower may
-    /// have changed its log since.
+    /// A reply to a request from an earlier term is ignored, even if this server is the leader again. The follower's
+    /// log may have changed since.
     func testAnswersFromAnEarlierTermAreIgnored() {
         var core = RaftCore.leader(term: 3, log: [1])
         _ = core.append([3])
@@ -142,9 +141,9 @@ final class LeaderTests: XCTestCase {
         }
     }
 
-    // MARK: - How it steps back
+    // MARK: - Log backtracking
 
-    /// Section 5.3, last paragraphs: where the next attempt begins.
+    /// End of section 5.3: the conflict in a rejection determines the new `nextIndex`.
     func testRefusalsMoveNextIndexBack() {
         let cases: [(conflict: (term: Int?, index: Int), nextIndex: Int, why: String)] = [
             ((nil, 5), 5, "the follower's log ends at 4"),
@@ -164,7 +163,7 @@ final class LeaderTests: XCTestCase {
         }
     }
 
-    /// A refusal that was overtaken by a success or by a newer refusal says nothing about the present guess.
+    /// A rejection is ignored if another reply has changed `nextIndex` since the request was sent.
     func testLateRefusalsAreIgnored() {
         var core = RaftCore.leader(term: 8, log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6])
         core.receiveRefusal(after: 10, index: 6, from: 1)
@@ -184,7 +183,7 @@ final class LeaderTests: XCTestCase {
         var core = RaftCore.leader(term: 8, log: [1, 1, 1, 4])
         core.receiveSuccess(upTo: 3, from: 1)
         _ = core.append([8])
-        // A heartbeat with the first guess, refused before the follower took the entries, arrives as if it were new.
+        // This rejection predates the acknowledgement above, but looks current because `nextIndex` has not changed.
         core.receiveRefusal(after: 4, index: 2, from: 1)
         XCTAssertEqual(core.progress(of: 1)?.matchIndex, 3)
         XCTAssertEqual(core.progress(of: 1)?.nextIndex, 4)

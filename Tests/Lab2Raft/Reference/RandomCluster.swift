@@ -2,29 +2,30 @@ import LabKit
 
 @testable import Lab2Raft
 
-/// Cores that are driven by chance: a tiny scheduler that delivers, loses, duplicates and reorders messages, crashes
-/// servers and starts them again from what they had saved. There is no time: whatever can happen can happen next.
+/// A cluster of cores under a random scheduler, which delivers, drops, duplicates and reorders messages, and restarts
+/// servers from their saved state. There is no clock, so any possible event can come next.
 struct RandomCluster {
     enum Message {
         case voteRequest(RequestVote, to: Int)
         case vote(RequestVote.Reply, to: RequestVote, from: Int)
         case entries(AppendEntries, number: Int, to: Int)
-        /// Without a reply, it is the news that none will come.
+        /// A nil reply tells the leader that the call has failed.
         case answer(AppendEntries.Reply?, to: AppendEntries, number: Int, from: Int)
     }
 
-    /// Long enough for some dozen terms, and short enough to be checked often.
+    /// The maximum log length: enough for a few dozen terms, and short enough to check often.
     private static let longestLog = 40
 
-    /// How often what happens: different for each seed, since rare orders of events need different kinds of trouble.
+    /// The relative frequencies of events. They vary by seed, because different rare interleavings need different
+    /// faults.
     private struct Weights {
         var election, restart, submission, sending, message: Int
-        /// Of ten messages that are touched, so many are lost, and so many come again.
+        /// How many of every ten messages are lost, and how many are duplicated.
         var lost, duplicated: Int
-        /// Of ten messages, so many overtake all others: then the cluster moves on quickly, and what is left behind
-        /// arrives when nobody waits for it any more.
+        /// How many of every ten deliveries take the newest message. The cluster then advances quickly, and older
+        /// messages are stale when they arrive.
         var hasty: Int
-        /// How many messages can be on their way: the more, the older some get.
+        /// The limit on messages in flight. A higher limit allows longer delays.
         var inFlight: Int
 
         init(_ random: inout SplitMix) {
@@ -44,7 +45,7 @@ struct RandomCluster {
 
     private(set) var cores: [RaftCore]
     private(set) var checks: SafetyChecks
-    /// What would be on the disks; a crash leaves nothing else.
+    /// Each server's saved state, which is all that survives a crash.
     private var disks: [RaftCore.PersistentState]
     private var messages: [Message] = []
     private var random: SplitMix
@@ -62,7 +63,7 @@ struct RandomCluster {
 
     // MARK: - The safety phase
 
-    /// Lets one thing happen.
+    /// Executes one random event.
     /// - Throws: `SafetyChecks.Violation` if it broke a property.
     mutating func step() throws {
         var choice = random.below(weights.total)
@@ -85,14 +86,14 @@ struct RandomCluster {
         if messages.count > weights.inFlight { takeAnyMessage() }
     }
 
-    /// Some server that believes it leads; any other if there is none.
+    /// A random server whose role is leader, or any server if there is no leader.
     private mutating func anyLeader() -> Int {
         let start = random.below(cores.count)
         let inTurn = (0..<cores.count).map { (start + $0) % cores.count }
         return inTurn.first { cores[$0].isLeader } ?? start
     }
 
-    /// Takes any message, whatever its age: delivers it, loses it, or delivers it and keeps it to come again.
+    /// Picks a message in flight, and delivers, drops or duplicates it.
     private mutating func touchMessage() throws {
         guard !messages.isEmpty else { return }
         let fate = random.below(10)
@@ -107,7 +108,7 @@ struct RandomCluster {
         messages.remove(at: random.below(messages.count))
     }
 
-    /// Sometimes a leader learns that it waits in vain.
+    /// Drops a message. For half of the dropped AppendEntries requests, the leader learns that the call failed.
     private mutating func lose(_ message: Message) {
         guard case .entries(let request, let number, let server) = message, random.below(2) == 0 else { return }
         messages.append(.answer(nil, to: request, number: number, from: server))
@@ -120,7 +121,8 @@ struct RandomCluster {
         _ = try change(server) { $0.append(command) }
     }
 
-    /// Sends what a rule left to send, or less: a limit on the size of messages must do no harm.
+    /// Queues a request. While faults are on, it may truncate the entries, because a limit on message size must be
+    /// safe.
     private mutating func send(_ request: Request, to peer: Int) {
         switch request {
         case .vote(let request): messages.append(.voteRequest(request, to: peer))
@@ -151,8 +153,7 @@ struct RandomCluster {
         }
     }
 
-    /// Runs a rule on one server, saves and sends what it leaves to save and to send, checks all properties, and
-    /// applies what is committed.
+    /// Runs one step on a server, carries out its effects, checks all safety properties, and applies committed entries.
     private mutating func change<Result>(_ server: Int, _ rule: (inout RaftCore) -> Result) throws -> Result {
         let before = cores[server]
         cores[server].effects = Effects()
@@ -169,7 +170,7 @@ struct RandomCluster {
 
     // MARK: - The liveness phase
 
-    /// Ends all trouble, elects a leader that can be elected, and lets it replicate.
+    /// Stops the faults, elects the server with the most up-to-date log, and lets it replicate.
     /// - Returns: whether every server then has the same log, committed to its end, with a new entry.
     mutating func settles() throws -> Bool {
         messages = []
@@ -178,7 +179,7 @@ struct RandomCluster {
             let end = cores[right].log
             return end.isMoreUpToDate(thanOneEndingAt: cores[left].log.lastIndex, inTerm: cores[left].log.lastTerm)
         }!
-        // It may lead an old term; and its first candidacy may only tell it how far the others' terms are.
+        // Restart the server in case it is a stale leader. Its first election may fail because its term is behind.
         try restart(newest)
         for _ in 0..<2 where !cores[newest].isLeader {
             try change(newest) { $0.startElection() }

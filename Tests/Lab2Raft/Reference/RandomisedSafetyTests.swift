@@ -2,12 +2,12 @@ import XCTest
 
 @testable import Lab2Raft
 
-/// Figure 3 and section 5.4.3 under everything that a network and crashes can do, in many random orders.
+/// Checks the safety properties of Figure 3 and section 5.4.3 under random network faults and crashes.
 final class RandomisedSafetyTests: XCTestCase {
     private let seeds: Range<UInt64> = 0..<600
     private let steps = 1_000
 
-    func testSafetyAlwaysAndLivenessInTheEnd() {
+    func testRandomFaultsPreserveSafetyAndLogsConverge() {
         var totals = (elections: 0, restarts: 0, replacements: 0, commits: 0)
         for seed in seeds {
             let size = [3, 5, 4, 2][Int(seed % 4)]
@@ -30,7 +30,7 @@ final class RandomisedSafetyTests: XCTestCase {
                 XCTFail("seed \(seed), \(size) servers, in the end: \(error)")
             }
         }
-        // A check that sees nothing proves nothing.
+        // Guard against a vacuous pass: each kind of event must have occurred often.
         XCTAssertGreaterThan(totals.elections, 4 * seeds.count)
         XCTAssertGreaterThan(totals.restarts, 4 * seeds.count)
         XCTAssertGreaterThan(totals.replacements, seeds.count / 2)

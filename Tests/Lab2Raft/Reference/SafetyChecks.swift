@@ -2,13 +2,13 @@
 
 /// Figure 3: the five properties that Raft guarantees at all times, checked after every change of a server.
 ///
-/// Only what the change can have broken is looked at, so that a check costs little.
+/// For speed, only the properties that the change could have violated are checked.
 struct SafetyChecks {
     struct Violation: Error, CustomStringConvertible {
         var description: String
     }
 
-    /// What is known of a place in a log, from whichever server it was first seen on.
+    /// The command and the preceding term that were first seen for an index and term, on any server.
     private struct Place: Equatable {
         var command: [UInt8]
         var previousTerm: Int
@@ -16,12 +16,12 @@ struct SafetyChecks {
 
     private var leaders: [Int: Int] = [:]
     private var places: [Int: Place] = [:]
-    /// What was committed first at each index, and the term in which a leader committed it.
+    /// The entry that was committed first at each index, and the term in which a leader committed it.
     private var committed: [(entry: LogEntry, inTerm: Int)] = []
     private var applied: [LogEntry] = []
     private var appliedBy: [Int]
 
-    // What happened, so that a test can tell that it saw something.
+    // Event counts, with which a test can check that its runs were not trivial.
     private(set) var elections = 0
     private(set) var restarts = 0
     private(set) var replacements = 0
@@ -84,7 +84,7 @@ struct SafetyChecks {
     }
 
     /// Log Matching (section 5.3): "if two logs contain an entry with the same index and term, then the logs are
-    /// identical in all entries up through the given index." That holds for all logs of all times if an index and a
+    /// identical in all entries up through the given index." That holds for all past and present logs if an index and a
     /// term determine the entry and the term of the entry before it.
     private mutating func checkLogMatching(_ core: RaftCore) throws {
         var previousTerm = 0
@@ -111,7 +111,7 @@ struct SafetyChecks {
         }
     }
 
-    /// What a server holds to be committed is what was committed first, by anybody.
+    /// Records newly committed entries, and checks that they match those that any server committed earlier.
     private mutating func recordCommitted(_ core: RaftCore) throws {
         try require(core.commitIndex <= core.log.lastIndex, "S\(core.me) commits what it doesn't have")
         for index in 1...core.commitIndex {

@@ -3,9 +3,9 @@ import XCTest
 
 @testable import Lab2Raft
 
-/// Section 7: a snapshot takes the place of a first part of the log.
+/// Section 7: a snapshot replaces a prefix of the log.
 final class SnapshotTests: XCTestCase {
-    /// A follower whose service has applied so many entries.
+    /// A follower whose service has applied `count` entries.
     private func follower(log terms: [Int], applied count: Int) -> RaftCore {
         var core = RaftCore.follower(term: terms.last ?? 0, log: terms)
         _ = core.answer(heartbeat(term: core.term, previous: terms.count, of: terms.last ?? 0, commit: count))
@@ -57,7 +57,7 @@ final class SnapshotTests: XCTestCase {
         XCTAssertNil(restarted.nextToApply())
     }
 
-    /// Figure 13, step 6: entries behind the snapshot are kept if the log has its last entry.
+    /// Figure 13, step 6: entries after the snapshot are kept if the log has its last entry.
     func testInstallKeepsTheSuffixOrDiscardsAll() {
         var same = RaftCore.follower(term: 3, log: [1, 1, 3])
         _ = same.answer(install(term: 3, index: 2, of: 1))
@@ -86,8 +86,8 @@ final class SnapshotTests: XCTestCase {
         XCTAssertEqual(core.persistent, before)
     }
 
-    /// A request whose entries begin before the snapshot brings what is committed, and then perhaps something new.
-    func testEntriesFromBeforeTheSnapshot() {
+    /// A follower skips the entries that its snapshot covers, and appends the rest.
+    func testAppendEntriesSkipsEntriesCoveredBySnapshot() {
         var core = follower(log: [1, 1, 2], applied: 3)
         core.compact(upTo: 3, into: [])
         let reply = core.answer(appendRequest(term: 2, previous: 1, of: 1, terms: [1, 2, 2]))
@@ -99,7 +99,7 @@ final class SnapshotTests: XCTestCase {
         XCTAssertEqual(core.log.lastIndex, 4)
     }
 
-    func testALeaderSendsItsSnapshotToWhoLacksWhatItReplaced() {
+    func testLeaderSendsSnapshotToFollowerMissingCompactedEntries() {
         var core = RaftCore.leader(term: 2, log: [])
         for number in 1...4 { XCTAssertEqual(core.append([UInt8(number)]), number) }
         core.receiveSuccess(upTo: 4, from: 1)
@@ -117,7 +117,7 @@ final class SnapshotTests: XCTestCase {
         XCTAssertEqual(core.progress(of: 2)?.matchIndex, 3)
     }
 
-    func testASnapshotAndTheStateWithoutItsEntriesAreSavedAtOnce() {
+    func testSnapshotAndCompactedLogAreSavedAtomically() {
         let platform = MemoryPlatform()
         var durable = DurableCore(me: 0, peerCount: 3, disk: Node(platform: platform).disk)
         _ = durable.step { $0.answer(appendRequest(term: 1, terms: [1, 1, 1])) }

@@ -2,9 +2,10 @@ import Lab2Raft
 import Lab2RaftGrading
 import XCTest
 
-/// A succession asserts nothing by itself, so one that elected nobody would let everything pass.
+/// The leader churn generator asserts nothing itself. If it elected no leaders, the tests that use it would pass
+/// vacuously.
 final class SuccessionTests: XCTestCase {
-    func testAllLeadAndOnlySomeOfTheirWorkLasts() {
+    func testLeaderChurnElectsEveryServerAndLosesSomeEntries() {
         let scenario = Scenario(
             RaftCluster<Raft>.self, .init(servers: 5, stage: .persistence), timeLimit: .seconds(300)
         ) {

@@ -4,7 +4,7 @@ import XCTest
 
 /// Section 5.1 and Figure 2, "Rules for Servers: All Servers": terms.
 final class TermTests: XCTestCase {
-    /// What a server can receive, all in `term`.
+    /// The requests and replies of RequestVote and AppendEntries, all with this term.
     private func everyMessage(in term: Int) -> [(name: String, receive: (inout RaftCore) -> Void)] {
         [
             ("RequestVote", { _ = $0.answer(voteRequest(term: term)) }),
@@ -37,9 +37,9 @@ final class TermTests: XCTestCase {
         }
     }
 
-    /// The other direction: a message of the own or of an older term takes no role away, except that a candidate
-    /// follows the leader of its own term (section 5.2). The term never goes back.
-    func testNoOlderOrEqualTermMakesAFollower() {
+    /// A message of the same or an older term changes neither the term nor the role. The exception is a candidate,
+    /// which steps down for the leader of its own term (section 5.2).
+    func testOlderOrEqualTermDoesNotChangeRole() {
         for messageTerm in [3, 5] {
             for (name, receive) in everyMessage(in: messageTerm) {
                 if name == "AppendEntries", messageTerm == 5 { continue }
@@ -54,7 +54,7 @@ final class TermTests: XCTestCase {
     }
 
     /// Section 5.1: "If a server receives a request with a stale term number, it rejects the request." It answers with
-    /// its own term, so that the sender catches up; it learns nothing and doesn't put off its own candidacy.
+    /// its own term, so that the sender catches up. Its state and its election timer do not change.
     func testStaleRequestsAreRefused() {
         for var core in RaftCore.everyRole(term: 5, log: [1, 2]) {
             let before = core
@@ -70,8 +70,8 @@ final class TermTests: XCTestCase {
         }
     }
 
-    /// The other direction: requests of the current term are served.
-    func testCurrentRequestsAreServed() {
+    /// Requests of the current term are accepted.
+    func testCurrentTermRequestsAreAccepted() {
         var core = RaftCore.follower(term: 5, log: [1, 2])
         XCTAssertTrue(core.answer(voteRequest(term: 5, lastIndex: 2, lastTerm: 2)).voteGranted)
         let reply = core.answer(appendRequest(term: 5, previous: 2, of: 2, terms: [5], commit: 2))

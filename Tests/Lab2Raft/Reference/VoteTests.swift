@@ -2,11 +2,11 @@ import XCTest
 
 @testable import Lab2Raft
 
-/// Sections 5.2 and 5.4.1: to whom a server gives its vote.
+/// Sections 5.2 and 5.4.1: when a server grants its vote.
 final class VoteTests: XCTestCase {
     /// Section 5.2: "Each server will vote for at most one candidate in a given term, on a first-come-first-served
-    /// basis". Who asks twice is answered the same twice: the first answer may have been lost.
-    func testOneVoteATerm() {
+    /// basis". A repeated request gets the same reply, because the first reply may have been lost.
+    func testServerVotesForOneCandidatePerTerm() {
         var core = RaftCore.follower(term: 4)
         XCTAssertTrue(core.answer(voteRequest(term: 5, from: 1)).voteGranted)
         XCTAssertTrue(core.answer(voteRequest(term: 5, from: 1)).voteGranted)
@@ -15,7 +15,7 @@ final class VoteTests: XCTestCase {
     }
 
     /// Figure 2, "Persistent state": the vote survives a crash.
-    func testOneVoteATermAlsoAfterARestart() {
+    func testVoteSurvivesRestart() {
         var core = RaftCore.follower(term: 4)
         core.effects = Effects()
         _ = core.answer(voteRequest(term: 5, from: 1))
@@ -26,8 +26,8 @@ final class VoteTests: XCTestCase {
         XCTAssertTrue(restarted.answer(voteRequest(term: 5, from: 1)).voteGranted)
     }
 
-    /// The other direction: a vote binds for its term only.
-    func testNewTermNewVote() {
+    /// A vote applies only to its own term.
+    func testNewTermClearsVote() {
         var core = RaftCore.follower(term: 5, votedFor: 1)
         XCTAssertTrue(core.answer(voteRequest(term: 6, from: 2)).voteGranted)
         XCTAssertEqual(core.persistent.votedFor, 2)
@@ -35,8 +35,8 @@ final class VoteTests: XCTestCase {
         XCTAssertNil(core.persistent.votedFor, "a term learnt from a leader comes without a vote")
     }
 
-    /// Section 5.4.1: who refuses a candidate for its log has still a vote to give in that term.
-    func testRefusalIsNoVote() {
+    /// Section 5.4.1: a server that rejects a candidate's log can still vote for another candidate in that term.
+    func testRejectingCandidateDoesNotUseUpVote() {
         var core = RaftCore.follower(term: 4, log: [1, 4])
         XCTAssertFalse(core.answer(voteRequest(term: 5, from: 1, lastIndex: 9, lastTerm: 3)).voteGranted)
         XCTAssertNil(core.persistent.votedFor)
@@ -44,7 +44,7 @@ final class VoteTests: XCTestCase {
         XCTAssertTrue(core.answer(voteRequest(term: 5, from: 2, lastIndex: 2, lastTerm: 4)).voteGranted)
     }
 
-    /// Section 5.2: a candidate has voted for itself, and a leader was one. Losing doesn't give the vote back.
+    /// Section 5.2: candidates and leaders have voted for themselves, and stepping down does not clear that vote.
     func testCandidatesAndLeadersVoteForNobodyElse() {
         var candidate = RaftCore.candidate(term: 5)
         XCTAssertFalse(candidate.answer(voteRequest(term: 5)).voteGranted)
@@ -56,7 +56,7 @@ final class VoteTests: XCTestCase {
         XCTAssertTrue(leader.isLeader)
     }
 
-    /// They do vote in a newer term, and refuse there too if the candidate's log is behind (section 5.4.1).
+    /// Candidates and leaders vote in a newer term, unless the requester's log is behind (section 5.4.1).
     func testCandidatesAndLeadersVoteInANewerTerm() {
         for var core in RaftCore.everyRole(term: 5, log: [5]) {
             XCTAssertTrue(core.answer(voteRequest(term: 6, from: 2, lastIndex: 1, lastTerm: 5)).voteGranted)
@@ -70,7 +70,7 @@ final class VoteTests: XCTestCase {
 
     /// Section 5.4.1: "If the logs have last entries with different terms, then the log with the later term is more
     /// up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date."
-    func testUpToDateCheck() {
+    func testVoteRequiresUpToDateLog() {
         let cases: [(last: (index: Int, term: Int), isVotedFor: Bool, why: String)] = [
             ((3, 2), true, "the same last entry"),
             ((4, 2), true, "the same term, longer"),
@@ -89,7 +89,7 @@ final class VoteTests: XCTestCase {
     }
 
     /// Figure 7: its leader can win term 8 with the votes of a, b, e and f; c and d have more up-to-date logs.
-    func testVotesInFigure7() {
+    func testFigure7LeaderWinsWithFourFollowersVotes() {
         var servers = Servers(logs: [Figure7.leader] + Figure7.followers.map(\.log))
         XCTAssertEqual(servers.elect(0, in: 8, asking: Array(1...6)), [1, 2, 5, 6])
         XCTAssertTrue(servers.cores[0].isLeader)

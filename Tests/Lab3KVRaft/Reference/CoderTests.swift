@@ -14,7 +14,7 @@ final class CoderTests: XCTestCase {
         return "no failure"
     }
 
-    func testNothingIsConvertedAfterBytesOfAnotherType() async throws {
+    func testDecodingFailureStopsAllLaterConversions() async throws {
         var coder = Coder()
         let bytes = try XCTUnwrap(coder.encode("text"))
         XCTAssertEqual(coder.decode(String.self, from: bytes, at: 6), "text")
@@ -25,7 +25,7 @@ final class CoderTests: XCTestCase {
         XCTAssert(message.contains("at log index 7 as KeyValueStore"), message)
     }
 
-    func testAValueThatCannotBeEncoded() async {
+    func testEncodingFailureIsReported() async {
         var coder = Coder()
         XCTAssertNil(coder.encode(Unencodable()))
         let message = await failure(of: coder)

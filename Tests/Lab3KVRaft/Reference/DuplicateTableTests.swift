@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Lab3KVRaft
 
-/// What a server remembers of its clients' commands.
+/// Tests the table with which a server detects duplicate commands.
 final class DuplicateTableTests: XCTestCase {
     private func words(_ status: DuplicateTable<String>.Status) -> String {
         switch status {
@@ -13,7 +13,7 @@ final class DuplicateTableTests: XCTestCase {
         }
     }
 
-    func testACommandIsNewOnce() {
+    func testStatusDistinguishesNewDuplicateAndOutdatedCommands() {
         var table = DuplicateTable<String>()
         XCTAssertEqual(words(table.status(client: 1, sequence: 1)), "new")
         table.remember("a", client: 1, sequence: 1)
@@ -26,7 +26,7 @@ final class DuplicateTableTests: XCTestCase {
         XCTAssertEqual(table.count, 1)
     }
 
-    func testItSurvivesASnapshot() throws {
+    func testDuplicateTableSurvivesSnapshot() throws {
         var table = DuplicateTable<String>()
         table.remember("a", client: .max, sequence: 7)
         let bytes = try WireEncoder().encode(table)

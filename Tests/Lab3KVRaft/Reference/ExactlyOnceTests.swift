@@ -12,28 +12,28 @@ final class ExactlyOnceTests: XCTestCase {
         store.apply(ClientRequest(client: client, sequence: sequence, command: command))
     }
 
-    func testAnAppendThatComesTwice() {
+    func testDuplicateAppendIsExecutedOnce() {
         XCTAssertEqual(apply(1, .append(key: "k", value: "a")), "")
         XCTAssertEqual(apply(1, .append(key: "k", value: "a")), "")
         XCTAssertEqual(apply(2, .get(key: "k")), "a")
         XCTAssertEqual(store.duplicateTableEntries, 1)
     }
 
-    func testNobodyWaitsForWhatIsLongDone() {
+    func testOutdatedCommandIsIgnored() {
         apply(1, .put(key: "k", value: "a"))
         apply(2, .put(key: "k", value: "b"))
         XCTAssertNil(apply(1, .put(key: "k", value: "a")))
         XCTAssertEqual(apply(3, .get(key: "k")), "b")
     }
 
-    func testAGetIsExecutedAgain() {
+    func testDuplicateGetIsExecutedAgain() {
         XCTAssertEqual(apply(1, .get(key: "k")), "")
         apply(1, .put(key: "k", value: "a"), client: 2)
         XCTAssertEqual(apply(1, .get(key: "k")), "a")
         XCTAssertNil(store.earlierResponse(to: ClientRequest(client: 1, sequence: 1, command: .get(key: "k"))))
     }
 
-    func testASnapshotRemembers() throws {
+    func testDuplicateIsDetectedAfterSnapshotRestore() throws {
         apply(1, .append(key: "k", value: "a"))
         let bytes = try WireEncoder().encode(store)
         store = try WireDecoder().decode(ExactlyOnce<KeyValueStore>.self, from: bytes)

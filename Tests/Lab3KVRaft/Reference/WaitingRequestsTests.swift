@@ -2,14 +2,14 @@ import XCTest
 
 @testable import Lab3KVRaft
 
-/// Who waits for an index hears the answer to its own command, or that there is none.
+/// A waiting request either receives the result of its own command or fails.
 final class WaitingRequestsTests: XCTestCase {
     private func first(_ answers: AsyncStream<String>) async -> String? {
         for await answer in answers { return answer }
         return nil
     }
 
-    func testTheAnswerToItsOwnCommand() async {
+    func testRequestReceivesResultAtItsIndexAndTerm() async {
         var waiting = WaitingRequests<String>()
         let answers = waiting.add(index: 3, term: 1)
         XCTAssertEqual(waiting.count, 1)
@@ -21,7 +21,7 @@ final class WaitingRequestsTests: XCTestCase {
         XCTAssertEqual(answer, "a")
     }
 
-    func testNotTheAnswerToAnothers() async {
+    func testRequestFailsIfEntryHasDifferentTerm() async {
         var waiting = WaitingRequests<String>()
         let answers = waiting.add(index: 3, term: 1)
         waiting.resolve(index: 3, term: 2, with: "another leader's")
@@ -30,7 +30,7 @@ final class WaitingRequestsTests: XCTestCase {
         XCTAssertEqual(waiting.count, 0)
     }
 
-    func testACommandThatNobodyNeedsAnAnswerTo() async {
+    func testRequestFailsIfCommandHasNoResult() async {
         var waiting = WaitingRequests<String>()
         let answers = waiting.add(index: 3, term: 1)
         waiting.resolve(index: 3, term: 1, with: nil)
@@ -38,7 +38,7 @@ final class WaitingRequestsTests: XCTestCase {
         XCTAssertNil(answer)
     }
 
-    func testALaterLeaderTakesThePlace() async {
+    func testNewerRequestAtSameIndexFailsOlderRequest() async {
         var waiting = WaitingRequests<String>()
         let deposed = waiting.add(index: 3, term: 1)
         let present = waiting.add(index: 3, term: 2)
@@ -48,7 +48,7 @@ final class WaitingRequestsTests: XCTestCase {
         XCTAssertEqual(answer, "b")
     }
 
-    func testWhatIsLostIsGivenUp() async {
+    func testGiveUpFailsOnlyMatchingRequests() async {
         var waiting = WaitingRequests<String>()
         let old = waiting.add(index: 3, term: 1)
         let new = waiting.add(index: 4, term: 2)

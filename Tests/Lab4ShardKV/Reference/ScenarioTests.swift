@@ -3,7 +3,7 @@ import Lab4ShardMaster
 import Lab4ShardKVGrading
 import XCTest
 
-/// Scenarios that nobody watches, as the benchmarks run them.
+/// Runs scenarios without invariant checks, as the benchmarks do.
 final class ScenarioTests: XCTestCase {
     private enum Lab4: ShardedSolution {
         typealias Master = ShardMaster
@@ -12,8 +12,8 @@ final class ScenarioTests: XCTestCase {
         typealias Clerk = Lab4ShardKV.Clerk
     }
 
-    /// Without rules nobody follows the configurations, and so no answer about one is wrong.
-    func testWithoutRules() {
+    /// An unchecked cluster does not track configurations, so it must not report any of them as wrong.
+    func testScenarioPassesWithInvariantChecksDisabled() {
         let scenario = Scenario(ShardCluster<Lab4>.self, .init(groups: 2, isChecked: false), timeLimit: .seconds(60)) {
             cluster in
             try await cluster.join([cluster.groupNumbers[0]])

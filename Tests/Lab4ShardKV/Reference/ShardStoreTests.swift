@@ -4,11 +4,11 @@ import XCTest
 
 @testable import Lab4ShardKV
 
-/// What one group does with configurations, and with shards that come and go.
+/// Tests how one group applies configurations and migrates shards.
 final class ShardStoreTests: XCTestCase {
     private let names = [100: ["S100.0"], 101: ["S101.0"]]
 
-    /// The configuration of a number, in which the key `0` belongs to a group, and all others to 100.
+    /// A configuration in which `owner` has the shard of key `0`, and group 100 has all other shards.
     private func config(_ number: Int, owner: Int) -> ShardConfig {
         var config = ShardConfig(number: number, shards: Array(repeating: 100, count: 10), groups: names)
         config.shards[config.shard(of: "0")] = owner
@@ -26,7 +26,7 @@ final class ShardStoreTests: XCTestCase {
         return if case .value(let value) = store.apply(.client(get)) { value } else { nil }
     }
 
-    func testAMigration() throws {
+    func testMigrationMovesShardAndIgnoresDuplicates() throws {
         var (giver, taker) = (ShardStore(group: 100), ShardStore(group: 101))
         XCTAssertNil(read(&giver))
         for number in [1, 2] {
@@ -45,11 +45,11 @@ final class ShardStoreTests: XCTestCase {
         _ = taker.apply(install)
         XCTAssertNotNil(taker.earlierResponse(to: install))
         XCTAssertEqual(taker.served, [shard])
-        // The command that the giver executed comes again.
+        // The new owner ignores a duplicate of a command that the old owner executed.
         _ = taker.apply(append("a", 1))
         _ = taker.apply(append("b", 2))
         XCTAssertEqual(read(&taker), "ab")
-        // And so does the shard as it was.
+        // A duplicate installation does not overwrite the newer data.
         _ = taker.apply(install)
         XCTAssertEqual(read(&taker), "ab")
 
@@ -59,7 +59,7 @@ final class ShardStoreTests: XCTestCase {
         XCTAssertNil(giver.departures[shard])
     }
 
-    func testConfigurationsComeOneByOne() {
+    func testConfigurationsApplyInOrderAfterShardsArrive() {
         var store = ShardStore(group: 101)
         _ = store.apply(.configure(config(2, owner: 101)))
         XCTAssertEqual(store.configuration.number, 0)
@@ -71,7 +71,7 @@ final class ShardStoreTests: XCTestCase {
         XCTAssertEqual(store.configuration.number, 2)
     }
 
-    func testAShardOfNobodyStaysWithWhoHadIt() {
+    func testUnassignedShardStaysWithLastOwner() {
         var store = ShardStore(group: 100)
         _ = store.apply(.configure(config(1, owner: 100)))
         _ = store.apply(append("a", 1))
@@ -82,7 +82,7 @@ final class ShardStoreTests: XCTestCase {
         XCTAssertEqual(read(&store), "a")
     }
 
-    func testASnapshotHoldsTheMigration() throws {
+    func testSnapshotPreservesPendingMigration() throws {
         var store = ShardStore(group: 100)
         _ = store.apply(.configure(config(1, owner: 100)))
         _ = store.apply(append("a", 1))

@@ -5,26 +5,26 @@ import XCTest
 
 /// Shards are divided evenly, and few move.
 final class RebalancingTests: XCTestCase {
-    func testNobodyIsThere() {
+    func testShardsAreUnassignedWithoutGroups() {
         XCTAssertEqual([1, 2, 3, 0].rebalanced(among: []), [0, 0, 0, 0])
     }
 
-    func testTheFirstGroupGetsAll() {
+    func testFirstGroupGetsAllShards() {
         XCTAssertEqual([0, 0, 0].rebalanced(among: [5]), [5, 5, 5])
     }
 
-    func testWhoHasMostKeepsTheLargerShare() {
-        // Three groups, ten shards: one may have four, and it is the one that has them.
+    func testMostLoadedGroupKeepsExtraShard() {
+        // With three groups and ten shards, one group gets four. Group 2 does, because it has the most now.
         let shards = [1, 1, 2, 2, 2, 2, 2, 2, 3, 3]
         XCTAssertEqual(shards.rebalanced(among: [1, 2, 3]), [1, 1, 2, 2, 2, 2, 1, 3, 3, 3])
     }
 
-    func testMoreGroupsThanShards() {
+    func testSurplusGroupsGetNoShards() {
         XCTAssertEqual([1, 1, 1].rebalanced(among: [1, 2, 3, 4, 5]), [1, 2, 3])
         XCTAssertEqual([4, 2, 9].rebalanced(among: [1, 2, 3, 4, 5]), [4, 2, 1])
     }
 
-    func testNothingMovesWithoutReason() {
+    func testBalancedAssignmentIsUnchanged() {
         let shards = [3, 1, 2, 3, 1, 2, 3, 1, 2, 3]
         XCTAssertEqual(shards.rebalanced(among: [1, 2, 3]), shards)
     }

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Lab5MultiMaster
 
-/// The rules of the reference, without a cluster.
+/// Tests the reference's voting rules without a cluster.
 final class VotingTests: XCTestCase {
     private let a1 = Slot(column: 0, number: 1)
     private let b1 = Slot(column: 1, number: 1)
@@ -24,13 +24,13 @@ final class VotingTests: XCTestCase {
         return try XCTUnwrap(value, "\(reply)")
     }
 
-    func testTwoReplicasDecide() throws {
+    func testTwoReplicasSufficeToDecideSlot() throws {
         var (first, second) = (Voting(me: 0), Voting(me: 1))
         XCTAssertEqual(second.propose(write("b")), b1)
         XCTAssertEqual(first.propose(write("a")), a1)
         let request = try XCTUnwrap(first.begin(a1))
         let value = try accepted(second.accept(request))
-        // The second adds what it has seen itself.
+        // The second replica adds its own view to the dependencies.
         XCTAssertEqual(value, SlotValue(write: write("a"), dependencies: frontier(1, 1, 0)))
         XCTAssertFalse(second.columns[a1].isCommitted)
         XCTAssertTrue(first.finish(request, value))
@@ -39,7 +39,7 @@ final class VotingTests: XCTestCase {
         XCTAssertFalse(first.finish(request, value))
     }
 
-    func testTheLargerVoteStays() throws {
+    func testValueWithLargerBallotIsPreserved() throws {
         var (first, second, third) = (Voting(me: 0), Voting(me: 1), Voting(me: 2))
         _ = first.propose(write("a"))
         _ = third.propose(write("c"))
@@ -48,13 +48,13 @@ final class VotingTests: XCTestCase {
         let later = try accepted(third.accept(request))
         XCTAssertNotEqual(earlier, later)
         XCTAssertTrue(first.finish(request, later))
-        // Whoever of the others finishes it.
+        // The later value survives, whichever of the other two replicas finishes the slot.
         var (asking, asked) = (second, third)
         XCTAssertEqual(try accepted(asked.accept(try XCTUnwrap(asking.begin(a1)))), later)
         XCTAssertEqual(try accepted(second.accept(try XCTUnwrap(third.begin(a1)))), later)
     }
 
-    func testAnAnswerAfterAPromiseDecidesNothing() throws {
+    func testReplyIsIgnoredAfterPromisingLargerBallot() throws {
         var (first, second, third) = (Voting(me: 0), Voting(me: 1), Voting(me: 2))
         _ = first.propose(write("a"))
         let request = try XCTUnwrap(first.begin(a1))
@@ -64,7 +64,7 @@ final class VotingTests: XCTestCase {
         XCTAssertFalse(first.finish(request, value))
     }
 
-    func testALostSlotGivesTheWriteAnother() {
+    func testWriteThatLosesItsSlotIsProposedAgain() {
         var voting = Voting(me: 0)
         _ = voting.propose(write("a"))
         voting.commit(a1, SlotValue(write: nil, dependencies: frontier(1, 0, 0)))
@@ -73,16 +73,16 @@ final class VotingTests: XCTestCase {
         XCTAssertEqual(voting.columns.open, [a2])
     }
 
-    func testAViewIsIndirect() {
+    func testViewIncludesIndirectDependencies() {
         var columns = Columns()
         columns[b1].value = SlotValue(write: nil, dependencies: frontier(0, 1, 4))
         XCTAssertEqual(columns.view, frontier(0, 1, 4))
         XCTAssertEqual(columns.open.count, 5)
     }
 
-    /// Three slots in a ring, each of which depends on the next; whoever depends on fewer comes first, else the first
-    /// column.
-    func testTheOrderOfARing() {
+    /// Three slots form a dependency cycle. The slot with the fewest dependencies is applied first, and ties go to the
+    /// lowest column.
+    func testDependencyCycleAppliesSlotWithFewestDependenciesFirst() {
         var columns = Columns()
         func decide(_ slot: Slot, _ dependencies: Frontier) {
             columns[slot].value = SlotValue(write: nil, dependencies: dependencies)

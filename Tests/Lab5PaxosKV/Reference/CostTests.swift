@@ -5,9 +5,9 @@ import XCTest
 
 @testable import Lab5PaxosKV
 
-/// What the reference takes when nobody hinders it: exactly the round trips and calls that Paxos needs.
+/// Without contention or faults, the reference uses exactly the round trips and calls that Paxos needs.
 final class CostTests: XCTestCase {
-    func testRoundTripsAndCalls() {
+    func testUncontendedWriteTakesTwoRoundTripsAndReadTakesOne() {
         for seed in 1...20 as ClosedRange<UInt64> {
             let result = Scenario(
                 PaxosCluster<PaxosServer, Clerk>.self, .init(servers: 3), timeLimit: .seconds(10)

@@ -22,7 +22,7 @@ final class RoundTests: XCTestCase {
             promised: promised ?? .zero)
     }
 
-    func testARoundOfItsOwnValue() {
+    func testRoundChoosesOwnValueWithoutPriorVotes() {
         var round = Round(x, in: ballot, own: own, acceptors: 3)
         round.receive(promise(0))
         round.receive(promise(0))
@@ -36,7 +36,7 @@ final class RoundTests: XCTestCase {
         XCTAssertEqual(round.phase, .over(own))
     }
 
-    func testTheLargestVoteCounts() {
+    func testRoundAdoptsValueWithLargestBallot() {
         let (older, newer) = (Ballot(number: 3, proposer: 9), Ballot(number: 4, proposer: 1))
         for votes in [[other, own], [own, other]] {
             var round = Round(x, in: ballot, own: own, acceptors: 3)
@@ -60,7 +60,7 @@ final class RoundTests: XCTestCase {
         XCTAssertEqual(round.phase, .preparing)
     }
 
-    func testRefusals() {
+    func testMajorityOfRefusalsEndsRound() {
         var round = Round(x, in: ballot, own: own, acceptors: 3)
         round.receive(promise(0, refusedFor: Ballot(number: 50, proposer: 2)))
         round.receive(promise(0, refusedFor: Ballot(number: 50, proposer: 2)))
@@ -70,7 +70,7 @@ final class RoundTests: XCTestCase {
         XCTAssertEqual(round.largestSeen, Ballot(number: 50, proposer: 2))
     }
 
-    func testASurvey() {
+    func testFastReadIsConclusiveOnlyIfQuorumAgrees() {
         let asked = Prepare(instance: x, ballot: .zero)
         func outcome(_ votes: [Vote?]) -> Survey.Outcome {
             var survey = Survey(x, acceptors: 3)
@@ -87,7 +87,7 @@ final class RoundTests: XCTestCase {
         XCTAssertEqual(outcome([vote, later]), .uncertain)
     }
 
-    func testNumbersAreNeverUsedAgain() throws {
+    func testBallotNumbersAreNotReusedAfterRestart() throws {
         var state = DurableState()
         let first = state.nextBallot(above: .zero, by: 2)
         XCTAssertEqual(first, Ballot(number: 1, proposer: 2))

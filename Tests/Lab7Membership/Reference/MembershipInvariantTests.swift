@@ -6,10 +6,10 @@ import XCTest
 @testable import Lab7Membership
 @testable import Lab7MembershipGrading
 
-/// What changing the members rests on, looked at from the inside.
+/// White-box tests of the invariants that membership changes rely on.
 final class MembershipInvariantTests: XCTestCase {
-    /// At no moment could two servers be elected by voters of whom none has a vote in both.
-    func testNoTwoCanWinWithoutEachOther() {
+    /// At no moment could two servers be elected by disjoint quorums.
+    func testDisjointQuorumsCanNeverElectTwoLeaders() {
         let looks = Counter()
         for seed in 1...5 as ClosedRange<UInt64> {
             let result = Scenario(
@@ -35,7 +35,7 @@ final class MembershipInvariantTests: XCTestCase {
 
     private static func check(_ cluster: MemberCluster<MemberServer>) throws {
         let states = (0..<cluster.size).map { cluster.servers.inspect($0) }
-        /// Who would vote for a server: those whose logs aren't more up-to-date.
+        /// The servers that would vote for a candidate, because their logs are not more up-to-date.
         func supporters(of candidate: RaftState) -> [Int] {
             states.indices.filter { voter in
                 guard let state = states[voter] else { return false }
@@ -67,9 +67,9 @@ final class MembershipInvariantTests: XCTestCase {
         }
     }
 
-    /// Old and new voters decide together when one half is lost for good, either of them. Then the cluster is to have
-    /// third members, and gets them over the other half.
-    func testTheWayLeadsOverWhoIsLeft() {
+    /// Either half of a joint configuration fails permanently. The cluster must still reach a third set of voters, by
+    /// way of the surviving half.
+    func testChangeCompletesAfterHalfOfJointConfigurationFails() {
         for isNewLost in [true, false] {
             let setup = MemberCluster<MemberServer>.Setup(servers: 9)
             let result = Scenario(MemberCluster<MemberServer>.self, setup, timeLimit: .seconds(60)) { cluster in
@@ -78,7 +78,7 @@ final class MembershipInvariantTests: XCTestCase {
                 try await cluster.commit(Membership(voters: trios[0], learners: trios[1].servers))
                 try await cluster.commit(Membership(voters: .all([trios[0], trios[1]])))
                 for server in trios[isNewLost ? 1 : 0].servers where server != leader { cluster.servers.crash(server) }
-                // By then the leader has missed their answers.
+                // Wait until the leader has missed some replies from the crashed servers.
                 try await cluster.sleep(for: .milliseconds(300))
                 try await cluster.change(to: Membership(voters: trios[2]))
             }
@@ -87,9 +87,9 @@ final class MembershipInvariantTests: XCTestCase {
         }
     }
 
-    /// While old and new voters decide together, a leader must ask both whether it still leads before it answers a read
-    /// (Lab 6).
-    func testAReadAsksBoth() {
+    /// In a joint configuration, both the old and the new voters must confirm the leader before it answers a read (Lab
+    /// 6).
+    func testReadInJointConfigurationNeedsBothQuorums() {
         let result = Scenario(MemberCluster<MemberServer>.self, .init(servers: 6), timeLimit: .seconds(60)) { cluster in
             let (old, new) = (Voters.majority([0, 1, 2]), Voters.majority([3, 4, 5]))
             let leader = try await cluster.settle()

@@ -5,7 +5,7 @@ import XCTest
 @testable import Lab7Membership
 @testable import Lab7MembershipGrading
 
-/// Who may follow whom, and the way from any members to any others.
+/// Tests which membership changes are safe in one step, and the route between any two memberships.
 final class VotersTests: XCTestCase {
     private let trios = (0..<3).map { Voters.majority([3 * $0, 3 * $0 + 1, 3 * $0 + 2]) }
     private var shapes: [Voters] {
@@ -16,7 +16,7 @@ final class VotersTests: XCTestCase {
         ]
     }
 
-    func testCoherence() {
+    func testIsCoherentRequiresOverlappingQuorums() {
         let (single, nested) = (Voters.majority([0, 3, 6]), Voters.most(trios))
         XCTAssertFalse(trios[0].isCoherent(with: trios[1]))
         XCTAssertTrue(trios[0].isCoherent(with: .all([trios[0], trios[1]])))
@@ -27,7 +27,7 @@ final class VotersTests: XCTestCase {
         XCTAssertTrue(Voters.all([single, nested]).isCoherent(with: nested))
     }
 
-    func testCoherenceIsWhatTheGradersTakeItFor() {
+    func testIsCoherentMatchesGradersOverlapCheck() {
         for voters in shapes {
             for others in shapes {
                 XCTAssertEqual(
@@ -36,8 +36,8 @@ final class VotersTests: XCTestCase {
         }
     }
 
-    /// Each step is coherent, whichever of two groups that decide together goes on.
-    func testTheWayFromAnyMembersToAnyOthers() {
+    /// The quorums of consecutive steps overlap, whichever half of a joint configuration the route continues from.
+    func testAnyMembershipIsReachableThroughOverlappingQuorums() {
         for voters in shapes {
             for (others, place) in shapes.flatMap({ [($0, 0), ($0, 1)] }) {
                 var (current, steps) = (Membership(voters: voters), 0)

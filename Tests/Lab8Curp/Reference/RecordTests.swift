@@ -3,16 +3,16 @@ import XCTest
 
 @testable import Lab8Curp
 
-/// What a new leader finds, whoever answers.
+/// Tests which commands a new leader recovers from any majority of the witnesses.
 final class SuperquorumTests: XCTestCase {
-    /// NSDI '19, section B.2, and for even numbers as Xline has it.
-    func testSizes() {
+    /// The sizes are from the CURP paper (NSDI '19, section B.2). Those for even clusters follow Xline.
+    func testSuperquorumSizesMatchPaper() {
         let sizes = [1: 1, 2: 2, 3: 3, 4: 3, 5: 4, 6: 5, 7: 6, 9: 7]
         for (members, size) in sizes { XCTAssertEqual(Superquorum(members: members).size, size, "\(members)") }
     }
 
-    /// A completed command is found and one that conflicts with it is not, whichever members answer.
-    func testEverySample() {
+    /// Recovery selects a completed command and not a conflicting one, whichever majority replies.
+    func testEveryMajorityRecoversOnlyTheCompletedCommand() {
         for members in 1...7 {
             let superquorum = Superquorum(members: members)
             let put = { (client: UInt64) in
@@ -24,7 +24,7 @@ final class SuperquorumTests: XCTestCase {
             for sample in 0..<(1 << members) where sample.nonzeroBitCount > members / 2 {
                 let answering = (0..<members).filter { sample >> $0 & 1 == 1 }
                 let reports = answering.map { member in
-                    // The first members have the completed one, all others the other.
+                    // A superquorum has recorded the completed command, and the rest have the conflicting one.
                     (
                         member,
                         Collect.Reply(
@@ -37,8 +37,8 @@ final class SuperquorumTests: XCTestCase {
         }
     }
 
-    /// What is on record in an older view is in the log, or was never complete.
-    func testOlderViews() {
+    /// A command that was recorded in an older view is either in the log already or was never completed.
+    func testRecoveryIgnoresRecordsFromOlderViews() {
         let command = CurpCommand(
             id: CommandID(client: 1, sequence: 4), firstIncomplete: 4, key: "x", operation: .delete)
         func report(_ term: Int) -> Collect.Reply {
@@ -51,7 +51,7 @@ final class SuperquorumTests: XCTestCase {
     }
 }
 
-/// What is executed, and how often.
+/// Tests the store's results and its duplicate detection.
 final class StoreTests: XCTestCase {
     private func command(
         _ sequence: Int, _ operation: CurpCommand.Operation, firstIncomplete: Int = 1
@@ -61,7 +61,7 @@ final class StoreTests: XCTestCase {
             operation: operation)
     }
 
-    func testResults() {
+    func testEachOperationReturnsExpectedResult() {
         var store = Store()
         XCTAssertEqual(store.execute(command(1, .put("a"))), "")
         XCTAssertEqual(store.execute(command(2, .append("b"))), "")
@@ -74,7 +74,7 @@ final class StoreTests: XCTestCase {
         XCTAssertEqual(store.values, [:])
     }
 
-    func testCommandsThatComeAgain() {
+    func testDuplicateIsSkippedAndAcknowledgedResultIsDiscarded() {
         var store = Store()
         let append = command(1, .append("a"))
         _ = store.execute(append)

@@ -1,29 +1,29 @@
 import Wire
 
-/// A block of bytes that is encoded when somebody looks.
+/// A block of bytes that is encoded lazily, on the first read.
 ///
-/// A Raft server saves its whole log for every entry, and most of what it saves is never read. Values that are
-/// `Sendable` don't change once they are handed over, so it makes no difference when they are turned into bytes, except
-/// for the time it takes: keeping the value costs next to nothing, encoding a thousand entries does.
+/// A Raft server saves its whole log for every entry, and most saves are never read. A `Sendable` value does not change
+/// after it is saved, so encoding it later gives the same bytes. Keeping the value is much cheaper than encoding a
+/// thousand entries.
 package final class Block: @unchecked Sendable {
-    // @unchecked: read on one thread only, that of the simulation or of the platform's own disk.
+    // @unchecked: only one thread reads a block, either the simulation's or that of the platform's disk.
 
     private var encode: (() throws -> [UInt8])?
     private var encoded: [UInt8] = []
 
-    /// A block of bytes as they are.
+    /// Creates a block from bytes that need no encoding.
     package init(bytes: [UInt8]) {
         encoded = bytes
     }
 
-    /// A block that holds an encoded value; it is encoded when somebody first asks for its bytes.
-    /// - Parameter life: of the server that saves it.
+    /// Creates a block that encodes a value when its bytes are first read.
+    /// - Parameter life: the incarnation of the server that saves the value.
     package init(encoding value: some Encodable & Sendable, of life: Int) {
         encode = { try WireEncoder().encode(saved: value, of: life) }
     }
 
     /// The bytes; empty if the value can't be encoded.
-    /// - Parameter report: told why it can't be, each time.
+    /// - Parameter report: receives the error each time that encoding fails.
     package func bytes(_ report: (any Error) -> Void) -> [UInt8] {
         if let encode {
             do {

@@ -1,2 +1,2 @@
-// The coder is part of what lab code may use: a command is bytes, and somebody has to make them.
+// Lab code needs Wire's encoder and decoder, because Raft's commands are bytes.
 @_exported import Wire

@@ -1,11 +1,11 @@
-/// A platform whose reports can explain a failure by a method that the solution lacks.
+/// A platform whose failure reports can name a method that the solution lacks.
 package protocol MissingMethodObserver {
     /// Must not change the run or its digest, because released solutions rely on the default implementations.
     func defaultDidRun(for signature: String)
 }
 
 extension Node {
-    /// Says that a protocol's empty default ran. A method with a slightly different signature compiles without a
+    /// Reports that a protocol's empty default ran. A method with a slightly different signature compiles without a
     /// warning, and is never called.
     func reportMissingMethod(_ signature: String) {
         (platform as? any MissingMethodObserver)?.defaultDidRun(for: signature)

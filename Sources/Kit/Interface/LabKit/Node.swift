@@ -23,7 +23,7 @@ public final class Node: Sendable {
     /// The executor that this node's actors run on. `NodeActor` passes it to Swift for you.
     public let unownedExecutor: UnownedSerialExecutor
 
-    /// A node that stands on this platform.
+    /// Creates a node that runs on this platform.
     package init(platform: any Platform) {
         self.platform = platform
         unownedExecutor = platform.unownedExecutor
@@ -42,7 +42,7 @@ public final class Node: Sendable {
     /// ```
     public var random: NodeRandom {
         get { NodeRandom(platform: platform) }
-        // Without state of its own there is nothing to store; the setter lets `&node.random` be passed along.
+        // `NodeRandom` has no state to store. The setter exists so that callers can pass `&node.random`.
         set {}
     }
 

@@ -32,7 +32,7 @@ public struct NodeClock: Clock {
         /// Whether the left instant is earlier. Both instants must come from the same node's clock.
         public static func < (left: Instant, right: Instant) -> Bool { left.nanoseconds < right.nanoseconds }
 
-        // What the standard clocks' instants offer too; `InstantProtocol` itself has no operators.
+        // `InstantProtocol` has no arithmetic operators, so these mirror those of the standard clocks.
 
         /// The instant `duration` later.
         public static func + (instant: Instant, duration: Duration) -> Instant { instant.advanced(by: duration) }

@@ -1,13 +1,12 @@
 import Wire
 
-/// What a `Node` stands on: a simulated machine, or a real one. Lab code never sees it.
+/// The simulated or real machine behind a `Node`. Lab code never sees it.
 ///
-/// What suspends takes the caller's actor as `isolation` and stays on it, so that waiting costs no hops between
-/// executors.
+/// Async methods take the caller's actor as `isolation` and stay on it, which avoids executor hops.
 package protocol Platform: AnyObject, Sendable {
-    /// The name people read, for example `S2`.
+    /// The name that reports use, such as `S2`.
     var name: String { get }
-    /// A number that no other life of a server has in this process.
+    /// Identifies this incarnation of the server. It is unique within the process.
     var life: Int { get }
     /// The executor for the node's actors; valid as long as the platform.
     var unownedExecutor: UnownedSerialExecutor { get }
@@ -20,12 +19,12 @@ package protocol Platform: AnyObject, Sendable {
     /// The next random number.
     func nextRandom() -> UInt64
 
-    /// What is on the node's disk.
+    /// The contents of the node's disk.
     var storage: Storage { get }
-    /// Replaces all that is on the disk, atomically.
+    /// Atomically replaces the contents of the disk.
     func store(_ storage: Storage)
 
-    /// Registers what answers requests of type `R`; it receives and returns encoded values, and runs on `actor` if
+    /// Registers the handler for requests of type `R`. It receives and returns encoded values, and runs on `actor` if
     /// there is one.
     func serve<R: RPC>(
         _ type: R.Type, on actor: (any Actor)?, handler: @escaping @Sendable ([UInt8]) async -> [UInt8]?)
@@ -45,6 +44,6 @@ package protocol Platform: AnyObject, Sendable {
 }
 
 extension Platform {
-    /// Where all messages come from the same code, that code is at fault.
+    /// Ends the run by default. If all nodes run the same code, a malformed message is a bug in that code.
     package func rejectMessage(from callee: Int?, because reason: String) { refuse(reason) }
 }

@@ -35,9 +35,9 @@ public struct Peer: Sendable {
     public let name: String
 
     /// - Parameters:
-    ///   - node: the one that calls.
+    ///   - node: the calling node.
     ///   - address: the number of the machine that is called.
-    ///   - name: the name people read.
+    ///   - name: the name that reports use.
     package init(from node: Node, to address: Int, name: String) {
         platform = node.platform
         self.address = address

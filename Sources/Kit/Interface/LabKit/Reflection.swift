@@ -1,5 +1,5 @@
-// What lab code holds of its machine leads to the platform, and from there to the whole run: other servers, their
-// disks, the seed. `Mirror` and `dump` see stored properties whatever their access level, so these types show none.
+// These types refer to the platform, and through it to other servers, their disks and the seed. `Mirror` and `dump`
+// ignore access control, so the types must hide their stored properties from reflection.
 
 extension Node: CustomReflectable {
     /// An empty mirror, so that lab code cannot reach the simulator through reflection.

@@ -1,4 +1,4 @@
-// The simulator cannot intercept a real sleep with these compilers, so they warn of one.
+// With these compilers the simulator cannot intercept `Task.sleep`, so these overloads make it cause a warning.
 #if !(os(Linux) && compiler(>=6.3) && compiler(<6.5))
     extension Task where Success == Never, Failure == Never {
         /// Sleeps in real time, which a lab must not do.

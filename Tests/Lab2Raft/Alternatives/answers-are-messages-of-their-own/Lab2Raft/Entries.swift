@@ -3,7 +3,7 @@ struct Entry: Codable, Sendable {
     var data: [UInt8]
 }
 
-/// All that has to outlive a crash. The entry at place 0 is nobody's.
+/// The state that must survive a crash. The entry at index 0 is a sentinel.
 struct HardState: Codable, Sendable {
     var term = 0
     var vote: Int?
@@ -21,12 +21,12 @@ struct HardState: Codable, Sendable {
     }
 }
 
-/// How a leader sends to one follower: it feels its way until the logs meet, and then runs ahead.
+/// A leader's replication state for one follower. It probes until the logs match, and then pipelines entries.
 struct Progress {
     var match = 0
     var next: Int
     var isProbing = true
-    /// While it feels its way: whether a letter is out that nobody has answered.
+    /// Whether a probe is waiting for its response.
     var isPaused = false
 
     mutating func probe() { (isProbing, isPaused, next) = (true, false, match + 1) }

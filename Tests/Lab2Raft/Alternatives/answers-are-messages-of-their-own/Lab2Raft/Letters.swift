@@ -1,9 +1,9 @@
 import LabKit
 
-/// What comes back at once from whoever got a letter: that it did, and nothing else.
+/// An empty reply, which only acknowledges that a message arrived.
 struct Received: Codable, Sendable {}
 
-/// A message that is answered, if at all, by another one.
+/// A one-way message. Any response is sent as a separate message.
 protocol Letter: RPC where Reply == Received {
     var term: Int { get }
 }
@@ -39,7 +39,7 @@ struct AppendResponse: Letter {
     var from: Int
     /// How far the logs agree, or the index that was refused.
     var index: Int
-    /// Where the leader may look next, if this is a refusal.
+    /// In a rejection, the position that the leader should probe next.
     var hint: Hint?
 
     struct Hint: Codable, Sendable {
@@ -52,7 +52,7 @@ struct Heartbeat: Letter {
     typealias Reply = Received
     var term: Int
     var from: Int
-    /// No more than this follower is known to have.
+    /// The leader's commit index, capped at this follower's match index.
     var commit: Int
 }
 

@@ -46,7 +46,7 @@ struct Journal {
     mutating func cut(to length: Int) { write(.cut(length: length)) }
     mutating func append(_ entry: Entry) { write(.entry(entry)) }
 
-    /// Makes all that was written durable, at once.
+    /// Saves all pending records atomically.
     mutating func sync() {
         guard isDirty else { return }
         if records.count > 2 * entries.count + 32 { checkpoint() }

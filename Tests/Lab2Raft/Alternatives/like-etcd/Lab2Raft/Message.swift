@@ -3,7 +3,7 @@ import LabKit
 struct Message: RPC {
     enum Kind: Codable { case vote, voteResponse, append, appendResponse, heartbeat, heartbeatResponse, snapshot }
 
-    /// The transport's receipt.
+    /// An empty reply, which only acknowledges that the message arrived.
     struct Reply: Codable, Sendable {}
 
     var kind: Kind

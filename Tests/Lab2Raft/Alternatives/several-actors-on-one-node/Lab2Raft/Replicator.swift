@@ -1,8 +1,8 @@
 import LabKit
 
-/// Feeds one follower for one term.
+/// Replicates the log to one follower for one term.
 actor Replicator: LabActor {
-    /// What an answer says of the follower's log.
+    /// The result of the follower's consistency check.
     enum Finding {
         case matches(upTo: Int)
         case differs(after: Int)
@@ -13,9 +13,9 @@ actor Replicator: LabActor {
     private let peer: Peer
     private let follower: Int
     private let term: Term
-    /// Where the leader's log ends, as far as it has said.
+    /// The last log index that the leader has reported to this actor.
     private var end: Int
-    /// The entry before the next to send.
+    /// The index just before the next entry to send.
     private var previous: Int
     private var matched = 0
     private var sent = 0

@@ -1,6 +1,6 @@
 import LabKit
 
-/// What an administrator asks.
+/// An administrator's request.
 enum Operation: Codable, Sendable {
     case join(groups: [Int: [String]])
     case leave(groups: [Int])
@@ -8,11 +8,11 @@ enum Operation: Codable, Sendable {
     case query(number: Int)
 }
 
-/// What stands in the log: not what was asked, but what comes of it.
+/// A command in the log. It holds the result of a request, not the request itself.
 enum Transaction: Codable, Sendable {
-    /// An administrator's change is done, and leads to this configuration, if to any.
+    /// An administrator's change, with the resulting configuration if there is one.
     case change(client: UInt64, sequence: Int, result: ShardConfig?)
-    /// A place in the log's order: for a query, or a leader's first entry.
+    /// A no-op, which orders a query or begins a leader's term.
     case mark
 }
 
@@ -29,7 +29,7 @@ struct Ledger {
 
     func hasExecuted(_ request: ShardMasterRequest) -> Bool { request.sequence <= last[request.client] ?? 0 }
 
-    /// What comes of a request that is executed next.
+    /// Computes the transaction for a request, assuming that it is executed next.
     func transaction(for request: ShardMasterRequest) -> Transaction {
         let result = hasExecuted(request) ? nil : successor(by: request.operation)
         return .change(client: request.client, sequence: request.sequence, result: result)

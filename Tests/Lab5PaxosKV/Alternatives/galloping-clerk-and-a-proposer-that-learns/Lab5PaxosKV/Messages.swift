@@ -17,5 +17,5 @@ struct WriteVersion: RPC {
     }
 }
 
-/// How long a clerk waits for a server, and the server works for it.
+/// How long a clerk waits for a reply, and how long a server keeps trying.
 let clerkTimeout = Duration.milliseconds(600)

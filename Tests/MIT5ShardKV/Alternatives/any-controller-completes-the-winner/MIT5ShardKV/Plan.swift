@@ -6,7 +6,7 @@ struct Plan {
     static let key: String = "plan"
 
     var current: ShardMap
-    /// The proposal that has won the next number, until all its shards have moved.
+    /// The accepted proposal for the next configuration. It stays here until all its shards have moved.
     var next: ShardMap?
 
     /// The value in the store: one line for each configuration.

@@ -30,7 +30,7 @@ public actor ShardClerk: ShardedStoreClerk {
 
     /// Replaces a key's value, if the key has this version.
     public func put(_ key: String, _ value: String, version: Int) async throws -> PutResult {
-        // The doubt stays with the put when its shard moves to another group.
+        // An earlier attempt may have been executed, even if the shard has since moved to another group.
         var isInDoubt = false
         while true {
             let round = await tryOwner(of: key, with: .put(key: key, value: value, version: version))

@@ -4,8 +4,8 @@ import MITKit
 
 /// Changes the configuration, and moves the shards.
 ///
-/// A controller keeps nothing that matters. It reads the `Plan`, does the work that the plan calls for, and replaces
-/// the plan at the version that it read. So any controller can finish a change, and a late one alters nothing.
+/// A controller has no essential state. It reads the `Plan`, does the work that the plan calls for, and replaces the
+/// plan at the version that it read. So any controller can finish a change, and a late one alters nothing.
 public actor ShardController: NodeActor {
     private static let roundPause: Duration = .milliseconds(50)
 
@@ -33,7 +33,7 @@ public actor ShardController: NodeActor {
 
     /// Moves the shards whose owner changes, and makes `next` the current configuration.
     ///
-    /// If another proposal has won the number of `next`, this completes that change instead.
+    /// If another proposal with the same number was stored first, this method completes that change instead.
     public func changeConfig(to next: ShardMap) async throws {
         while true {
             let (plan, version) = try await read()

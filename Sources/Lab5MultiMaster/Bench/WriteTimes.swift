@@ -15,15 +15,15 @@ package final class Lab5MultiMasterBenchmark: Benchmark {
     }
 }
 
-/// How long writes take at each of three sites, in round trips between them, while nothing fails. A client is at a
-/// replica's site, and a message to that takes no time.
+/// Write latency at each of three sites without faults, in round trips between sites. Each client is next to a replica,
+/// and messages between the two take no time.
 struct WriteTimes {
-    /// The measurements.
+    /// The label of this row.
     let name: String
-    /// At R0, R1 and R2.
+    /// The latencies at R0, R1 and R2.
     let values: [Double]
 
-    /// Raft with its leader at R0, and three masters: alone, and with eight clients at each site that all write one
+    /// Measures Raft with its leader at R0, and three masters with one or eight clients per site that all write one
     /// key.
     static func all() -> [WriteTimes] {
         let (alone, busy) = (masters(clients: 1), masters(clients: 8))
@@ -39,7 +39,7 @@ struct WriteTimes {
         ]
     }
 
-    /// The table for a page.
+    /// Formats the measurements as an HTML table.
     static func section(_ times: [WriteTimes]) -> String {
         let rows = times.map { times in [times.name] + times.values.map { String(format: "%.2f", $0) } }
         return """
@@ -53,15 +53,15 @@ struct WriteTimes {
 
 // MARK: - Three masters
 
-/// A write's times, in round trips after it began.
-private struct Waited {
+/// When a write returned and when it was applied, in round trips after it began.
+private struct WriteLatency {
     let returned: Double
     let applied: Double
 }
 
 /// Has clients write at all three replicas for a hundred round trips.
 /// - Returns: for each replica, the times of its writes.
-private func masters(clients: Int) -> [[Waited]] {
+private func masters(clients: Int) -> [[WriteLatency]] {
     let calls = Calls()
     let scenario = Scenario(MultiMasterCluster<Master>.self, .init(), timeLimit: .seconds(60)) { cluster in
         calls.all = try await cluster.load(clients: clients, for: 100)
@@ -72,7 +72,7 @@ private func masters(clients: Int) -> [[Waited]] {
     return (0..<3).map { replica in
         calls.all.filter { $0.replica == replica }.compactMap { call in
             guard let end = call.end, let applied = call.applied else { return nil }
-            return Waited(returned: (end - call.start) / roundTrip, applied: (applied - call.start) / roundTrip)
+            return WriteLatency(returned: (end - call.start) / roundTrip, applied: (applied - call.start) / roundTrip)
         }
     }
 }
@@ -92,8 +92,8 @@ private final class RaftTimes: @unchecked Sendable {
     private static let latency = Duration.milliseconds(5)
     private var values: [Double] = []
 
-    /// The median of 21 writes at each site, one after the other, in the first run whose leader is S0. Now and then one
-    /// meets a heartbeat, and waits for that.
+    /// The median latency of 21 sequential writes at each site, in the first run whose leader is S0. The median ignores
+    /// the occasional write that waits behind a heartbeat.
     static func measure() -> [Double] {
         for seed in 1...100 as ClosedRange<UInt64> {
             let times = RaftTimes()
@@ -116,7 +116,7 @@ private final class RaftTimes: @unchecked Sendable {
                 cluster.world.network.setLatency(.constant(time), from: client.machineNumber, to: server)
                 cluster.world.network.setLatency(.constant(time), from: server, to: client.machineNumber)
             }
-            // It finds the leader.
+            // Let the client find the leader.
             try await client.put("x", "")
             var times: [Double] = []
             for number in 0..<21 {

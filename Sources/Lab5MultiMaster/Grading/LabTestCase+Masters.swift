@@ -23,7 +23,7 @@ extension LabTestCase {
             timeLimit: timeLimit, file: file, line: line, body)
     }
 
-    /// The former spelling, in which `hasFaultProfile` had another label.
+    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
     @available(*, deprecated, renamed: "masters(_:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)")
     public func masters<Master: MasterPeer>(
         _ master: Master.Type, isUnreliable: Bool = false, hasWeather: Bool, points: Int,

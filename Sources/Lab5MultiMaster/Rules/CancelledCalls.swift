@@ -3,7 +3,7 @@ import Simulation
 
 /// Starts a write and a read at a replica, and cancels both after a while.
 ///
-/// It must be optimised, or the runs of versions 1 and 2 of the profiles change.
+/// This function must be compiled with optimisation, or the runs of profile versions 1 and 2 change.
 package func startCalls(
     at master: some MasterPeer, on machine: Machine, _ write: Write, cancelledAfter patience: Duration
 ) {

@@ -29,11 +29,11 @@ func proposersPlot() -> Plot {
 
 /// The kind of proposer.
 private enum Proposers: String, CaseIterable {
-    /// Proposers of the bench that try again at once.
+    /// Scripted proposers that retry immediately.
     case impatient = "without backoff"
-    /// The same, but for a random pause that grows.
+    /// Scripted proposers with random exponential backoff.
     case patient = "with backoff"
-    /// The solution's own, on three servers.
+    /// The solution's proposers, on three servers.
     case solution = "the solution's"
 }
 
@@ -43,7 +43,7 @@ private func average(of count: Int, _ kind: Proposers) -> Double {
     return times.reduce(0, +) / Double(times.count)
 }
 
-/// One duel; used on the run's thread only.
+/// Times one run of competing proposers. Used on the run's thread only.
 private final class DuelTime: @unchecked Sendable {
     /// A proposer that has not finished after this many round trips counts as finishing then.
     static let limit = 200.0
@@ -62,7 +62,7 @@ private final class DuelTime: @unchecked Sendable {
     private func run(
         _ count: Int, _ kind: Proposers, _ cluster: PaxosCluster<PaxosServer, Lab5PaxosKV.Clerk>
     ) async throws {
-        // Around 5 ms, so that a round trip takes 10 ms in the mean.
+        // The mean latency is 5 ms, so a round trip takes 10 ms on average.
         cluster.world.setLatency(.milliseconds(1) ... .milliseconds(9))
         let (x, start) = (Instance(key: "x", version: 1), cluster.now)
         seconds = Self.limit

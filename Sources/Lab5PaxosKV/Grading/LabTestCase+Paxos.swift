@@ -26,7 +26,7 @@ extension LabTestCase {
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
     }
 
-    /// The former spelling, in which `hasFaultProfile` had another label.
+    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
     @available(*, deprecated, renamed: "paxos(_:_:servers:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)")
     public func paxos<Server: PaxosPeer, Clerk: PaxosClerk>(
         _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, isUnreliable: Bool = false,
@@ -87,7 +87,7 @@ extension PaxosCluster: Cluster {
         heal()
     }
 
-    /// Explains a time limit by the client that has waited longest.
+    /// The failure to report at the time limit. It names the client that has waited longest.
     package var whatWasWaitedFor: LabFailure? {
         guard let waiting = clients.longestWaiting else { return nil }
         // A shorter wait means that the run was slow, not that the request was lost.

@@ -11,7 +11,7 @@ package final class Lab7MembershipBenchmark: Benchmark {
 
 /// `labs bench --lab Lab7`: prints what nine servers in three data centres survive, by majority and in a hierarchy. All
 /// sets of servers are tried, so that the figures are exact.
-/// - Returns: the same as figures.
+/// - Returns: the printed values, as figures.
 func availability() -> [Figure] {
     let centres = [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
     let shapes = [

@@ -30,7 +30,7 @@ extension LabTestCase {
             timeLimit: timeLimit, mistake: mistake, file: file, line: line, body)
     }
 
-    /// The former spelling, in which `hasFaultProfile` had another label.
+    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
     @available(
         *, deprecated, renamed: "members(_:servers:first:learners:hasFaultProfile:points:timeLimit:file:line:_:)"
     )

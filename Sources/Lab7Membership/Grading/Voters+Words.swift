@@ -40,7 +40,7 @@ extension Membership {
         return "\(voters.words), with \(list(learners.map { "S\($0)" })) as \(role)"
     }
 
-    /// The variables that a run's record shows for it.
+    /// The membership as variables of a run's record.
     var variables: [(name: String, value: RecordValue)] {
         [("voters", .text(voters.words)), ("learners", .list(learners.map { .text("S\($0)") }))]
     }

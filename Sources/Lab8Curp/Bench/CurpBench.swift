@@ -3,7 +3,7 @@ import Lab8Curp
 import LabHarness
 import LabKit
 
-/// CURP beside Raft.
+/// Compares the latency and throughput of CURP and Raft.
 package final class Lab8CurpBenchmark: Benchmark {
     static func run() throws -> BenchResult {
         try curpResult()
@@ -76,7 +76,7 @@ private struct WorkloadTimes {
         curp = load(.curp).run()
     }
 
-    /// Each workload, in one room and between continents.
+    /// Measures each workload in the LAN and in the WAN.
     static func alone() -> [WorkloadTimes] {
         [StoreLoad.Costs.lan, .wan].flatMap { costs in
             CoreWorkload.Distribution.allCases.flatMap { distribution in
@@ -89,7 +89,7 @@ private struct WorkloadTimes {
         }
     }
 
-    /// The one with most writes, while a follower is down.
+    /// Measures workload A, which has the most writes, while a follower is down.
     static func withoutAFollower() -> [WorkloadTimes] {
         [3, 5].map { servers in
             WorkloadTimes("A, uniform, WAN, one of \(servers) servers down") {
@@ -169,7 +169,7 @@ private struct BusyTimes {
         }
     }
 
-    /// The more clients there are, the more of them write the same keys at the same time.
+    /// Plots the fast path's share and the throughput against the number of clients. More clients cause more conflicts.
     static func sections(_ all: [BusyTimes]) -> [String] {
         let share = Plot(
             title: "Workload A, popular keys: share of requests that take one round trip", xName: "clients", yName: "%",

@@ -4,13 +4,12 @@ import Lab8Curp
 import LabHarness
 import LabKit
 
-/// Clients that ask a store for one thing after the other, as YCSB's do, and how long it takes in virtual time.
+/// Runs closed-loop YCSB clients against a store, and measures them in virtual time.
 struct StoreLoad {
-    /// Which store.
     enum Store: String, CaseIterable {
-        /// Lab 3's: gets and writes go through the log.
+        /// Lab 3's store, in which gets and writes go through the log.
         case raft = "Raft"
-        /// Lab 8's.
+        /// Lab 8's store.
         case curp = "CURP"
     }
 
@@ -19,8 +18,8 @@ struct StoreLoad {
         let name: String
         /// How long a message takes.
         let latency: Duration
-        /// How long a follower takes to put entries on its disk. Records of witnesses take no time, as in memory that
-        /// keeps its contents.
+        /// How long a follower takes to save entries. Witnesses save their records instantly, as with non-volatile
+        /// memory.
         let save: Duration
 
         /// Servers in one room, with disks: a round trip of 0.58 ms, and 3 ms to save something.
@@ -31,9 +30,9 @@ struct StoreLoad {
 
     /// The result of a run.
     struct Result {
-        /// From the first request to the last answer.
+        /// The time from the first request to the last reply.
         var seconds = 0.0
-        /// Which share of the requests took one round trip.
+        /// The fraction of requests that took one round trip.
         var fastShare = 0.0
     }
 
@@ -43,10 +42,9 @@ struct StoreLoad {
     var servers = 3
     var clients = 1
     var isFollowerDown = false
-    /// How many requests, of all clients together.
+    /// The total number of requests from all clients.
     var requests = 1000
 
-    /// Runs it once.
     func run() -> Result {
         let measured = Measured()
         let limit = Duration.seconds(600)

@@ -34,7 +34,7 @@ extension LabTestCase {
             body)
     }
 
-    /// The former spelling, in which `hasFaultProfile` had another label.
+    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
     @available(
         *, deprecated,
         renamed: "curp(_:_:servers:members:maxRaftState:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)"

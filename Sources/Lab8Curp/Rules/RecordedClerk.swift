@@ -3,7 +3,7 @@ import LabKit
 /// Adapts a clerk to a history of gets, puts and appends. A missing key reads as the empty string, so a put of the
 /// empty string becomes a delete.
 ///
-/// It must be optimised, or the runs of versions 1 and 2 of the profiles change.
+/// This type must be compiled with optimisation, or the runs of profile versions 1 and 2 change.
 public actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
     /// The client's machine.
     public nonisolated let node: Node

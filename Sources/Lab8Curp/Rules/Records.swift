@@ -5,7 +5,7 @@ import LabKit
 /// newer view begins (CURP paper, section 3.2.2).
 package struct Records {
     /// The commands that each witness has accepted, with their views.
-    private var told: [Int: [CommandID: (command: CurpCommand, view: View)]] = [:]
+    private var accepted: [Int: [CommandID: (command: CurpCommand, view: View)]] = [:]
 
     /// How often each witness has accepted something.
     package private(set) var acceptances: [Int: Int] = [:]
@@ -14,14 +14,14 @@ package struct Records {
 
     /// Notes that a witness has accepted a command.
     package mutating func witness(_ witness: Int, didAccept command: CurpCommand, in view: View) {
-        told[witness, default: [:]][command.id] = (command, view)
+        accepted[witness, default: [:]][command.id] = (command, view)
         acceptances[witness, default: 0] += 1
     }
 
     /// The commands that a witness accepted in its current view but no longer has on record.
     package func missing(in state: CurpState, of witness: Int) -> [CommandID] {
         let kept = Set(state.commands.map(\.id))
-        return (told[witness] ?? [:]).filter { $0.value.view == state.view && !kept.contains($0.key) }.map(\.key)
+        return (accepted[witness] ?? [:]).filter { $0.value.view == state.view && !kept.contains($0.key) }.map(\.key)
     }
 
     /// Checks a witness's record.
@@ -30,7 +30,7 @@ package struct Records {
         _ state: CurpState, of witness: Int, isExecuted: (CommandID) -> Bool
     ) throws(LabFailure) {
         for (place, command) in state.commands.enumerated() {
-            // The log has fixed the place of an executed command, so recovery cannot reorder it.
+            // The log has already ordered an executed command, so recovery cannot reorder it.
             let other: CurpCommand? = state.commands[..<place].first {
                 command.conflicts(with: $0) && !isExecuted($0.id)
             }
@@ -45,11 +45,11 @@ package struct Records {
                     every command on its record?
                     """)
         }
-        guard let promises = told[witness], !promises.isEmpty else { return }
+        guard let promises = accepted[witness], !promises.isEmpty else { return }
         let kept = Set(state.commands.map(\.id))
         for (id, promise) in promises.sorted(by: { $0.key < $1.key }) where !kept.contains(id) {
             guard promise.view == state.view, !isExecuted(id) else {
-                told[witness]?[id] = nil
+                accepted[witness]?[id] = nil
                 continue
             }
             throw lost(promise.command, by: witness, "no longer has it on record")

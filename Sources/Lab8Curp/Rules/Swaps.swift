@@ -2,8 +2,8 @@ import KeyValueClients
 import LabKit
 import SimulatedWorld
 
-/// The steps that test compare-and-swap. They call a clerk directly, and the optimiser removes hops between such calls,
-/// so they must be optimised for published versions of the profiles to keep their runs.
+/// The steps that test compare-and-swap. They call a clerk directly, and the optimiser removes executor hops between
+/// such calls. They must be compiled with optimisation, or the runs of published profile versions change.
 package enum Swaps {
     /// Starts a swap that expects no value.
     package static func begin(at key: String, by clerk: some CurpClerk) -> Task<Bool, any Error> {

@@ -4,7 +4,7 @@ import MITKit
 extension LabTestCase {
     /// Runs a job with eight input files and ten reduce tasks, once for each seed.
     ///
-    /// The scenario waits for the job, and then checks what its test is about.
+    /// `body` must wait for the job to finish, and can then make further checks.
     public func mapReduce<Coordinator: MapReduceCoordinator, Worker: MapReduceWorker>(
         _ coordinator: Coordinator.Type, _ worker: Worker.Type, application: JobApplication, workers: Int, points: Int,
         file: StaticString = #filePath, line: UInt = #line,

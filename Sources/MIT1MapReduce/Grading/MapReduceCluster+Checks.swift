@@ -72,7 +72,7 @@ extension MapReduceCluster {
             ?? "No worker has called map for '\(name)'."
     }
 
-    /// Describes the last reduce call that did not return, among the keys for which none did; nil if there is none.
+    /// Describes the last unfinished reduce call for a key that was never reduced; nil if there is none.
     private var unreducedKey: String? {
         let reduced: Set<String> = Set(calls.reduces.filter(\.hasReturned).map(\.subject))
         return calls.reduces.last { !reduced.contains($0.subject) }.map {
@@ -80,7 +80,7 @@ extension MapReduceCluster {
         }
     }
 
-    /// Waits until all workers have exited, or should have.
+    /// Waits until all workers have exited, or the time limit for exiting has passed.
     func waitForWorkers() async throws {
         guard let doneTime else { return }
         let deadline: VirtualTime = doneTime + Limit.exit
@@ -92,7 +92,7 @@ extension MapReduceCluster {
         let deadline: VirtualTime = world.now + limit
         while world.now < deadline, !isOver() {
             try await world.sleep(for: min(deadline - world.now, .seconds(1)))
-            // The answer may depend on the time alone.
+            // `isDone()` may become true as time passes, without a step of the coordinator.
             pollCoordinator()
         }
     }

@@ -9,7 +9,7 @@ final class OutputMonitor {
         /// The key whose line is wrong or missing, and the file that holds the wrong line.
         var key: String?
         var file: String?
-        /// For missing lines, the text without an example. That key need not be why a job is stuck.
+        /// For missing lines, `text` without the example key, which may be unrelated to why a job is stuck.
         var summary: String?
     }
 

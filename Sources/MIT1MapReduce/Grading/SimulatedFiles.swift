@@ -8,7 +8,7 @@ final class SimulatedFiles {
         var bytes: [UInt8]
         /// The number of writes that have begun and not ended.
         var writers: Int = 0
-        /// What has happened to it and to the files that it replaced, for reports.
+        /// The changes to this file and to the files that it replaced, for reports.
         var history: [(time: VirtualTime, event: String)] = []
 
         init(_ bytes: [UInt8] = []) { self.bytes = bytes }

@@ -8,12 +8,12 @@ final class WorkerFaults: ArrivalGate, @unchecked Sendable {
 
     /// The probabilities of one run of the search.
     private struct Plan {
-        /// At each point of a file operation.
+        /// The probability of a crash at each stage of a file operation.
         let crash: Double
         let stall: Double
-        /// That a stalled worker resumes at a point of another worker's file operation.
+        /// The probability that a stalled worker resumes at each stage of another worker's file operation.
         let resume: Double
-        /// That a request arrives again.
+        /// The probability that a request is duplicated.
         let repetition: Double
     }
 

@@ -4,7 +4,7 @@ import LabRPC
 import MIT2KVServerGrading
 import MITKit
 
-/// The controllers of a search. They make random changes, and meet faults between any two of their messages.
+/// The controllers of a search. They make random changes, and faults can hit them between any two messages.
 final class ChangeWorkload<
     Store: VersionedServer, Server: ShardGroupServer, Controller: ShardMapController, Clerk: ShardedStoreClerk
 >: MessageWatcher, @unchecked Sendable {
@@ -23,7 +23,7 @@ final class ChangeWorkload<
     /// The probability that a controller's request to a group is kept for later.
     private let lateness: Double
     private var lateRequests: [Message] = []
-    /// The rule that drops the request which was kept last. It ends with the next message.
+    /// The rule that drops the latest of `lateRequests`. It ends when the next message is sent.
     private var loss: MessageRule?
 
     private var dice: Dice { adversary.dice }
@@ -133,7 +133,7 @@ final class ChangeWorkload<
 
     // MARK: - Late requests
 
-    /// Keeps some of the controllers' requests. Their calls fail, as if they were lost.
+    /// Saves some of the controllers' requests for late delivery. Their calls fail, as if the requests were lost.
     func messageDidLeave(_ message: Message) {
         loss?.end()
         guard !adversary.isOver, !message.isReply, busy.contains(where: { $0.machineNumber == message.sender }),

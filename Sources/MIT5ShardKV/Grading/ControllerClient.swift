@@ -19,7 +19,7 @@ public final class ControllerClient<Controller: ShardMapController>: @unchecked 
     public let machineNumber: Int
     let name: String
     private(set) var call: Call?
-    /// Whether another controller has taken over. The test then lets this one finish its call, and makes no other.
+    /// Whether another controller has taken over. This one may then finish its current call, but begins no new one.
     var isReplaced: Bool = false
     private let controller: Controller
     private let platform: SimulatedPlatform

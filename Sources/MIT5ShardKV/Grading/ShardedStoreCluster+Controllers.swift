@@ -1,7 +1,7 @@
 import Harness
 import MITKit
 
-// The steps with which MIT's tests delay, replace and multiply controllers.
+// The steps with which MIT's tests delay controllers, replace them, and run several at once.
 extension ShardedStoreCluster {
     /// Makes a change while a group that it needs is down. It must wait for the group, and then end promptly.
     package func changeWhileDown(_ group: Int, to successor: @escaping @Sendable (ShardMap) -> ShardMap) async throws {
@@ -67,7 +67,7 @@ extension ShardedStoreCluster {
             .changeIncomplete, nodes: [controller.machineNumber],
             message: "\(controller.name) was replaced, and its call had not returned 5 s after it was reconnected.",
             question: "Does a controller stop when another has completed its change?")
-        // Where this would fail the test, the call has until the test's time limit.
+        // If the profile treats the delay as a failure, wait for the call until the test's time limit instead.
         do { try world.report(slow) } catch { try await finish([hasReturned]) }
     }
 
@@ -146,7 +146,7 @@ extension ShardedStoreCluster {
         let joined: ShardMap = try await change(by: controller, hasRivals: true) {
             $0.joining(group, servers: self[group].names)
         }
-        // A loser pauses too, or it would create hundreds of groups.
+        // A controller whose proposal lost also pauses, or the loop would create hundreds of groups.
         try await world.sleep(for: Self.pauseAfterChange)
         guard joined.groups[group] != nil else { return }
         let left: ShardMap = try await change(by: controller, hasRivals: true) { $0.leaving(group) }

@@ -117,7 +117,7 @@ public final class ShardedStoreCluster<
         self[group].startAll()
     }
 
-    /// Runs `body` beside the scenario. A failure that it throws ends the run.
+    /// Runs `body` concurrently with the scenario. A failure that it throws ends the run.
     /// - Returns: a flag that is set when it has ended.
     @discardableResult
     package func inBackground(_ body: @escaping @Sendable () async throws -> Void) -> Flag {

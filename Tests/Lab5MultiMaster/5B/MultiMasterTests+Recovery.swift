@@ -14,7 +14,7 @@ extension MultiMasterTests {
     func testAskingTheOther() {
         masters(Master.self, points: 7) { cluster in
             var all: Set<String> = []
-            for (unheard, mark) in [(1, ""), (2, "2")] {
+            for (blockedReplica, mark) in [(1, ""), (2, "2")] {
                 for rule in try await cluster.pair([0: 1]) { rule.end() }
                 let commits = cluster.loseCommits()
                 let other = cluster.hold("c\(mark) ")
@@ -31,10 +31,10 @@ extension MultiMasterTests {
                 try await cluster.end(of: call)
                 let slot = cluster.ownSlot(of: call)
                 let questions = cluster.messages.hold(
-                    .requests(AcceptSlot.self, from: [unheard]) { $0.slot == slot })
+                    .requests(AcceptSlot.self, from: [blockedReplica]) { $0.slot == slot })
                 cluster.crash(0)
                 for rule in [answers, commits, other] { rule.end() }
-                // An invariant finds one ballot that goes to two replicas, which is unsafe.
+                // The unsafe case, one ballot sent to two replicas, is caught by an invariant.
                 if ballots.used.count < 2 || ballots.used != Set(ballots.used).sorted() {
                     try cluster.world.report(sameBallot(ballots.used))
                 }
@@ -74,11 +74,11 @@ extension MultiMasterTests {
             }
             try await cluster.expect(["a1", "a2", "b"])
 
-            let unheard = cluster.messages.drop(.requests(AcceptSlot.self, from: [0]))
+            let blockedRequests = cluster.messages.drop(.requests(AcceptSlot.self, from: [0]))
             _ = cluster.append("a3 ", by: 0)
-            try await cluster.until("R0 sends AcceptSlot for its third write") { unheard.count > 0 }
+            try await cluster.until("R0 sends AcceptSlot for its third write") { blockedRequests.count > 0 }
             cluster.crash(0)
-            unheard.end()
+            blockedRequests.end()
             cluster.start(0)
             try await cluster.end(of: cluster.read(by: 0), within: 60)
             // Another replica may have found the slot in the meantime and left it empty.
@@ -95,7 +95,7 @@ extension MultiMasterTests {
     /// R1 knows of a hole in R0's column and proposes to leave it empty, while R0 proposes its write there. In the next
     /// two rounds the others' requests are lost, so they have only recorded the empty value, and R0's write wins. In
     /// the last two rounds R0 is too late: its write needs another slot, and must not return before that is decided.
-    /// Finally, R1 restarts after it has accepted R0's write, and must still leave R0 its time.
+    /// Finally, R1 restarts after it has accepted R0's write, and must still give R0 time.
     func testARaceForASlot() {
         masters(Master.self, points: 6) { cluster in
             for round in 0..<6 {
@@ -105,7 +105,7 @@ extension MultiMasterTests {
                 try await cluster.until("R0 sends AcceptSlot for its write") { held.heldCount > 0 }
                 let slot = cluster.ownSlot(of: first)
                 let (isSpared, isLost) = (2..<4 ~= round, round >= 4)
-                let unheard = cluster.messages.hold(
+                let blockedRequests = cluster.messages.hold(
                     .requests(AcceptSlot.self, from: [1, 2], to: isLost ? [0] : [0, 1, 2]) {
                         (isSpared || isLost) && $0.slot == slot
                     })
@@ -129,11 +129,11 @@ extension MultiMasterTests {
                 held.end()
                 // Let R0's write be accepted before the others' requests arrive.
                 if isSpared { try await cluster.pass(2) }
-                unheard.lose()
-                for rule in pairing + [unheard] { rule.end() }
+                blockedRequests.lose()
+                for rule in pairing + [blockedRequests] { rule.end() }
                 for call in [first, second] { try await cluster.end(of: call) }
             }
-            try await cluster.expectPatienceAfterARestart()
+            try await cluster.expectNoEarlyTakeoverAfterRestart()
             try await cluster.expect(Set((0..<6).flatMap { ["a\($0)", "A\($0)"] } + ["patience"]))
         }
     }
@@ -149,13 +149,13 @@ extension MultiMasterTests {
             let first = cluster.append("a1 ", by: 0)
             try await cluster.until("R0 sends AcceptSlot for its write") { held.heldCount > 0 }
             let slot = cluster.ownSlot(of: first)
-            let unheard = cluster.messages.drop(.requests(AcceptSlot.self, to: [0]) { $0.slot == slot })
+            let blockedRequests = cluster.messages.drop(.requests(AcceptSlot.self, to: [0]) { $0.slot == slot })
             let news = cluster.messages.hold(.requests(CommitSlot.self, to: [0]) { $0.slot == slot })
             let second = cluster.append("a2 ", by: 0)
             try await cluster.until("the others decide R0's slot and send it CommitSlot") { news.heldCount > 0 }
             cluster.world.network.setLink(from: 2, to: 1, isUp: false)
             try await cluster.end(of: cluster.append("c ", by: 2))
-            for rule in [held, unheard, news] { rule.end() }
+            for rule in [held, blockedRequests, news] { rule.end() }
             for call in [first, second] { try await cluster.end(of: call) }
             cluster.world.network.setLink(from: 2, to: 1, isUp: true)
             try await cluster.loseTwoSlots()
@@ -282,7 +282,7 @@ extension MultiMasterCluster {
     /// leave it empty and announce that. For the second slot, R1 accepts the empty value but its reply to R2 is held,
     /// so R0 must discover the loss itself.
     fileprivate func loseTwoSlots() async throws {
-        let (held, unheard) = (hold("twice "), messages.drop(.requests(AcceptSlot.self, to: [0])))
+        let (held, blockedRequests) = (hold("twice "), messages.drop(.requests(AcceptSlot.self, to: [0])))
         let call = append("twice ", by: 0)
         for count in 1...2 {
             try await until("R0 sends AcceptSlot for its write in \(count) different slots") {
@@ -307,7 +307,7 @@ extension MultiMasterCluster {
                 rule.end()
             }
         }
-        unheard.end()
+        blockedRequests.end()
         try await end(of: call)
     }
 
@@ -340,7 +340,7 @@ extension MultiMasterCluster {
     }
 
     /// R1 accepts R0's write and restarts, and its reply is lost. R1 must leave R0 time to retry.
-    fileprivate func expectPatienceAfterARestart() async throws {
+    fileprivate func expectNoEarlyTakeoverAfterRestart() async throws {
         let pairing = try await pair([0: 1])
         let answers = messages.drop(.replies(to: AcceptSlot.self, from: [1], to: [0]))
         let call = append("patience ", by: 0)

@@ -88,7 +88,7 @@ final class MultiMasterTests: LabTestCase {
     /// R2's and are applied together, with R0's last. Finally, the first case is repeated with a restart of R1.
     func testIndirectDependencies() {
         masters(Master.self, points: 7) { cluster in
-            try await cluster.writeAfterHearsay(at: "x", isRestarted: false)
+            try await cluster.writeWithIndirectDependency(at: "x", isRestarted: false)
 
             try await cluster.pair([0: 1, 1: 2, 2: 1])
             let answers = cluster.messages.hold(.replies(to: AcceptSlot.self, to: [2]))
@@ -101,7 +101,7 @@ final class MultiMasterTests: LabTestCase {
             try await cluster.expect(["a", "b", "c", "a1", "b1", "b2", "c1"])
 
             cluster.messages.endAll()
-            try await cluster.writeAfterHearsay(at: "y", isRestarted: true)
+            try await cluster.writeWithIndirectDependency(at: "y", isRestarted: true)
             try await cluster.expect(["a", "b", "c"], at: "y")
         }
     }
@@ -134,7 +134,7 @@ final class MultiMasterTests: LabTestCase {
 extension MultiMasterCluster {
     /// Holds R2's write. R1 knows of it only as a dependency of its own write, and then R0 asks R1.
     /// - Parameter isRestarted: whether R1 restarts before R0 asks.
-    fileprivate func writeAfterHearsay(at key: String, isRestarted: Bool) async throws {
+    fileprivate func writeWithIndirectDependency(at key: String, isRestarted: Bool) async throws {
         let pairing = try await pair([0: 1, 1: 2, 2: 0])
         let commits = loseCommits()
         let held = messages.hold(.requests(AcceptSlot.self, from: [2]))

@@ -5,7 +5,7 @@ import XCTest
 
 @testable import Lab5MultiMasterGrading
 
-/// Checks of what clients get, tripped by replicas that lie or dawdle.
+/// Tests the checks of client calls, using replicas that return too early or too late.
 final class MasterCheckTests: XCTestCase {
     private func expect<Lie: MasterLie>(
         _ kind: LabFailure.Kind, of lie: Lie.Type, file: StaticString = #filePath, line: UInt = #line,
@@ -16,34 +16,34 @@ final class MasterCheckTests: XCTestCase {
         XCTAssertEqual(result.failure?.kind, kind, result.failure?.message ?? "", file: file, line: line)
     }
 
-    func testAWriteThatNeverReturns() {
+    func testStuckWriteFailsAsNotSettled() {
         expect(.notSettled, of: Sleeps.self) { try await $0.expectOneRoundTrip($0.append("1 ", by: 0)) }
     }
 
-    func testAWriteThatTakesTwoRoundTrips() {
-        expect(.tooSlow, of: Dawdles.self) { try await $0.expectOneRoundTrip($0.append("1 ", by: 0)) }
+    func testWriteTakingTwoRoundTripsIsTooSlow() {
+        expect(.tooSlow, of: ReturnsLate.self) { try await $0.expectOneRoundTrip($0.append("1 ", by: 0)) }
     }
 
-    func testAWriteThatReturnsAtOnce() {
-        expect(.returnedTooEarly, of: Forgets.self) { try await $0.expectOneRoundTrip($0.append("1 ", by: 0)) }
+    func testWriteReturningBeforeDecisionIsDetected() {
+        expect(.returnedTooEarly, of: SkipsWrite.self) { try await $0.expectOneRoundTrip($0.append("1 ", by: 0)) }
     }
 
-    func testAReadThatWaitsForNothing() {
+    func testStaleLocalReadIsDetected() {
         expect(.readTooEarly, of: ReadsAtOnce.self) { cluster in
             try await cluster.end(of: cluster.append("1 ", by: 0))
             for replica in [1, 2] { try await cluster.end(of: cluster.read(by: replica)) }
         }
     }
 
-    func testAStoreThatLacksAWrite() {
-        expect(.wrongStore, of: Tells.self) { cluster in
+    func testWriteMissingFromStoreIsDetected() {
+        expect(.wrongStore, of: NoFault.self) { cluster in
             try await cluster.end(of: cluster.append("1 ", by: 0))
             try await cluster.expect(["1", "2"])
         }
     }
 
-    func testAnAnswerThatIsNotTheRightOne() {
-        expect(.wrongAnswer, of: Tells.self) { cluster in
+    func testAcceptanceFailsWhenRefusalIsExpected() {
+        expect(.wrongAnswer, of: NoFault.self) { cluster in
             cluster.crash(1)
             var frontier = Frontier()
             let slot = Slot(column: 1, number: 1)
@@ -56,7 +56,7 @@ final class MasterCheckTests: XCTestCase {
     }
 }
 
-/// What a replica does instead of writing, and of reading.
+/// Replaces a replica's writes or reads with faulty ones.
 protocol MasterLie: Sendable {
     static func write(_ write: Write, at master: Master) async throws
     static func read(at master: Master) async throws
@@ -67,7 +67,7 @@ extension MasterLie {
     static func read(at master: Master) async throws { try await master.synchronize() }
 }
 
-enum Tells: MasterLie {}
+enum NoFault: MasterLie {}
 
 enum Sleeps: MasterLie {
     static func write(_ write: Write, at master: Master) async throws {
@@ -75,14 +75,14 @@ enum Sleeps: MasterLie {
     }
 }
 
-enum Dawdles: MasterLie {
+enum ReturnsLate: MasterLie {
     static func write(_ write: Write, at master: Master) async throws {
         try await master.write(write)
         try await master.node.clock.sleep(for: .milliseconds(10))
     }
 }
 
-enum Forgets: MasterLie {
+enum SkipsWrite: MasterLie {
     static func write(_ write: Write, at master: Master) async throws {}
 }
 
@@ -90,7 +90,7 @@ enum ReadsAtOnce: MasterLie {
     static func read(at master: Master) async throws {}
 }
 
-/// The reference, but for what its clients get.
+/// The reference replica, with a fault injected into its client calls.
 actor LyingMaster<Lie: MasterLie>: MasterPeer {
     nonisolated let node: Node
     private let master: Master
@@ -107,7 +107,7 @@ actor LyingMaster<Lie: MasterLie>: MasterPeer {
     func synchronize() async throws { try await Lie.read(at: master) }
 
     func inspect(_ slot: Slot) -> SlotState {
-        // It lives on the same node, so nothing of it runs while this does.
+        // Both actors share a node, so they never run concurrently.
         master.assumeIsolated { $0.inspect(slot) }
     }
 }

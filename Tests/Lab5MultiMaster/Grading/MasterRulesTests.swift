@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Lab5MultiMasterGrading
 
-/// Each rule of the lab finds what it is for.
+/// Tests that each invariant of Lab 5B detects its violation.
 final class MasterRulesTests: XCTestCase {
     private let a1 = Slot(column: 0, number: 1)
     private let b1 = Slot(column: 1, number: 1)
@@ -38,7 +38,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    /// A slot is decided as it should be: asked for, accepted, heard, told.
+    /// Decides a slot correctly: the proposer sends the request, receives the vote, and announces the decision.
     private func decide(
         _ request: AcceptSlot, by replica: Int, _ rules: inout MasterRules
     ) throws(LabFailure) {
@@ -46,19 +46,19 @@ final class MasterRulesTests: XCTestCase {
         try rules.replica(proposer, didAsk: replica, request)
         try rules.replica(replica, didAnswer: request, .accepted(value))
         rules.answer(.accepted(value), to: request, didArriveFrom: replica)
-        try rules.replica(proposer, takesForDecided: value, at: request.slot)
+        try rules.replica(proposer, treatsAsDecided: value, at: request.slot)
     }
 
     func testASlotIsDecidedOnce() {
         let first = request(a1, value(1, 1, 0))
         expect(nil) { (rules) throws(LabFailure) in
             try decide(first, by: 1, &rules)
-            try rules.replica(2, takesForDecided: first.value, at: a1)
+            try rules.replica(2, treatsAsDecided: first.value, at: a1)
         }
-        // Another value is told, or accepted in a larger ballot, later or before.
+        // A different value is announced, or is accepted in a larger ballot before or after the decision.
         expect(.slotDecidedTwice) { (rules) throws(LabFailure) in
             try decide(first, by: 1, &rules)
-            try rules.replica(2, takesForDecided: value(1, 1, 1), at: a1)
+            try rules.replica(2, treatsAsDecided: value(1, 1, 1), at: a1)
         }
         let second = request(a1, value(nil, 1, 0), 2, by: 2)
         expect(.slotDecidedTwice) { (rules) throws(LabFailure) in
@@ -71,15 +71,15 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testWithOnlyHarmAnEarlyDecisionCounts() {
+    func testHarmOnlyModeDetectsConflictingPrematureDecisions() {
         expect(.slotDecidedTwice) { (rules) throws(LabFailure) in
             rules.checks = .harmOnly
-            try rules.replica(0, takesForDecided: value(1, 1, 0), at: a1)
-            try rules.replica(1, takesForDecided: value(2, 1, 0), at: a1)
+            try rules.replica(0, treatsAsDecided: value(1, 1, 0), at: a1)
+            try rules.replica(1, treatsAsDecided: value(2, 1, 0), at: a1)
         }
     }
 
-    func testWithOnlyHarmASlotThatIsAppliedEarlyKeepsItsPosition() {
+    func testHarmOnlyModeKeepsPositionOfSlotAppliedBeforeDecision() {
         expect(nil) { (rules) throws(LabFailure) in
             rules.checks = .harmOnly
             try rules.replica(0, didApply: a1, write(1))
@@ -90,27 +90,27 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testOneAcceptanceDecidesNothing() {
+    func testDecisionWithOnlyOneVoteIsDetected() {
         let first = request(a1, value(1, 1, 0))
-        // Who accepts doesn't know, and who hasn't heard doesn't either.
+        // Neither the acceptor nor a proposer that has no reply yet can know of a decision.
         for replica in [0, 1] {
             expect(.notDecided) { (rules) throws(LabFailure) in
                 try rules.replica(0, didAsk: 1, first)
                 try rules.replica(1, didAnswer: first, .accepted(first.value))
-                try rules.replica(replica, takesForDecided: first.value, at: a1)
+                try rules.replica(replica, treatsAsDecided: first.value, at: a1)
             }
         }
-        // What was asked for isn't what was accepted.
+        // The proposer decides the value that it sent instead of the value that was accepted.
         expect(.notDecided) { (rules) throws(LabFailure) in
             try rules.replica(0, didAsk: 1, first)
             try rules.replica(1, didAnswer: first, .accepted(value(1, 1, 1)))
             rules.answer(.accepted(value(1, 1, 1)), to: first, didArriveFrom: 1)
-            try rules.replica(0, takesForDecided: first.value, at: a1)
+            try rules.replica(0, treatsAsDecided: first.value, at: a1)
         }
         expect(.notDecided) { (rules) throws(LabFailure) in try rules.replica(0, didApply: a1, write(1)) }
     }
 
-    func testBallots() {
+    func testReusedOrMalformedBallotIsDetected() {
         let first = request(a1, value(1, 1, 0))
         expect(nil) { (rules) throws(LabFailure) in
             for again in [first, first, request(a1, value(1, 1, 1))] { try rules.replica(0, didAsk: 1, again) }
@@ -127,14 +127,14 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testSlots() {
+    func testSlotReusedForAnotherWriteIsDetected() {
         expect(.slotReused) { (rules) throws(LabFailure) in
             try rules.replica(0, didAsk: 1, request(a1, value(1, 1, 0)))
             try rules.replica(0, didAsk: 1, request(a1, value(2, 1, 0), 2))
         }
     }
 
-    func testOneOfTwoSlotsDependsOnTheOther() {
+    func testOneOfAnyTwoDecidedSlotsMustDependOnTheOther() {
         expect(.unrelatedSlots) { (rules) throws(LabFailure) in
             try decide(request(a1, value(1, 1, 0)), by: 1, &rules)
             try decide(request(b1, value(2, 0, 1), by: 1), by: 2, &rules)
@@ -147,7 +147,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testVotesOnlyGrow() {
+    func testPromisedAndAcceptedBallotsMustNotDecrease() {
         var before = SlotState()
         before.value = value(1, 1, 0)
         (before.promised, before.voted) = (Ballot(number: 3, proposer: 1), Ballot(number: 2, proposer: 2))
@@ -170,7 +170,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testWhatIsToldIsOnTheDisk() {
+    func testReportedPromisesAndVotesMustBeDurable() {
         var known = SlotState()
         known.value = value(1, 1, 0)
         known.promised = Ballot(number: 1, proposer: 1)
@@ -179,26 +179,25 @@ final class MasterRulesTests: XCTestCase {
         for restored in [SlotState(), unpromised] {
             expect(.notDurable) { (rules) throws(LabFailure) in
                 try rules.replica(0, didAsk: 1, request(a1, value(1, 1, 0)))
-                try rules.lookAtDisk(of: 0, a1, restored, isTrial: true)
+                try rules.checkDisk(of: 0, a1, restored, isTrial: true)
             }
         }
-        // To ask was enough for who asks, and not for who accepts.
+        // A saved promise is enough for the proposer, but the acceptor must also save its vote.
         for (replica, kind) in [(0, nil), (1, .notDurable)] as [(Int, LabFailure.Kind?)] {
             expect(kind) { (rules) throws(LabFailure) in
                 let request = request(a1, value(1, 1, 0))
                 try rules.replica(0, didAsk: 1, request)
                 try rules.replica(1, didAnswer: request, .accepted(request.value))
-                try rules.lookAtDisk(of: replica, a1, known, isTrial: false)
+                try rules.checkDisk(of: replica, a1, known, isTrial: false)
             }
         }
     }
 
-    func testWhoProposesAcceptsToo() {
+    func testProposerMustPersistItsVoteBeforeAnnouncingDecision() {
         let first = request(a1, value(1, 1, 0))
         var known = SlotState()
         known.promised = first.ballot
-        // The other has accepted; who asked has decided it, and tells. Its vote must be on the disk, and for this
-        // value.
+        // Once the proposer announces the decision, its own vote for that value must be on disk.
         for (voted, written) in [
             (Ballot.zero, first.value), (first.ballot, first.value), (first.ballot, value(1, 1, 1)),
         ] {
@@ -206,10 +205,10 @@ final class MasterRulesTests: XCTestCase {
             let isOnDisk = voted == first.ballot && written == first.value
             expect(isOnDisk ? nil : .notDurable) { (rules) throws(LabFailure) in
                 try decide(first, by: 1, &rules)
-                XCTAssertTrue(rules.replica(0, didTellOf: a1))
-                XCTAssertFalse(rules.replica(0, didTellOf: a1))
-                XCTAssertFalse(rules.replica(2, didTellOf: a1))
-                try rules.lookAtDisk(of: 0, a1, known, isTrial: true)
+                XCTAssertTrue(rules.replica(0, didAnnounce: a1))
+                XCTAssertFalse(rules.replica(0, didAnnounce: a1))
+                XCTAssertFalse(rules.replica(2, didAnnounce: a1))
+                try rules.checkDisk(of: 0, a1, known, isTrial: true)
             }
         }
     }
@@ -231,13 +230,13 @@ final class MasterRulesTests: XCTestCase {
             try rules.replica(1, didAnswer: first, .accepted(first.value))
             rules.answer(.accepted(first.value), to: first, didArriveFrom: 1)
             try rules.replica(0, didAsk: 1, request(a1, first.value, 2, voted: first.ballot))
-            try rules.replica(1, takesForDecided: first.value, at: a1)
+            try rules.replica(1, treatsAsDecided: first.value, at: a1)
         }
     }
 
-    // MARK: - What is accepted
+    // MARK: - Accepted values
 
-    func testAVoteComesFromAProposal() {
+    func testVoteWithoutMatchingProposalIsDetected() {
         // R1 has accepted in ballot (3, 3), and has not yet answered the request in (4, 3).
         for (number, held, kind) in [
             (3, value(1, 1, 0), nil), (3, value(1, 1, 1), .wrongVote), (4, value(1, 1, 0), nil),
@@ -253,7 +252,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    /// R1, which knows something of a1, is asked for `value` in ballot (3, 3), and accepts `answer`.
+    /// R1, whose state for a1 is `known`, is asked to accept `value` in ballot (3, 3), and accepts `answer`.
     private func ask(
         _ known: SlotState, _ value: SlotValue, voted: Ballot = .zero, accepts answer: SlotValue,
         _ rules: inout MasterRules
@@ -263,7 +262,7 @@ final class MasterRulesTests: XCTestCase {
         try rules.replica(1, didChoose: .accepted(answer), for: request)
     }
 
-    func testWhatWasAcceptedStays() {
+    func testReplicaMustAdoptVoteWithLargestBallot() {
         let (own, brought) = (value(1, 1, 0), value(1, 1, 1))
         var known = SlotState()
         known.value = own
@@ -275,14 +274,14 @@ final class MasterRulesTests: XCTestCase {
                 }
             }
         }
-        // Nobody knows in which order a replica deals with two requests that are there at once.
+        // The checker cannot know in which order a replica handles two concurrent requests.
         expect(nil) { (rules) throws(LabFailure) in
             rules.replica(1, isAskedAbout: a1, knowing: SlotState())
             for _ in 0..<2 { try ask(known, brought, accepts: brought, &rules) }
         }
     }
 
-    func testWhatIsWrittenDownBindsNobody() {
+    func testFirstVoteMustKeepWriteAndMergeDependencies() {
         var known = SlotState()
         known.value = value(nil, 1, 1)
         for (answer, kind) in [
@@ -295,7 +294,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testWhoAsksTellsWhatWasAccepted() {
+    func testProposerMustReportItsVoteUnchanged() {
         for brought in [value(1, 1, 0), value(1, 1, 1)] {
             expect(brought == value(1, 1, 0) ? nil : .wrongVote) { (rules) throws(LabFailure) in
                 try ask(SlotState(), value(1, 1, 0), accepts: value(1, 1, 0), &rules)
@@ -307,7 +306,7 @@ final class MasterRulesTests: XCTestCase {
 
     // MARK: - Order
 
-    func testAllApplyInOneOrder() {
+    func testReplicasMustApplySlotsInSameOrder() {
         expect(.ordersDiffer) { (rules) throws(LabFailure) in
             try rules.order.replica(0, didApply: a1, nil)
             try rules.order.replica(1, didApply: b1, nil)
@@ -320,9 +319,9 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    /// Two slots that depend on each other: the one of the first column comes first, also if nobody else has applied
-    /// any.
-    func testTheFirstOfEqualsComesFirst() {
+    /// Of two slots that depend on each other, the one in the first column must come first. One replica is enough to
+    /// check this.
+    func testMutuallyDependentSlotsMustApplyInColumnOrder() {
         for order in [[a1, b1], [b1, a1]] {
             expect(order[0] == a1 ? nil : .outOfTurn) { (rules) throws(LabFailure) in
                 try decide(request(a1, value(1, 1, 1)), by: 1, &rules)
@@ -330,7 +329,7 @@ final class MasterRulesTests: XCTestCase {
                 for slot in order { try rules.replica(0, didApply: slot, write(slot == a1 ? 1 : 2)) }
             }
         }
-        // Whoever needs nobody comes first.
+        // A slot that depends on no other column comes first.
         expect(nil) { (rules) throws(LabFailure) in
             try decide(request(a1, value(1, 1, 1)), by: 1, &rules)
             try decide(request(b1, value(2, 0, 1), by: 1), by: 2, &rules)
@@ -338,7 +337,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testAWriteIsDoneOnce() {
+    func testDecidedWriteMustBeAppliedExactlyOnce() {
         expect(.doneTwice) { (rules) throws(LabFailure) in
             try rules.order.replica(0, didApply: a1, write(1))
             try rules.order.replica(0, didApply: b1, write(1))
@@ -351,7 +350,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testWhatHadReturnedComesFirst() {
+    func testApplyOrderMustRespectRealTimeOrder() {
         for isFirst in [false, true] {
             expect(isFirst ? nil : .orderInverted) { (rules) throws(LabFailure) in
                 rules.order.didBegin(write(1))
@@ -363,7 +362,7 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    func testAWriteReturnsWhenItsPlaceIsCertain() {
+    func testWriteMayReturnOnlyAfterItsSlotAndEarlierSlotsAreDecided() {
         let a2 = Slot(column: 0, number: 2)
         expect(.returnedTooEarly) { (rules) throws(LabFailure) in try rules.check(0, didReturn: write(2)) }
         expect(.returnedTooEarly) { (rules) throws(LabFailure) in
@@ -376,20 +375,20 @@ final class MasterRulesTests: XCTestCase {
             try decide(request(a1, value(1, 1, 0)), by: 1, &rules)
             try rules.check(0, didReturn: write(2))
         }
-        // Another replica sees a hole, and is the first to ask: its owner tells it of the write.
+        // Another replica tries to fill the slot first, and learns the write from the owner's reply.
         expect(nil) { (rules) throws(LabFailure) in
             let hole = request(a1, value(nil, 1, 0), by: 1)
             let answer = AcceptSlot.Reply.accepted(value(1, 1, 0))
             try rules.replica(1, didAsk: 0, hole)
             try rules.replica(0, didAnswer: hole, answer)
             rules.answer(answer, to: hole, didArriveFrom: 0)
-            try rules.replica(1, takesForDecided: value(1, 1, 0), at: a1)
+            try rules.replica(1, treatsAsDecided: value(1, 1, 0), at: a1)
             try rules.check(0, didReturn: write(1))
         }
     }
 
-    func testReadsFindWhatWasThere() {
-        // What had returned, and what others had read.
+    func testReadMustSeeCompletedAndPreviouslyReadWrites() {
+        // A read misses a write that had returned. In the next case, it misses one that another read had seen.
         expect(.readTooEarly) { (rules) throws(LabFailure) in
             rules.order.didReturn(write(1))
             let goal = rules.reads.begin(rules.order)

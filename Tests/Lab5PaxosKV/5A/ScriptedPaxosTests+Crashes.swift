@@ -96,9 +96,9 @@ extension ScriptedPaxosTests {
     func testAMinority() {
         paxos(PaxosServer.self, Clerk.self, servers: 4, points: 4) { cluster in
             try await cluster.acceptAlone()
-            try await cluster.askHalf()
+            try await cluster.readFromHalfTheAcceptors()
             try await cluster.finishHalf()
-            try await cluster.askNobody()
+            try await cluster.proposeDuringOutage()
             let client = cluster.makeClient()
             cluster.crash(1)
             cluster.crash(2)
@@ -130,8 +130,8 @@ extension ScriptedPaxosTests {
             cluster.crash(1)
             for version in 1...10 {
                 let (x, value) = (Instance(key: "x", version: version), "\(version)")
-                try await cluster.proposeInHaste(value, at: x, by: version % 2 == 0 ? 0 : 2)
-                try await cluster.readInHaste(x, value)
+                try await cluster.expectPromptProposal(value, at: x, by: version % 2 == 0 ? 0 : 2)
+                try await cluster.expectPromptRead(x, value)
             }
             // A call to a crashed server fails quickly, so a slow server is the harder case.
             cluster.start(1)
@@ -243,7 +243,7 @@ extension PaxosCluster {
 
     /// Three of four acceptors have accepted a value. A reader reaches only two of them, and not its own acceptor, so
     /// it cannot know that the value is chosen.
-    fileprivate func askHalf() async throws {
+    fileprivate func readFromHalfTheAcceptors() async throws {
         let x = Instance(key: "half", version: 1)
         try await makeScript().accept(value("v"), in: Ballot(number: 1, proposer: 10), x, at: [0, 1, 3])
         let blocked = block(3, from: [2, 3])
@@ -275,7 +275,7 @@ extension PaxosCluster {
     }
 
     /// A server reaches no acceptor for half a minute. Its proposals must finish soon after the outage ends.
-    fileprivate func askNobody() async throws {
+    fileprivate func proposeDuringOutage() async throws {
         for server in 1..<size { crash(server) }
         let blocked = block(0, from: [0])
         let proposals = (1...3).map { propose("v\($0)", at: Instance(key: "unheard \($0)", version: 1), by: 0) }
@@ -295,7 +295,7 @@ extension PaxosCluster {
     }
 
     /// Checks that a proposer continues as soon as two acceptors have replied, while S1 is down.
-    fileprivate func proposeInHaste(_ value: String, at x: Instance, by server: Int) async throws {
+    fileprivate func expectPromptProposal(_ value: String, at x: Instance, by server: Int) async throws {
         let promises = messages.count(.replies(to: Prepare.self, to: [server]) { $0.ballot > .zero && $1.isGranted })
         let accepts = messages.count(.requests(Accept.self, from: [server]))
         let accepted = messages.count(.replies(to: Accept.self, to: [server]) { $1.isGranted })
@@ -309,7 +309,7 @@ extension PaxosCluster {
     }
 
     /// Checks that S0's read continues as soon as two acceptors have replied, while S1 is down.
-    fileprivate func readInHaste(_ x: Instance, _ value: String) async throws {
+    fileprivate func expectPromptRead(_ x: Instance, _ value: String) async throws {
         let answers = messages.count(.replies(to: Prepare.self, to: [0]))
         let requests = [
             messages.count(.requests(Prepare.self, from: [0])), messages.count(.requests(Accept.self, from: [0])),

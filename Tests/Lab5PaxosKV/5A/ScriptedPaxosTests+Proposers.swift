@@ -159,7 +159,7 @@ extension ScriptedPaxosTests {
             try await after
             try await cluster.end(of: reading)
             _ = try await before
-            for isVoted in [false, true] { try await cluster.comeDuringARead(isVoted: isVoted) }
+            for isVoted in [false, true] { try await cluster.startCallsDuringARead(isVoted: isVoted) }
         }
     }
 
@@ -194,7 +194,7 @@ extension PaxosCluster {
     /// S1 reads an undecided instance and waits for S2's reply. Meanwhile a value is chosen, and S1 starts a proposal
     /// and a second read. Neither may share the result of the first read, which may be nil.
     /// - Parameter isVoted: whether the first read's query finds a vote, so that the read waits for S2 in phase 1.
-    fileprivate func comeDuringARead(isVoted: Bool) async throws {
+    fileprivate func startCallsDuringARead(isVoted: Bool) async throws {
         let (x, script) = (Instance(key: isVoted ? "a vote" : "no vote", version: 1), makeScript())
         if isVoted { try await script.accept(value("lost"), in: Ballot(number: 1, proposer: 10), x, at: [0]) }
         let blocked = [
@@ -209,7 +209,7 @@ extension PaxosCluster {
         let (proposal, second) = (propose("own", at: x, by: 1), read(x, by: 1))
         try await pass(0.7)
         for rule in blocked + [answers] { rule.end() }
-        // Three proposers on one server may thwart each other for a while.
+        // Three proposers on one server may preempt each other for a while.
         try await expect(proposal, "new", within: 300)
         try await expect(second, "new", within: 300)
         try await end(of: first, within: 300)
@@ -218,7 +218,7 @@ extension PaxosCluster {
     /// Checks the cost of one call without contention.
     /// - Parameter acceptors: the acceptors whose requests are counted, or nil for all.
     fileprivate func expectCost(
-        _ deed: String, within roundTrips: Double, calls limit: Int, to acceptors: Set<Int>? = nil,
+        _ action: String, within roundTrips: Double, calls limit: Int, to acceptors: Set<Int>? = nil,
         _ body: () -> Proposal
     ) async throws {
         let calls = messages.count(.requests(Prepare.self, to: acceptors))
@@ -232,7 +232,7 @@ extension PaxosCluster {
         try world.report(
             LabFailure(
                 .tooManyRPCs, section: "2.5",
-                message: "without contention, \(deed) took \(count) calls, but the limit is \(limit).",
+                message: "without contention, \(action) took \(count) calls, but the limit is \(limit).",
                 question: """
                     Does each phase send one request to each acceptor? Is there a third phase? Does the first ballot \
                     exceed every ballot that this server has seen?

@@ -181,7 +181,8 @@ final class ScriptedPaxosTests: LabTestCase {
                 for rule in blocked { rule.end() }
                 let others = cluster.block(1, from: [0])
                 accepts.end()
-                // Completing "foo" when no promise reports a vote is safe, and an invariant has reported that slip.
+                // Completing "foo" when no promise reports a vote is safe, and has already been reported as
+                // `borrowedValue`.
                 let isBorrowed = try await cluster.end(of: proposal)?.content == "foo" && third == nil
                 if !isBorrowed { try await cluster.expect(proposal, third ?? (isRead ? nil : "own")) }
                 for rule in others + [prepares] { rule.end() }
@@ -235,7 +236,7 @@ extension PaxosCluster {
         let refusals = messages.count(.replies(to: Accept.self, to: [server]) { !$1.isGranted })
         accepts.end()
         try await until("S\(server)'s value is refused") { refusals.count > 0 }
-        // Until just before the refusal is there.
+        // Sleep until just before the refusal arrives.
         try await world.sleep(for: latency - .microseconds(600))
         let late = messages.count(.requests(Prepare.self, from: [server]) { $0.ballot > .zero && $0.ballot < larger })
         try await expect(proposal, "v")

@@ -5,7 +5,7 @@ import XCTest
 
 @testable import Lab5PaxosKVGrading
 
-/// Checks of what servers return, tripped by servers that lie.
+/// Tests the checks of returned values, using servers whose reads are faulty.
 final class PaxosCheckTests: XCTestCase {
     private typealias Lying<Lie: PaxosLie> = PaxosCluster<LyingServer<Lie>, Clerk>
 
@@ -17,13 +17,13 @@ final class PaxosCheckTests: XCTestCase {
         XCTAssertEqual(result.failure?.kind, kind, result.failure?.message ?? "", file: file, line: line)
     }
 
-    func testWhatIsNotChosenIsReturned() {
+    func testReadReturningUnchosenValueIsDetected() {
         expect(.returnedUnchosen, of: Invents.self) { cluster in
             try await cluster.expect(cluster.read(Instance(key: "x", version: 1), by: 0), nil)
         }
     }
 
-    func testWhatWasChosenIsMissed() {
+    func testReadMissingChosenValueIsDetected() {
         expect(.missedValue, of: FindsNothing.self) { cluster in
             let x = Instance(key: "x", version: 1)
             try await cluster.expect(cluster.propose("1", at: x, by: 0), "1")
@@ -31,14 +31,14 @@ final class PaxosCheckTests: XCTestCase {
         }
     }
 
-    func testNothingIsDecided() {
+    func testStuckReadFailsAsNoDecision() {
         expect(.noDecision, of: Sleeps.self) { cluster in
             try await cluster.expect(cluster.read(Instance(key: "x", version: 1), by: 0), nil)
         }
     }
 
-    func testAnotherValueIsDecided() {
-        expect(.wrongDecision, of: Tells.self) { cluster in
+    func testUnexpectedValueFailsAsWrongDecision() {
+        expect(.wrongDecision, of: NoFault.self) { cluster in
             let x = Instance(key: "x", version: 1)
             try await cluster.expect(cluster.propose("1", at: x, by: 0), "1")
             try await cluster.expect(cluster.read(x, by: 1), "2")
@@ -46,12 +46,12 @@ final class PaxosCheckTests: XCTestCase {
     }
 }
 
-/// What a server makes of a value that it has read.
+/// Changes or delays the result of a server's read.
 protocol PaxosLie: Sendable {
     static func lie(_ value: PaxosValue?, _ node: Node) async throws -> PaxosValue?
 }
 
-enum Tells: PaxosLie {
+enum NoFault: PaxosLie {
     static func lie(_ value: PaxosValue?, _ node: Node) -> PaxosValue? { value }
 }
 
@@ -72,7 +72,7 @@ enum Sleeps: PaxosLie {
     }
 }
 
-/// The reference, but for what a read returns.
+/// The reference server, with a fault injected into its reads.
 actor LyingServer<Lie: PaxosLie>: PaxosPeer {
     nonisolated let node: Node
     private let server: PaxosServer
@@ -93,7 +93,7 @@ actor LyingServer<Lie: PaxosLie>: PaxosPeer {
     }
 
     func inspect(_ instance: Instance) -> AcceptorState {
-        // It lives on the same node, so nothing of it runs while this does.
+        // Both actors share a node, so they never run concurrently.
         server.assumeIsolated { $0.inspect(instance) }
     }
 }

@@ -7,9 +7,10 @@ import XCTest
 @testable import Lab5PaxosKVGrading
 @testable import SimulatedWorld
 
-/// The record of a run whose servers ask several others at once: such calls leave in another order than they begin.
+/// Tests the record of a run with concurrent calls, whose messages may be sent in a different order than the calls
+/// began.
 final class PaxosRecordTests: XCTestCase {
-    func testWhatArrivesWasSent() throws {
+    func testEveryReceiveEventMatchesASentMessage() throws {
         let result = Scenario(PaxosCluster<PaxosServer, Clerk>.self, .init(servers: 5), timeLimit: .seconds(120)) {
             cluster in
             for version in 1...5 {

@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Lab5PaxosKVGrading
 
-/// Each rule of Paxos finds what it is for.
+/// Tests that each invariant of Paxos detects its violation.
 final class PaxosRulesTests: XCTestCase {
     private let x = Instance(key: "x", version: 1)
     private let one = PaxosValue(id: RequestID(client: 1, sequence: 1), content: "1")
@@ -39,7 +39,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testTwoValuesChosen() {
+    func testTwoChosenValuesAreDetected() {
         expect(.twoValuesChosen) { (rules) throws(LabFailure) in
             let (first, second) = (accept(one, ballot(1)), accept(two, ballot(2)))
             for acceptor in [0, 1] { try rules.acceptor(acceptor, didAnswer: first, accepted(first, by: acceptor)) }
@@ -47,7 +47,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testWithOnlyHarmABrokenPromiseLeadsToTwoValues() {
+    func testHarmOnlyModeDetectsTwoChosenValuesAfterBrokenPromise() {
         expect(.twoValuesChosen, checks: .harmOnly) { (rules) throws(LabFailure) in
             let (first, second) = (accept(one, ballot(1)), accept(two, ballot(2)))
             try rules.acceptor(1, didAnswer: Prepare(instance: x, ballot: ballot(2)), promise(ballot(2), by: 1))
@@ -56,7 +56,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testWithOnlyHarmTheSecondValueOfABallotMayBeChosen() {
+    func testHarmOnlyModeAllowsSecondValueOfBallotToBeChosen() {
         expect(nil, checks: .harmOnly) { (rules) throws(LabFailure) in
             for value in [one, two] { try rules.machine(0, isServer: true, didAsk: accept(value, ballot(1))) }
             rules.request(accept(two, ballot(1)), didReach: 1)
@@ -64,8 +64,8 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    /// A majority of votes is one ballot's; and the same value may be chosen again.
-    func testVotesOfTwoBallotsChooseNothing() {
+    /// Votes form a majority only within one ballot, even if they are for the same value.
+    func testVotesInDifferentBallotsDoNotFormAMajority() {
         expect(nil) { (rules) throws(LabFailure) in
             let (first, second) = (accept(one, ballot(1)), accept(one, ballot(2)))
             try rules.acceptor(0, didAnswer: first, accepted(first, by: 0))
@@ -76,8 +76,8 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    /// Who crashed before it answered tells its vote with a promise.
-    func testVotesAreToldByPromises() {
+    /// An acceptor that crashed before it replied to `Accept` reports that vote in a later promise.
+    func testVoteReportedInPromiseCountsTowardsMajority() {
         expect(nil) { (rules) throws(LabFailure) in
             let request = accept(one, ballot(1))
             try rules.acceptor(0, didAnswer: request, accepted(request, by: 0))
@@ -89,7 +89,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testWrittenTwice() {
+    func testWriteChosenInTwoInstancesIsDetected() {
         for other in [Instance(key: "x", version: 2), Instance(key: "y", version: 1)] {
             expect(.writtenTwice) { (rules) throws(LabFailure) in
                 for instance in [x, other] {
@@ -102,14 +102,14 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testTwoValuesInOneBallot() {
+    func testTwoValuesInOneBallotAreDetected() {
         expect(.twoValuesInOneBallot) { (rules) throws(LabFailure) in
             try rules.machine(5, isServer: false, didAsk: accept(one, ballot(1)))
             try rules.machine(5, isServer: false, didAsk: accept(two, ballot(1)))
         }
     }
 
-    func testWrongBallots() {
+    func testMalformedBallotIsDetected() {
         for wrong in [ballot(0), ballot(1, 0), ballot(1, 2)] {
             expect(.wrongBallot) { (rules) throws(LabFailure) in
                 rules.server(0, didAsk: Prepare(instance: x, ballot: wrong))
@@ -121,8 +121,8 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    /// In whatever order they leave: a promise without a vote, and a vote of a smaller ballot.
-    func testBrokenPromises() {
+    /// A promise that reports no vote conflicts with a vote in a smaller ballot, whichever reply is sent first.
+    func testBrokenPromiseIsDetectedInEitherReplyOrder() {
         let (prepare, request) = (Prepare(instance: x, ballot: ballot(2)), accept(one, ballot(1)))
         expect(.brokenPromise) { (rules) throws(LabFailure) in
             try rules.acceptor(0, didAnswer: prepare, promise(ballot(2), by: 0))
@@ -139,7 +139,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testAcceptorsThatGoBack() {
+    func testPromisedAndAcceptedBallotsMustNotDecrease() {
         let vote = Vote(ballot: ballot(3), value: one)
         let older = Vote(ballot: ballot(2), value: one)
         let before = AcceptorState(promised: ballot(3), vote: vote)
@@ -154,7 +154,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testWrongReplies() {
+    func testMismatchedOrInconsistentReplyIsDetected() {
         let prepare = Prepare(instance: x, ballot: ballot(2))
         for wrong in [
             promise(ballot(2), by: 1), promise(ballot(1), by: 0),
@@ -182,7 +182,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testUnbackedValues() {
+    func testProposedValueMustBeJustifiedByMajorityOfPromises() {
         let vote = Vote(ballot: ballot(1, 3), value: two)
         func propose(_ value: PaxosValue, with promises: [Promise]) -> (inout PaxosRules) throws(LabFailure) -> Void {
             { [self] (rules) throws(LabFailure) in
@@ -197,12 +197,12 @@ final class PaxosRulesTests: XCTestCase {
         expect(.unbackedValue, propose(one, with: [empty, promise(ballot(1), by: 2)]))
         expect(.unbackedValue, propose(one, with: [empty, voted]))
         expect(nil, propose(two, with: [empty, voted]))
-        // Of three promises any two are a majority.
+        // Any two of the three promises are a majority, so the proposer may ignore the third.
         expect(nil, propose(one, with: [empty, voted, promise(ballot(2), by: 2)]))
         let newer = Vote(ballot: ballot(1, 7), value: one)
         expect(.unbackedValue, propose(two, with: [voted, promise(ballot(2), by: 2, vote: newer)]))
         expect(nil, propose(one, with: [voted, promise(ballot(2), by: 2, vote: newer)]))
-        // Nobody tells a vote: then it must be the proposer's own, if that is known.
+        // If no promise reports a vote, the proposer must use the value that it was given.
         for (server, kind) in [(nil, .borrowedValue), (1, .borrowedValue), (0, nil)] as [(Int?, LabFailure.Kind?)] {
             expect(kind) { (rules) throws(LabFailure) in
                 rules.value(one, isGivenTo: server)
@@ -211,20 +211,20 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testWhatIsToldIsOnTheDisk() {
+    func testReportedVoteMustBeDurable() {
         let request = accept(one, ballot(2))
         let vote = Vote(ballot: ballot(2), value: one)
         for restored in [AcceptorState(), AcceptorState(promised: ballot(2))] {
             expect(.notDurable) { (rules) throws(LabFailure) in
                 try rules.acceptor(0, didAnswer: request, accepted(request, by: 0))
                 XCTAssertEqual(rules.instances(of: 0), [x])
-                try rules.lookAtDisk(of: 0, x, restored, isTrial: true)
+                try rules.checkDisk(of: 0, x, restored, isTrial: true)
             }
         }
         expect(nil) { (rules) throws(LabFailure) in
             try rules.acceptor(0, didAnswer: request, accepted(request, by: 0))
             for promised in [ballot(1), ballot(3)] {
-                try rules.lookAtDisk(of: 0, x, AcceptorState(promised: promised, vote: vote), isTrial: false)
+                try rules.checkDisk(of: 0, x, AcceptorState(promised: promised, vote: vote), isTrial: false)
             }
         }
     }
@@ -265,7 +265,7 @@ final class PaxosRulesTests: XCTestCase {
         }
     }
 
-    func testAVoteComesFromAProposal() {
+    func testVoteWithoutMatchingProposalIsDetected() {
         let cases: [(Vote, promises: [Int], isChosen: Bool, LabFailure.Kind?)] = [
             (Vote(ballot: ballot(1, 3), value: one), [], false, nil),
             (Vote(ballot: ballot(1, 3), value: two), [], false, .brokenPromise),

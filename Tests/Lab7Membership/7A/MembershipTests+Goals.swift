@@ -83,10 +83,10 @@ extension MembershipTests {
             try await cluster.change(to: newer)
             cluster.servers.connect(leader)
             try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
-            let unheard = try await cluster.elect(leader)
+            let blockedRequests = try await cluster.elect(leader)
             // This proposal is too early: entries that the server committed in its earlier term do not count.
             _ = cluster.propose(Membership(voters: trio(0), learners: [3]), at: leader)
-            unheard.end()
+            blockedRequests.end()
             try await cluster.expectKept(newer, by: leader, onceAskedFor: goal)
             for server in trio(1).servers { cluster.servers.start(server) }
             try await cluster.change(to: goal)

@@ -216,7 +216,7 @@ extension MembershipTests {
             let leader = try await cluster.settle()
             let (removed, last) = ((leader + 1) % 4, (leader + 2) % 4)
             let others = Set((0..<4).filter { $0 != removed })
-            let unheard = cluster.messages.drop(.requests(from: others, to: [removed]))
+            let blockedRequests = cluster.messages.drop(.requests(from: others, to: [removed]))
             let candidacies = cluster.messages.hold(.requests(from: [removed], to: others))
             try await cluster.world.wait(within: .seconds(5)) { candidacies.heldCount > 0 }
             // One follower receives one more request from the leader, and the following ones are delayed.
@@ -240,7 +240,7 @@ extension MembershipTests {
                     """)
             cluster.servers.disconnect(removed)
             candidacies.lose()
-            for rule in [candidacies, unheard] { rule.end() }
+            for rule in [candidacies, blockedRequests] { rule.end() }
             try await cluster.sleep(for: .seconds(5))
             cluster.servers.connect(removed)
             try await cluster.expectUndisturbed(
@@ -260,10 +260,10 @@ extension MembershipTests {
                 "a learner that lacks entries is asked for its vote just after a reply")
             let leader = try await cluster.settle()
             let (removed, learner, other) = ((leader + 1) % 4, (leader + 2) % 4, (leader + 3) % 4)
-            let unheard = cluster.messages.drop(.requests(from: [leader, learner, other], to: [removed]))
+            let blockedRequests = cluster.messages.drop(.requests(from: [leader, learner, other], to: [removed]))
             let candidacies = cluster.messages.hold(.requests(from: [removed], to: [leader, learner, other]))
             try await cluster.commit(Membership(voters: .majority([leader, other].sorted()), learners: [learner]))
-            // Once it knows that the change is committed, it starts no more elections.
+            // Once the learner knows that the change is committed, it starts no more elections.
             try await cluster.write()
             try await cluster.expectAllApplied(on: learner, after: "it became a learner")
             let silence = cluster.messages.drop(.requests(from: [leader], to: [learner]))
@@ -305,7 +305,7 @@ extension MembershipTests {
             try await cluster.expectUndisturbed(
                 leader, inTerm: term, by: removed, for: .milliseconds(500),
                 when: "S\(learner), which lacked entries, had just replied to a request from S\(leader)")
-            for rule in [candidacies, unheard] { rule.end() }
+            for rule in [candidacies, blockedRequests] { rule.end() }
         }
     }
 }

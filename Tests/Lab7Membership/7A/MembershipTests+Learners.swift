@@ -96,7 +96,7 @@ extension MembershipTests {
             cluster.servers.conditions.repliesOutliveServers = true
             let late = cluster.messages.hold(.replies(from: [lost], to: [leader]))
             cluster.servers.start(lost)
-            // Deliver the replies that it sends before it has the snapshot.
+            // Deliver the replies that the server sends before it has the snapshot.
             let isHeld = try await cluster.world.wait(within: .seconds(3), lookingEvery: .microseconds(500)) {
                 if cluster.servers.inspect(lost)?.snapshotIndex ?? 0 > 0 { return late.heldCount > 0 }
                 late.release()
@@ -240,7 +240,7 @@ extension MembershipTests {
             let unanswered = cluster.messages.drop(.replies(from: Set(old.servers), to: [leader]))
             let learners = cluster.world.seed % 2 == 0 ? old.servers : []
             let index = try await cluster.accept(Membership(voters: new, learners: learners)).index
-            // A leader that sends them nothing more is also correct.
+            // A leader that sends nothing more to the old voters is also correct.
             let isKnown = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 old.servers.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
@@ -379,7 +379,7 @@ extension MemberCluster {
         let rest = Voters.majority((0..<3).filter { $0 != lost })
         try await commit(Membership(voters: rest))
         servers.replaceDisk(of: lost)
-        let unheard = messages.drop(.requests(from: [leader], to: [lost]))
+        let blockedRequests = messages.drop(.requests(from: [leader], to: [lost]))
         servers.start(lost)
         try expect(
             .lagging(lost), to: Membership(voters: trio(0)), at: leader,
@@ -390,7 +390,7 @@ extension MemberCluster {
         try expect(
             .lagging(lost), to: Membership(voters: trio(0)), at: leader,
             for: "the disk of S\(lost) is empty, and it has received no entries")
-        unheard.end()
+        blockedRequests.end()
         try await commit(Membership(voters: trio(0)))
         try await write()
     }

@@ -41,13 +41,13 @@ extension MembershipTests {
                 (0..<3).allSatisfy { cluster.servers.inspect($0)?.lastIndex == end }
             }
             boundary.reach(if: isReplicated)
-            let unheard = cluster.messages.drop(.requests(from: [leader], to: Set(others)))
+            let blockedRequests = cluster.messages.drop(.requests(from: [leader], to: Set(others)))
             _ = cluster.propose(Membership(voters: trio(0), learners: [3, 4]), at: leader)
             try await cluster.sleep(for: .milliseconds(20))
             // The others do not compact their logs, so the old leader's entry is overwritten by one of theirs.
             cluster.servers.snapshotInterval = 1000
             try await cluster.write(among: others)
-            unheard.end()
+            blockedRequests.end()
             try await cluster.expectAllApplied(on: leader, after: "its requests were delivered again")
             try await cluster.write()
         }
@@ -66,12 +66,13 @@ extension MembershipTests {
             let answers = MessageMatch.replies(from: [other], to: [leader])
             var (heartbeat, commit): (MessageRule?, MessageRule?)
             if cluster.world.revision.allowsOneRequestAtATime {
-                // A leader that waits for each reply gets this one late, and then sends all the entries together.
+                // A leader that waits for each reply receives the held one late, and then sends all the entries
+                // together.
                 let held = cluster.messages.hold(answers)
                 try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                     held.heldCount > 0
                 }
-                // It must not compact them before it has sent them.
+                // Delay the commit, so that the leader does not compact the entries before it sends them.
                 (heartbeat, commit) = (held, cluster.messages.hold(.replies(from: [(leader + 2) % 3], to: [leader])))
             }
             let unanswered = cluster.messages.drop(answers)
@@ -89,13 +90,13 @@ extension MembershipTests {
                 cluster.servers.inspect(other)?.lastIndex == end
             }
             // The follower does not learn yet that these entries are committed.
-            let unheard = cluster.messages.drop(.requests(from: [leader], to: [other]))
+            let blockedRequests = cluster.messages.drop(.requests(from: [leader], to: [other]))
             commit?.end()
             let isCompacted = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 cluster.servers.inspect(leader)?.snapshotIndex == last
             }
             olderSnapshot.reach(if: isReplicated && isCompacted)
-            for rule in [unanswered, unheard] { rule.end() }
+            for rule in [unanswered, blockedRequests] { rule.end() }
             try await cluster.expectAllApplied(on: other, after: "its link to S\(leader) was restored")
         }
     }

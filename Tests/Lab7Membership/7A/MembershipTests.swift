@@ -84,7 +84,7 @@ final class MembershipTests: LabTestCase {
             let (old, new) = (trio(0), trio(1))
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
-            // Wait until they know that they are learners.
+            // Wait until the new servers know that they are learners.
             try await cluster.sleep(for: .milliseconds(150))
             for server in new.servers { cluster.servers.disconnect(server) }
             // The new membership also applies to earlier entries that are not committed yet.

@@ -6,7 +6,7 @@ import XCTest
 @testable import Lab2Raft
 @testable import Lab7MembershipGrading
 
-/// Each check of Lab 7 finds what it is for, and says so: tripped by servers that lie, and by leaders that ask nobody.
+/// Tests that each check of Lab 7 detects its violation and explains it, using servers with injected faults.
 final class MembershipCheckTests: XCTestCase {
     private func expect<Server: MemberPeer>(
         _ kind: LabFailure.Kind?, says words: String = "", of server: Server.Type, file: StaticString = #filePath,
@@ -23,7 +23,7 @@ final class MembershipCheckTests: XCTestCase {
     private let old = Voters.majority([0, 1, 2])
     private let new = Voters.majority([3, 4, 5])
 
-    func testTheReferencePasses() {
+    func testReferenceSolutionPassesMembershipChecks() {
         expect(nil, of: MemberServer.self) { [old, new] cluster in
             _ = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
@@ -32,13 +32,13 @@ final class MembershipCheckTests: XCTestCase {
     }
 
     /// The new leader commits its predecessor's membership within `start`, and may compact it in its next step.
-    func testASoleVoterThatCompactsAtOnce() {
+    func testSoleVoterMayCompactMembershipImmediatelyAfterCommit() {
         let setup: MemberCluster<MemberServer>.Setup = .init(servers: 2, first: .majority([0, 1]))
         let scenario = Scenario(MemberCluster<MemberServer>.self, setup, timeLimit: .seconds(60)) { cluster in
             cluster.servers.snapshotInterval = 1
             let leader = try await cluster.settle()
             _ = cluster.propose(Membership(voters: .majority([1 - leader])), at: leader)
-            // The entry has arrived, but not its confirmation.
+            // The follower has the entry, but the leader has not received its reply.
             try await cluster.sleep(for: .milliseconds(7))
             cluster.servers.crash(leader)
             _ = try await cluster.leader(among: [1 - leader])
@@ -48,29 +48,29 @@ final class MembershipCheckTests: XCTestCase {
         for seed: UInt64 in 1...30 { XCTAssertNil(scenario.run(seed: seed).failure?.message) }
     }
 
-    // MARK: - Leaders that ask nobody
+    // MARK: - Servers that skip checks
 
-    func testAnIncoherentChange() {
+    func testChangeWithDisjointQuorumsIsDetected() {
         expect(
             .incoherentChange,
             says: "A quorum of these voters can be disjoint from a quorum of the previous ones: 2 of S0, S1 and S2.",
-            of: Liar<AsksNobody>.self
+            of: Liar<SkipsChecks>.self
         ) { [new] in _ = $0.propose(Membership(voters: new), at: try await $0.settle()) }
     }
 
-    func testTwoChanges() {
-        expect(.twoChanges, says: "previous one, at index 2, is not", of: Liar<AsksNobody>.self) { [old] cluster in
+    func testTwoUncommittedVoterChangesAreDetected() {
+        expect(.twoChanges, says: "previous one, at index 2, is not", of: Liar<SkipsChecks>.self) { [old] cluster in
             let leader = try await cluster.settle()
             for voters in [.majority([0, 1, 2, 3]), old] { _ = cluster.propose(Membership(voters: voters), at: leader) }
         }
     }
 
-    func testAChangeOfLearnersHidesNoChangeOfVoters() {
-        expect(.wrongProposalAnswer, says: "at index 2, is not", of: Liar<AsksNobody>.self) { [old] cluster in
+    func testLearnerChangeDoesNotMaskUncommittedVoterChange() {
+        expect(.wrongProposalAnswer, says: "at index 2, is not", of: Liar<SkipsChecks>.self) { [old] cluster in
             let leader = try await cluster.settle()
             for learner in [3, 4] { _ = cluster.propose(Membership(voters: old, learners: [learner]), at: leader) }
         }
-        expect(.twoChanges, says: "at index 3, is not", of: Liar<AsksNobody>.self) { [old] cluster in
+        expect(.twoChanges, says: "at index 3, is not", of: Liar<SkipsChecks>.self) { [old] cluster in
             let (leader, four) = (try await cluster.settle(), Voters.majority([0, 1, 2, 3]))
             cluster.world.findings.circumstances = .underAdversary
             for next in [Membership(voters: four), Membership(voters: four, learners: [4]), Membership(voters: old)] {
@@ -79,23 +79,23 @@ final class MembershipCheckTests: XCTestCase {
         }
     }
 
-    func testAChangeBeforeAllElse() {
-        expect(.changedTooSoon, says: "has committed nothing of its own term yet", of: Liar<AsksNobody>.self) {
+    func testChangeBeforeCommitInCurrentTermIsDetected() {
+        expect(.changedTooSoon, says: "has committed nothing of its own term yet", of: Liar<SkipsChecks>.self) {
             _ = $0.propose(Membership(voters: .majority([0, 1, 2, 3])), at: try await $0.leader())
         }
-        expect(.wrongProposalAnswer, says: "has committed nothing of its own term yet", of: Liar<AsksNobody>.self) {
+        expect(.wrongProposalAnswer, says: "has committed nothing of its own term yet", of: Liar<SkipsChecks>.self) {
             [old] in _ = $0.propose(Membership(voters: old, learners: [3]), at: try await $0.leader())
         }
     }
 
-    func testACandidateWithoutAVote() {
-        expect(.candidateWithoutVote, says: "S3 started an election in term", of: Liar<StandsForElection>.self) {
+    func testElectionStartedByNonVoterIsDetected() {
+        expect(.candidateWithoutVote, says: "S3 started an election in term", of: Liar<StartsElection>.self) {
             _ = try await $0.settle()
             $0.change(to: $0.first, at: 3)
         }
     }
 
-    func testAnOutsiderIsAsked() {
+    func testRepeatedRequestsToNonMemberAreDetected() {
         expect(
             .outsiderDisturbed, says: "keeps sending RequestVote to S5", of: Liar<AsksOutsider>.self
         ) {
@@ -106,9 +106,9 @@ final class MembershipCheckTests: XCTestCase {
         }
     }
 
-    // MARK: - Servers that lie
+    // MARK: - Servers that give wrong answers
 
-    func testAServerThatGoesByOldMembers() {
+    func testServerUsingStaleMembershipIsDetected() {
         expect(
             .wrongMembership,
             says: "uses the membership that the cluster began with, 2 of S0, S1 and S2. The last one in "
@@ -120,7 +120,7 @@ final class MembershipCheckTests: XCTestCase {
         }
     }
 
-    func testALeaderThatRefusesAll() {
+    func testRefusalOfValidProposalIsDetected() {
         expect(
             .wrongProposalAnswer, says: "It answered that the change is not coherent",
             of: Liar<RefusesAll>.self
@@ -130,7 +130,7 @@ final class MembershipCheckTests: XCTestCase {
         }
     }
 
-    func testAGoalThatNobodyPursues() {
+    func testIgnoredMembershipChangeFailsAsGoalNotReached() {
         expect(.goalNotReached, says: "It was not committed after 20 s.", of: Liar<RefusesAll>.self) {
             [new] in try await $0.change(to: Membership(voters: new))
         }
@@ -138,7 +138,7 @@ final class MembershipCheckTests: XCTestCase {
 
     // MARK: - Scenarios that expect too much
 
-    func testWhatNobodyCanDo() {
+    func testUnsatisfiableExpectationsFailWithExplanation() {
         expect(.noLeader, says: "none of S3 was elected in 5 s.", of: MemberServer.self) {
             _ = try await $0.leader(among: [3])
         }
@@ -151,14 +151,14 @@ final class MembershipCheckTests: XCTestCase {
     }
 }
 
-/// What a server does instead of what it should.
+/// Replaces some of a server's methods with faulty ones.
 protocol Lie: Sendable {
     static func membership(of server: MemberServer) -> MembershipEntry
     static func propose(_ membership: Membership, after index: Int, to server: MemberServer) -> ProposalAnswer
     static func change(to goal: Membership, by server: MemberServer)
 }
 
-// The truth.
+// By default, each method behaves correctly.
 extension Lie {
     static func membership(of server: MemberServer) -> MembershipEntry { server.assumeIsolated { $0.membership() } }
     static func propose(_ membership: Membership, after index: Int, to server: MemberServer) -> ProposalAnswer {
@@ -167,13 +167,13 @@ extension Lie {
     static func change(to goal: Membership, by server: MemberServer) { server.assumeIsolated { $0.change(to: goal) } }
 }
 
-enum AsksNobody: Lie {
+enum SkipsChecks: Lie {
     static func propose(_ membership: Membership, after index: Int, to server: MemberServer) -> ProposalAnswer {
         .accepted(index: server.raft.assumeIsolated { raft in raft.step { $0.append(membership) } })
     }
 }
 
-enum StandsForElection: Lie {
+enum StartsElection: Lie {
     static func change(to goal: Membership, by server: MemberServer) {
         server.raft.assumeIsolated { raft in raft.step { $0.startElection() } }
     }
@@ -182,7 +182,7 @@ enum StandsForElection: Lie {
 enum AsksOutsider: Lie {
     static func change(to goal: Membership, by server: MemberServer) {
         let outsider = server.raft.assumeIsolated { $0.peers[5] }
-        // Of a term so old that nothing follows from it.
+        // The term is so old that the request has no effect.
         let question = RequestVote(term: -1, candidateID: 0, lastLogIndex: 0, lastLogTerm: 0)
         Task { for _ in 0..<5 { _ = await outsider.call(question) } }
     }
@@ -203,8 +203,8 @@ enum RefusesAll: Lie {
     static func change(to goal: Membership, by server: MemberServer) {}
 }
 
-/// The reference, but for one lie.
-actor Liar<Untruth: Lie>: MemberPeer {
+/// The reference server, with one injected fault.
+actor Liar<Injected: Lie>: MemberPeer {
     nonisolated let node: Node
     private nonisolated let server: MemberServer
 
@@ -215,10 +215,10 @@ actor Liar<Untruth: Lie>: MemberPeer {
 
     nonisolated var raft: Raft { server.raft }
     func run() async throws { try await server.run() }
-    // They live on one node, so nothing of the other runs while this does.
-    func membership() -> MembershipEntry { Untruth.membership(of: server) }
+    // The wrapped server shares this actor's node, so the two never run concurrently.
+    func membership() -> MembershipEntry { Injected.membership(of: server) }
     func propose(_ membership: Membership, after index: Int) -> ProposalAnswer {
-        Untruth.propose(membership, after: index, to: server)
+        Injected.propose(membership, after: index, to: server)
     }
-    func change(to goal: Membership) { Untruth.change(to: goal, by: server) }
+    func change(to goal: Membership) { Injected.change(to: goal, by: server) }
 }

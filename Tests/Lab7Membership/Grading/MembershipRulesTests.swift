@@ -8,13 +8,13 @@ import XCTest
 final class MembershipRulesTests: XCTestCase {
     private let world: World = World(seed: 1, timeLimit: .seconds(1))
     private let first: Membership = Membership(voters: .majority([0]))
-    private var sight: MembershipRules.Sight?
+    private var observed: MembershipRules.ObservedState?
     private var log: [Int] = []
     private var found: [LabFailure.Kind] = []
     private lazy var rules: MembershipRules = MembershipRules(first: first, in: world) { [unowned self] _ in
-        sight
+        observed
     } logTerm: { [unowned self] _, index in
-        log.indices.contains(index - 1) && index >= sight?.state.snapshotIndex ?? 0 ? log[index - 1] : nil
+        log.indices.contains(index - 1) && index >= observed?.state.snapshotIndex ?? 0 ? log[index - 1] : nil
     }
 
     override func setUp() {
@@ -30,11 +30,11 @@ final class MembershipRulesTests: XCTestCase {
         let state = RaftState(
             role: role, term: 2, votedFor: 0, lastIndex: log.count, lastTerm: log.last ?? 0, commitIndex: commit,
             snapshotIndex: snapshot)
-        sight = MembershipRules.Sight(state: state, entry: entry)
+        observed = MembershipRules.ObservedState(state: state, entry: entry)
     }
 
     /// A commit within `start` is seen only by Raft's invariants, which ask for the quorum.
-    func testACommitBetweenStepsAndThenASnapshot() {
+    func testMembershipCommittedBetweenStepsIsTrackedAfterSnapshot() {
         let entry = MembershipEntry(index: 2, membership: Membership(voters: first.voters, learners: [1]))
         set(log: [1, 1], commit: 1, entry)
         rules.look(at: 0)

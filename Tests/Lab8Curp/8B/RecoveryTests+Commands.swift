@@ -55,11 +55,11 @@ extension RecoveryTests {
             let heard = (leader == odd ? [] : [odd]) + rest
             for witness in heard.prefix(2) { reports[others.firstIndex(of: witness)!].end() }
             _ = try await cluster.waitForView(after: active.view)
-            // A leader may have recorded it again, as an orphan.
+            // A leader may have recorded the command again, as an orphan.
             if odd != leader { try cluster.expectOffTheRecord(orphan, at: odd) }
             for report in reports { report.end() }
             try await other.put("y", "what was found is executed by now")
-            // The other may follow, as an orphan.
+            // The conflicting append may be executed afterwards, as an orphan.
             let value = cluster.values(of: leader)?["x"] ?? ""
             guard !value.hasPrefix("1 ") else { return }
             throw LabFailure(
@@ -282,12 +282,12 @@ extension RecoveryTests {
             let others = cluster.others(than: active.leader)
             cluster.servers.partition([[active.leader], others])
             // This client reaches only the old leader, which may accept its command repeatedly.
-            let road = cluster.messages.drop(.requests(from: [lonely.machine], to: Set(others)))
+            let droppedRequests = cluster.messages.drop(.requests(from: [lonely.machine], to: Set(others)))
             let asked = cluster.messages.count(.requests(from: [lonely.machine], to: [active.leader]))
             let answered = cluster.messages.count(.replies(from: [active.leader], to: [lonely.machine]))
             let attempt = lonely.begin { try await $0.append("y", "1 ") }
-            // So does this one. Its command has a different result when it is finally executed.
-            let (swap, sideRoad) = cluster.beginSwap(at: "z", withoutReaching: others)
+            // This clerk also reaches only the old leader. Its swap has a different result when it is finally executed.
+            let (swap, droppedSwapRequests) = cluster.beginSwap(at: "z", withoutReaching: others)
             for number in 1...3 {
                 let command = script.command(.append("\(number)"), at: "k\(number)")
                 _ = await script.propose(command, to: active.leader, in: active.view)
@@ -298,11 +298,11 @@ extension RecoveryTests {
             try cluster.expectOpen(
                 attempt, because: "it has reached only one server, whose repeated replies count once")
             // With two of three servers, the clerk gets the result from the log.
-            sideRoad.end()
+            droppedSwapRequests.end()
             try await cluster.sleep(for: .seconds(2))
             cluster.servers.heal()
             try cluster.expectNoSwap(try await swap.value, at: "z")
-            road.end()
+            droppedRequests.end()
             try await client.append("x", "2")
             try await cluster.expectEverywhere("12", at: "x")
             try await cluster.expect(attempt, roundTrips: 2000, since: "all servers can be reached again")

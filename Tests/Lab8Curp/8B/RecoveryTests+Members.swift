@@ -86,13 +86,13 @@ extension RecoveryTests {
             // The members elect another leader. Only the removed server still confirms the old one.
             let reader = cluster.makeClient()
             try await reader.put("y", "1")
-            // The old leader has executed that, and so can answer a get at once.
+            // Let the old leader execute that put, so that it can answer a get immediately.
             try await cluster.sleep(for: cluster.latency * 10)
             let cutOff = [next.leader, others[1]]
             cluster.servers.partition([cutOff, (0..<4).filter { !cutOff.contains($0) }])
-            let unheard = cluster.messages.drop(.requests(from: [writer.machine], to: Set(cutOff)))
+            let blockedRequests = cluster.messages.drop(.requests(from: [writer.machine], to: Set(cutOff)))
             try await writer.put("y", "2")
-            unheard.end()
+            blockedRequests.end()
             try await reader.expect("2", at: "y")
             // This client knows only the old members, and two of those three are on the old leader's side.
             try await visitor.expect("2", at: "y")
@@ -102,7 +102,7 @@ extension RecoveryTests {
             try await late.append("x", "!")
             try await late.expect(expected + "!", at: "x")
             try await cluster.expectQuiet()
-            // Only the leader has this in its log, and two of three members are left.
+            // The next append is only in the leader's log. After the crash, two of three members are left.
             let log = cluster.holdLog(of: next.leader)
             try await cluster.expectFastPath(since: "nothing conflicts with it") {
                 try await late.append("x", "!")
@@ -256,7 +256,7 @@ extension RecoveryTests {
             try await cluster.world.wait(within: .seconds(5), lookingEvery: .microseconds(100)) {
                 cluster.leaderView(of: first.leader).view > first.view
             }
-            // From now on it receives nothing, so it does not learn that the marker is committed.
+            // From now on `late` receives nothing, so it does not learn that the marker is committed.
             let isolation = [
                 cluster.messages.hold(.requests(from: [first.leader], to: [late])),
                 cluster.messages.drop(.requests(from: [late], to: Set(cluster.others(than: late)))),
@@ -265,7 +265,7 @@ extension RecoveryTests {
             try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
                 staying.allSatisfy { cluster.inspect($0)?.view == active.view }
             }
-            // It could not be elected without the marker in its log.
+            // `late` cannot be elected without the marker in its log.
             guard cluster.lastIndex(at: late) == cluster.lastIndex(at: active.leader) else { return }
             let isElected = try await cluster.lose(active, to: late, isolatedBy: isolation, script)
             election.reach(if: isElected)
@@ -283,9 +283,9 @@ extension RecoveryTests {
             let progress = try await cluster.holdLearners(onTheWayTo: Array(0..<5), in: active, reader)
             let cutOff = [3, 4, active.leader]
             cluster.servers.partition([cutOff, (0..<3).filter { $0 != active.leader }])
-            let unheard = cluster.messages.drop(.requests(from: [writer.machine], to: Set(cutOff)))
+            let blockedRequests = cluster.messages.drop(.requests(from: [writer.machine], to: Set(cutOff)))
             try await writer.put("x", "1")
-            unheard.end()
+            blockedRequests.end()
             try await reader.expect("1", at: "x")
             progress.end()
             requests?.end()
@@ -309,7 +309,7 @@ extension RecoveryTests {
             for number in 1...60 { try await client.put("y", "\(number), and more, so that the log grows") }
             cluster.servers.start(absent)
             _ = try await cluster.settle(client)
-            // It must still know them after a restart.
+            // The server must still know the new members after a restart.
             cluster.servers.restart(absent)
             _ = try await cluster.settle(client)
             let answers = cluster.messages.hold(.replies(from: Set(cluster.others(than: absent)), to: [late.machine]))
@@ -348,9 +348,9 @@ extension RecoveryTests {
             cluster.servers.partition([leaving + [leader], staying])
             agreement.lose()
             agreement.end()
-            let unheard = cluster.messages.drop(.requests(from: [writer.machine], to: Set(leaving + [leader])))
+            let blockedRequests = cluster.messages.drop(.requests(from: [writer.machine], to: Set(leaving + [leader])))
             try await writer.put("x", "1")
-            unheard.end()
+            blockedRequests.end()
             try await reader.expect("1", at: "x")
         }
     }

@@ -166,7 +166,7 @@ extension RecoveryTests {
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
             let (active, late, isolation) = try await cluster.openViewUnseenByOne()
             let others = Set(cluster.others(than: active.leader)).subtracting([late])
-            // The next leader's `Collect` reaches it before anything else.
+            // The next leader's `Collect` reaches `late` before any other request.
             let news = cluster.messages.hold(.requests(from: others, to: [late]))
             let questions = cluster.messages.hold(.requests(Collect.self, from: others, to: [late]))
             let reports = cluster.messages.hold(.replies(to: Collect.self))

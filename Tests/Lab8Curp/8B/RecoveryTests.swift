@@ -30,9 +30,9 @@ final class RecoveryTests: LabTestCase {
             for client in [reader, visitor] { try await client.expect("", at: "x") }
             cluster.servers.partition([[active.leader], others])
             // The old leader never receives this write.
-            let unheard = cluster.messages.drop(.requests(from: [writer.machine], to: [active.leader]))
+            let blockedRequests = cluster.messages.drop(.requests(from: [writer.machine], to: [active.leader]))
             try await writer.put("x", "1 ")
-            unheard.end()
+            blockedRequests.end()
             try await reader.expect("1 ", at: "x")
             try await cluster.read("1 ", at: "x", by: visitor, whenDeposed: active.leader)
             try await late.append("x", "2 ")
@@ -77,7 +77,8 @@ final class RecoveryTests: LabTestCase {
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
             var active = try await cluster.settle(client)
             let late = cluster.others(than: active.leader)[cluster.servers.random(below: 2)]
-            // It crashes with two commands on record. The others execute the first, and no server executes the second.
+            // `late` crashes with two commands on record. The others execute the first, and no server executes the
+            // second.
             let entries = cluster.messages.hold(.requests(from: [active.leader], to: [late]))
             try await client.append("x", "1 ")
             let orphan = script.command(.put("2"), at: "k")
@@ -91,7 +92,7 @@ final class RecoveryTests: LabTestCase {
             try await write(60)
             cluster.servers.start(late)
             try await cluster.expectQuiet()
-            // Now it is down while a new view begins.
+            // Now `late` is down while a new view begins.
             active = try await cluster.waitForView(after: .none)
             cluster.servers.crash(late)
             cluster.servers.restart(cluster.others(than: late)[0])

@@ -4,17 +4,17 @@ import XCTest
 
 @testable import Lab8CurpGrading
 
-/// The requests of YCSB, against what is published of them.
+/// Compares the generated requests with YCSB's published keys and distributions.
 final class CoreWorkloadTests: XCTestCase {
-    /// The keys that every first load of YCSB inserts.
-    func testKeys() {
+    /// These are the first keys that YCSB's load phase inserts.
+    func testKeysMatchYCSB() {
         XCTAssertEqual(
             (0..<3).map(CoreWorkload.key),
             ["user6284781860667377211", "user8517097267634966620", "user1820151046732198393"])
     }
 
-    /// The n-th number comes in proportion to 1 / n^0.99.
-    func testPopularNumbers() {
+    /// The n-th number is drawn with a probability proportional to 1 / n^0.99.
+    func testZipfianFrequenciesMatchFormula() {
         var random = SeededGenerator(seed: 8)
         let draws = 200_000
         var counts: [Int: Int] = [:]
@@ -25,14 +25,15 @@ final class CoreWorkloadTests: XCTestCase {
             let expected = Double(draws) / pow(Double(number + 1), 0.99) / 26.469_028
             XCTAssertEqual(Double(counts[number, default: 0]), expected, accuracy: 5 * expected.squareRoot())
         }
-        // What Gray's formula gives for the others lies near that: of the first thousand together, a few per cent.
+        // Gray's formula only approximates the rest. For the first thousand numbers together, it is off by a few per
+        // cent.
         let expected = (1...1000).reduce(0) { $0 + 1 / pow(Double($1), 0.99) } / 26.469_028
         let found = Double(counts.filter { $0.key < 1000 }.reduce(0) { $0 + $1.value }) / Double(draws)
         XCTAssertEqual(found, expected, accuracy: 0.02)
     }
 
     /// Half of A's requests are writes, one in twenty of B's, and none of C's.
-    func testMix() {
+    func testWriteFractionMatchesEachWorkload() {
         for (workload, share) in [(CoreWorkload.a(.uniform), 0.5), (.b(.zipfian), 0.05), (.c(.uniform), 0)] {
             var random = SeededGenerator(seed: 8)
             let writes = (0..<20_000).count { _ in !workload.next(using: &random).isRead }
@@ -40,8 +41,8 @@ final class CoreWorkloadTests: XCTestCase {
         }
     }
 
-    /// All records are asked for, equally often or not.
-    func testRecords() {
+    /// Every record is requested, and only the Zipfian distribution is skewed.
+    func testAllRecordsAreRequestedAndOnlyZipfianIsSkewed() {
         for distribution in CoreWorkload.Distribution.allCases {
             var random = SeededGenerator(seed: 8)
             var counts: [String: Int] = [:]

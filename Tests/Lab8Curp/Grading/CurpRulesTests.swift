@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Lab8CurpGrading
 
-/// Each rule of CURP finds what it is for, and says so.
+/// Tests that each invariant of CURP detects its violation and explains it.
 final class CurpRulesTests: XCTestCase {
     private let view = View(term: 3, membership: 0)
 
@@ -37,7 +37,7 @@ final class CurpRulesTests: XCTestCase {
 
     // MARK: - Witnesses
 
-    func testAConflictOnRecord() {
+    func testConflictingCommandsAtOneWitnessAreDetected() {
         var records = Records()
         let others = [command(.get, client: 2), command(.put("1"), client: 3, at: "y"), command(.get, client: 4)]
         expect(nil) { () throws(LabFailure) in try records.check(state(others), of: 0) { _ in false } }
@@ -53,7 +53,7 @@ final class CurpRulesTests: XCTestCase {
         expect(nil) { () throws(LabFailure) in try records.check(state([first, second]), of: 0) { $0 == first.id } }
     }
 
-    func testALostRecord() {
+    func testWitnessLosingAcceptedCommandIsDetected() {
         var records = Records()
         let put = command(.put("1"))
         records.witness(2, didAccept: put, in: view)
@@ -61,20 +61,20 @@ final class CurpRulesTests: XCTestCase {
         expect(.lostRecord, says: "S2 accepted this command: put '1' at 'x'.") {
             () throws(LabFailure) in try records.check(state(), of: 2) { _ in false }
         }
-        // A newer view has cleared it, or it is executed.
+        // A witness may drop a command when it enters a newer view, or once the command is executed.
         let newer = View(term: 4, membership: 0)
         expect(nil) { () throws(LabFailure) in try records.check(state(view: newer), of: 2) { _ in false } }
         records.witness(2, didAccept: put, in: view)
         expect(nil) { () throws(LabFailure) in try records.check(state(), of: 2) { $0 == put.id } }
     }
 
-    func testAViewThatGoesBack() {
+    func testViewRegressionAndForgottenFreezeAreDetected() {
         let now = state(frozenFor: 3)
         expect(nil) { () throws(LabFailure) in try Views.check(now, of: 1, since: now) }
         expect(.viewWentBack, says: "S1 was in the view of term 3, and now is in no view") {
             () throws(LabFailure) in try Views.check(state(view: View.none, frozenFor: 3), of: 1, since: now)
         }
-        // In the view of that leader, the freeze is over.
+        // A witness may unfreeze once it is in the view of the leader that froze it.
         expect(nil) { () throws(LabFailure) in try Views.check(state(), of: 1, since: now) }
         expect(.viewWentBack, says: "was frozen for the leader of term 4, and now is not") {
             () throws(LabFailure) in try Views.check(state(), of: 1, since: state(frozenFor: 4))
@@ -83,8 +83,8 @@ final class CurpRulesTests: XCTestCase {
 
     // MARK: - Completed commands
 
-    /// A client that goes on after a leader has accepted its command.
-    private func completed(_ command: CurpCommand, told result: String?) throws(LabFailure) -> CompletedCommands {
+    /// Returns the checker's state after a leader has accepted a command and its client has completed it.
+    private func completed(_ command: CurpCommand, returning result: String?) throws(LabFailure) -> CompletedCommands {
         var commands = CompletedCommands()
         commands.client(9, didPropose: command, in: view)
         try commands.leader(0, didAccept: command, in: view, result: "1") { _ in false }
@@ -92,15 +92,15 @@ final class CurpRulesTests: XCTestCase {
         return commands
     }
 
-    func testWithOnlyHarmAResultIsComparedBeforeItsMarker() {
+    func testHarmOnlyModeDetectsChangedResultBeforeViewMarker() {
         expect(.resultChanged, says: "its result was '2'") { () throws(LabFailure) in
-            var commands = try completed(command(.get), told: "1")
+            var commands = try completed(command(.get), returning: "1")
             commands.checks = .harmOnly
             try commands.server(0, state(view: View(term: 2, membership: 0))) { _ in .executed(result: "2") }
         }
     }
 
-    func testTwoResultsThatDependOnEachOther() {
+    func testEarlyResultsForConflictingCommandsAreDetected() {
         let (put, get) = (command(.put("1"), client: 1), command(.get, client: 2))
         func accept(isExecuted: Bool) throws(LabFailure) {
             var commands = CompletedCommands()
@@ -115,39 +115,39 @@ final class CurpRulesTests: XCTestCase {
         }
     }
 
-    func testACommandThatCannotBeRecovered() {
+    func testCompletionWithoutSuperquorumIsDetected() {
         let put = command(.put("1"))
         expect(
             .notRecoverable,
             says: "only 2 of 3 members have it on record in the view of term 3: S0, S1. Recovery needs 3"
         ) {
             () throws(LabFailure) in
-            let commands = try completed(put, told: nil)
+            let commands = try completed(put, returning: nil)
             let states = [0: state([put]), 1: state([put]), 2: state()]
             try commands.checkRecords(states) { _ in [0, 1, 2] }
         }
         expect(nil) { () throws(LabFailure) in
-            let commands = try completed(put, told: nil)
-            // Of five, four are enough; one of them may be down, and still has it on its disk.
+            let commands = try completed(put, returning: nil)
+            // Four of five records are enough. A server that is down still has its record on disk.
             let states = [0: state([put]), 1: state([put]), 2: state([put]), 3: state([put]), 4: state()]
             try commands.checkRecords(states) { _ in [0, 1, 2, 3, 4] }
         }
         expect(nil) { () throws(LabFailure) in
             var commands = CompletedCommands()
-            // Two questions are under way, and the one for the older view has left last.
+            // Two proposals are in flight, and the one for the older view was sent last.
             for view in [view, View(term: 2, membership: 0)] { commands.client(9, didPropose: put, in: view) }
             try commands.client(9, didComplete: nil)
             try commands.checkRecords([0: state([put]), 1: state([put]), 2: state([put])]) { _ in [0, 1, 2] }
         }
         expect(.notRecoverable, says: "term 3: none.") { () throws(LabFailure) in
-            let commands = try completed(put, told: nil)
-            // On record in another view it won't be found.
+            let commands = try completed(put, returning: nil)
+            // Recovery does not find a command that is recorded in another view.
             let newer = state([put], view: View(term: 4, membership: 0))
             try commands.checkRecords([0: newer, 1: newer, 2: newer]) { _ in [0, 1, 2] }
         }
     }
 
-    func testAWitnessInAnotherViewIsBlamedAndNotTheClerk() {
+    func testFailureIsAttributedToWitnessThatAcceptedInWrongView() {
         let stray = StrayAcceptance(
             server: 2, command: command(.get), named: view, actual: View(term: 4, membership: 0))
         for kind in [LabFailure.Kind.notRecoverable, .resultChanged] {
@@ -158,23 +158,23 @@ final class CurpRulesTests: XCTestCase {
         XCTAssertEqual(stray.explain(LabFailure(.viewWentBack, message: "")).kind, .viewWentBack)
     }
 
-    func testAResultThatChanges() {
+    func testExecutedResultMustMatchResultReturnedToClient() {
         let get = command(.get)
         expect(
             .resultChanged, says: "received the result '1' for this command: get 'x'. When it was executed, its result"
         ) {
             () throws(LabFailure) in
-            var commands = try completed(get, told: "1")
+            var commands = try completed(get, returning: "1")
             try commands.server(0, state()) { _ in .executed(result: "2") }
         }
         expect(nil) { () throws(LabFailure) in
-            var commands = try completed(get, told: "1")
+            var commands = try completed(get, returning: "1")
             try commands.server(0, state()) { _ in .executed(result: "1") }
             try commands.checkRecords([:]) { _ in [0, 1, 2] }
         }
     }
 
-    func testAGetThatWasAnsweredWithoutItsCommand() {
+    func testGetAnsweredByAnotherRPCNeedsNoWitnessRecords() {
         expect(nil) { () throws(LabFailure) in
             var commands = CompletedCommands()
             commands.client(9, didPropose: command(.get), in: view)
@@ -187,29 +187,29 @@ final class CurpRulesTests: XCTestCase {
     func testALateProposalIsNotTheClientsNextOperation() {
         let put = command(.put("1"))
         expect(nil) { () throws(LabFailure) in
-            var commands = try completed(put, told: nil)
+            var commands = try completed(put, returning: nil)
             commands.client(9, didPropose: put, in: view)
             try commands.client(9, didComplete: "the value of a get")
             try commands.server(0, state()) { _ in .executed(result: "1") }
         }
     }
 
-    func testACommandBeforeTheMarker() {
+    func testCommandExecutedBeforeItsViewMarkerIsDetected() {
         expect(.beforeMarker, says: "S1 has executed this command, which was accepted in the view of term 3, before") {
             () throws(LabFailure) in
-            var commands = try completed(command(.get), told: "1")
+            var commands = try completed(command(.get), returning: "1")
             try commands.server(1, state(view: View(term: 2, membership: 0))) { _ in .executed(result: "1") }
         }
-        // Frozen for the leader of term 4, it lets the marker of term 3 pass.
+        // A server that is frozen for the leader of term 4 may ignore the marker of term 3.
         expect(nil) { () throws(LabFailure) in
-            var commands = try completed(command(.get), told: "1")
+            var commands = try completed(command(.get), returning: "1")
             try commands.server(1, state(view: View(term: 2, membership: 0), frozenFor: 4)) { _ in
                 .executed(result: "1")
             }
         }
     }
 
-    func testStoresThatDiffer() {
+    func testDivergentStoresAtSameIndexAreDetected() {
         var stores = EqualStores()
         expect(nil) { () throws(LabFailure) in
             try stores.check(["x": "1"], of: 0, at: 7)

@@ -27,32 +27,32 @@ final class MapReduceCheckTests: XCTestCase {
         XCTAssertNil(run(Scripted<Correct>.self))
     }
 
-    func testAWrongLineIsFound() {
+    func testWrongOutputLineIsDetected() {
         enum Wrong: Script { static let writes = [(1, "mr-out-0", "a 2\n"), (9, "c", "")] }
         assert(Wrong.self, .wrongOutput, says: #"the line "a 2" instead of "a 1""#)
     }
 
-    func testARepeatedLineIsFound() {
+    func testDuplicateOutputLineIsDetected() {
         enum Twice: Script { static let writes = [(1, "mr-out-0", "a 1\n"), (1, "mr-out-1", "a 1\n"), (9, "c", "")] }
         assert(Twice.self, .wrongOutput, says: "in 'mr-out-0', and again in 'mr-out-1'")
     }
 
-    func testAnEarlyExitIsFound() {
+    func testWorkerExitBeforeOutputIsCompleteIsDetected() {
         enum Early: Script { static let writes = [(1, "mr-out-2", "a 1\n")] }
         assert(Early.self, .earlyExit, says: "no line for 1 of 1 key")
     }
 
-    func testRewritingTheSameOutputIsFound() {
+    func testRewritingOutputAfterJobIsDoneIsDetected() {
         enum Again: Script { static let writes = [(1, "mr-out-0", "a 1\n"), (9, "mr-out-0", "a 1\n")] }
         assert(Again.self, .outputChanged, says: "W0 has now changed it")
     }
 
-    func testAWorkerThatStaysIsFound() {
+    func testWorkerThatDoesNotExitIsDetected() {
         enum Stays: Script { static let writes = [(1, "mr-out-0", "a 1\n"), (40, "c", "")] }
         assert(Stays.self, .workerStays, says: "W0 was still running 20 s after")
     }
 
-    func testAnErrorOfAWorkerPointsToItsFiles() {
+    func testWorkerErrorReportMentionsPartlyWrittenFiles() {
         let failure = run(ReadsMissingFile.self)
         XCTAssertEqual(failure?.kind, .runThrew)
         XCTAssertEqual(failure?.question?.contains("partly written"), true)

@@ -24,11 +24,11 @@ final class ShardOwnersTests: XCTestCase {
         XCTAssertNil(report(2, after: 0, serves: []))
     }
 
-    func testAnInstallationBeforeTheFreezeFails() {
+    func testInstallingShardBeforeOwnerFreezesItFails() {
         XCTAssertEqual(report(2, after: 1, serves: [1]), .twoOwners)
     }
 
-    func testAShardThatComesBackUninvitedFails() {
+    func testFormerOwnerServingMovedShardFails() {
         XCTAssertNil(report(1, after: 5, serves: [0]))
         XCTAssertNil(report(2, after: 1, serves: [1]))
         XCTAssertEqual(report(1, after: 7, serves: [0, 1]), .twoOwners)
@@ -41,14 +41,14 @@ final class ShardOwnersTests: XCTestCase {
         XCTAssertEqual(report(1, after: 7, serves: [0, 1]), .twoOwners)
     }
 
-    func testAServerThatLagsOrReplaysIsNotBlamed() {
+    func testLaggingOrReplayingServerIsNotASecondOwner() {
         XCTAssertNil(report(1, after: 5, serves: [0]))
         XCTAssertNil(report(2, after: 1, serves: [1]))
         for executed in 0..<5 { XCTAssertNil(report(1, after: executed, serves: [0, 1])) }
         XCTAssertEqual(owners.shards(of: 1), [0])
     }
 
-    func testTwoReportsOfOneStateMustAgree() {
+    func testServersMustReportSameShardsAfterSameRequests() {
         XCTAssertEqual(report(1, after: 0, serves: [0]), .misuse)
     }
 }
@@ -56,7 +56,7 @@ final class ShardOwnersTests: XCTestCase {
 final class ShardMapTests: XCTestCase {
     private let first = ShardMap().joining(1, servers: ["S1.0", "S1.1"])
 
-    func testOnlyAPossibleResultOfAQueryPasses() {
+    func testQueryReturningUnproposedConflictingOrStaleConfigFails() {
         let (second, rival) = (first.joining(2, servers: ["S2.0"]), first.joining(3, servers: ["S3.0"]))
         let history = ShardMapHistory()
         func passes(_ config: ShardMap, floor: Int) -> Bool {
@@ -82,7 +82,7 @@ final class ShardMapTests: XCTestCase {
         }
     }
 
-    func testOnlyADescriptionIsRead() {
+    func testShardMapParsesItsDescriptionAndRejectsMalformedText() {
         XCTAssertEqual(ShardMap(first.description), first)
         for text in ["", "1", "1|1,1", "x" + first.description, first.description + "|,"] {
             XCTAssertNil(ShardMap(text))

@@ -40,7 +40,7 @@ extension MultiMasterCluster {
         if try await wait(roundTrips: roundTrips + 1, until: isOver), let end = call.end, end <= limit {
             return call.value
         }
-        let deed = call.write.map { "the write \($0.oneLine)" } ?? "a read"
+        let action = call.write.map { "the write \($0.oneLine)" } ?? "a read"
         let open = openSlots(of: call.replica)
         let lack =
             open.isEmpty
@@ -53,7 +53,7 @@ extension MultiMasterCluster {
             LabFailure(
                 kind, nodes: [call.replica], section: "step 4",
                 message: """
-                    R\(call.replica) has not returned from \(deed) after \(roundTrips.formatted()) round trips, \
+                    R\(call.replica) has not returned from \(action) after \(roundTrips.formatted()) round trips, \
                     although it can reach another replica.\(lack)\(places.joined())
                     """,
                 question: question(about: call))
@@ -122,7 +122,7 @@ extension MultiMasterCluster {
             let pending = calls.values.compactMap(\.write).filter { $0.key == key && !returned.contains($0.id) }
             let (excused, deadline) = (pending.flatMap { appends(in: $0.value) }, now + Self.grace)
             var value = try await end(of: read(key, by: reader)) ?? ""
-            // A read need not see a write that has not returned, so that may take longer.
+            // A read need not see a write that has not returned, so keep reading until such writes appear.
             while case let missing = expected.subtracting(appends(in: value)), !missing.isEmpty,
                 missing.isSubset(of: excused)
             {

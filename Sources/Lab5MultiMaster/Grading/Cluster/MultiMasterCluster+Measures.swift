@@ -5,7 +5,7 @@ import Simulation
 // The metrics of three replicas without faults, for `labs compare`. A round trip is 10 ms.
 
 /// The names of the metrics.
-private enum Masters3 {
+private enum MetricNames {
     static let write = "a write returns, one client"
     static let applied = "it is applied"
     static let requests = "requests for each write"
@@ -68,16 +68,16 @@ private enum Masters3 {
 
 extension MultiMasterCluster: MeasuredCluster {
     package static var measuredSetups: [Setup] { [Setup()] }
-    package static var yardstick: Yardstick { Masters3.yardstick }
+    package static var yardstick: Yardstick { MetricNames.yardstick }
 
     package func measure(with meter: Meter) async throws {
         let before = world.network.traffic
         let calls = try await load(clients: 1, for: 50)
         let traffic = world.network.traffic
-        meter.note(Double(traffic.calls - before.calls) / Double(max(1, calls.count)), as: Masters3.requests)
-        meter.note(Double(traffic.bytes - before.bytes) / Double(max(1, calls.count)), as: Masters3.bytes)
-        note(calls, meter, as: Masters3.write, Masters3.applied)
-        note(try await load(clients: 8, for: 50), meter, as: Masters3.busyWrite, Masters3.busyApplied)
+        meter.note(Double(traffic.calls - before.calls) / Double(max(1, calls.count)), as: MetricNames.requests)
+        meter.note(Double(traffic.bytes - before.bytes) / Double(max(1, calls.count)), as: MetricNames.bytes)
+        note(calls, meter, as: MetricNames.write, MetricNames.applied)
+        note(try await load(clients: 8, for: 50), meter, as: MetricNames.busyWrite, MetricNames.busyApplied)
     }
 
     private func note(_ calls: [ClientCall], _ meter: Meter, as returned: String, _ applied: String) {

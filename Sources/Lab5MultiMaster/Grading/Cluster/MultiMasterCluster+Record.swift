@@ -2,7 +2,7 @@ import Harness
 import LabKit
 import RunRecord
 
-// What the record of a run says about clients and slots.
+// Adds client calls and slot states to the record of a run.
 
 extension MultiMasterCluster {
     /// Records that a client's call begins.
@@ -13,7 +13,7 @@ extension MultiMasterCluster {
     }
 
     func recordReturn(of operation: Int?, _ call: ClientCall, key: String) {
-        // A replica that has lost power returns to nobody.
+        // The client never receives the result if the replica has lost power.
         guard let operation, replicas.isRunning(call.replica) else { return }
         let value = call.write == nil ? stores[call.replica][key] : nil
         world.recorder?.operationDidEnd(operation, on: call.replica, output: .optional(value))

@@ -13,8 +13,8 @@ extension MultiMasterCluster: MessageWatcher {
         } else if !message.isReply, let request = message.request(CommitSlot.self) {
             record(request.slot, of: message.sender)
             check { (rules) throws(LabFailure) in
-                try rules.replica(message.sender, takesForDecided: request.value, at: request.slot)
-                try lookAtVote(of: message.sender, request.slot, &rules)
+                try rules.replica(message.sender, treatsAsDecided: request.value, at: request.slot)
+                try checkAnnouncedVote(of: message.sender, request.slot, &rules)
             }
         }
     }
@@ -40,12 +40,12 @@ extension MultiMasterCluster: MessageWatcher {
 
     /// Checks the origin of the vote that a replica holds as it sends or answers a request.
     private func checkVote(
-        of replica: Int, _ deed: String, _ request: AcceptSlot, _ rules: MasterRules
+        of replica: Int, _ action: String, _ request: AcceptSlot, _ rules: MasterRules
     ) throws(LabFailure) {
         guard world.revision.checksOriginOfVotes, let state = inspect(replica, request.slot) else { return }
         try rules.checkOrigin(
             of: state, of: replica, at: request.slot,
-            seen: "when it \(deed) AcceptSlot for ballot \(request.ballot.words)")
+            seen: "when it \(action) AcceptSlot for ballot \(request.ballot.words)")
     }
 
     package func messageDidArrive(_ message: Message) {
@@ -100,19 +100,19 @@ extension MultiMasterCluster: MessageWatcher {
         let restored = replicas.tryStart(replica, on: replicas.disks[replica].storage) { trial, platform in
             world.visit(trial, on: platform) { $0.inspect(slot) }
         }
-        try rules.lookAtDisk(of: replica, slot, restored, isTrial: true)
+        try rules.checkDisk(of: replica, slot, restored, isTrial: true)
     }
 
     /// Checks a replica that has announced a decision. If its own vote decided the slot, that vote must be on disk.
-    private func lookAtVote(of replica: Int, _ slot: Slot, _ rules: inout MasterRules) throws(LabFailure) {
-        guard rules.replica(replica, didTellOf: slot) else { return }
+    private func checkAnnouncedVote(of replica: Int, _ slot: Slot, _ rules: inout MasterRules) throws(LabFailure) {
+        guard rules.replica(replica, didAnnounce: slot) else { return }
         try look(at: replica, slot, isDiskRead: true, &rules)
     }
 
     /// Whether to check the disk now. Large disks take longer to load, so they are checked less often.
     private func isTrialDue(_ slots: Int) -> Bool { slots <= 8 || trialChoices.chance(4 / Double(slots)) }
 
-    /// Reports slips, and ends the run if an invariant is violated.
+    /// Runs a check. Minor violations are reported, and a violated invariant ends the run.
     func check(_ body: (inout MasterRules) throws(LabFailure) -> Void) {
         do throws(LabFailure) { try body(&rules) } catch { world.fail(error) }
         for slip in rules.takeSlips() { world.violate(slip) }
@@ -156,7 +156,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
             return true
         }
         var trial = rules
-        // A return that was too early must not count, even where that precursor is not reported.
+        // A premature return must not count, even if this run reports only harm that clients can see.
         trial.checks = .all
         guard (try? body(&trial)) != nil else { return false }
         trial.checks = rules.checks
@@ -164,7 +164,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         return true
     }
 
-    /// Checks that the store of a returning read has everything that it must have.
+    /// Checks that a returning read sees everything that was written or read before it began.
     func didReach(_ goal: Reads.Goal, at replica: Int, _ master: Master) -> Bool {
         // The read may return in the step that applies its last slots.
         if replicas.running[replica]?.replica === master { checkApplied(by: replica) }
@@ -179,7 +179,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
             // The replica may have just decided the slot without announcing it yet.
             for slot in rules.unsure(about: write) {
                 try look(at: replica, slot, isDiskRead: false, &rules)
-                try lookAtVote(of: replica, slot, &rules)
+                try checkAnnouncedVote(of: replica, slot, &rules)
             }
             try rules.check(replica, didReturn: write)
             rules.order.didReturn(write)
@@ -193,7 +193,7 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
             for slot in rules.slots(of: server) {
                 guard let state = inspect(server, slot) else { return }
                 record(slot, of: server)
-                try rules.lookAtDisk(of: server, slot, state, isTrial: false)
+                try rules.checkDisk(of: server, slot, state, isTrial: false)
             }
         }
     }

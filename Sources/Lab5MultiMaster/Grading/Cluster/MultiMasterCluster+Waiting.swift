@@ -4,7 +4,7 @@ extension MultiMasterCluster {
     /// How much longer a test waits after a deadline, to distinguish a slow solution from a stuck one.
     static var grace: Duration { .seconds(10) }
 
-    /// Explains a time limit by the event that the test was waiting for.
+    /// The failure to report at the time limit. It names the event that the test was waiting for.
     package var whatWasWaitedFor: LabFailure? {
         awaited.map { awaited in
             LabFailure(
@@ -32,10 +32,10 @@ extension MultiMasterCluster {
         return true
     }
 
-    /// Declares the bound of a wait.
+    /// Declares the time limit that a wait enforces.
     /// - Returns: the requirement that a delay violates, or nil for the test's own requirement.
     func enforce(roundTrips: Double) -> String? {
-        // For the generous bounds, the requirement states only the shortest.
+        // All limits of 30 round trips or more share one requirement, which states only the shortest.
         let requirement = roundTrips >= 30 ? "5B.26" : nil
         world.enforces(min(roundTrips, 30), "round trips", .tooSlow, citing: requirement)
         world.enforces(Self.grace, .notSettled)
@@ -44,9 +44,9 @@ extension MultiMasterCluster {
 
     /// Waits for something that is overdue, and reports it as slow if it still happens.
     /// - Parameters:
-    ///   - requirement: what a delay cites.
+    ///   - requirement: the requirement that a delay violates.
     ///   - hasHappened: whether it has happened by now.
-    ///   - failure: describes the present situation as a failure of a kind.
+    ///   - failure: creates a failure of the given kind that describes the current state.
     /// - Throws: `notSettled` if it does not happen.
     func awaitOverdue(
         citing requirement: String?, until hasHappened: () -> Bool, _ failure: (LabFailure.Kind) -> LabFailure

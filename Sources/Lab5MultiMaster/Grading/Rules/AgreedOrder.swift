@@ -7,7 +7,7 @@ import LabKit
 /// Together with `Reads`, this checks linearizability without a search, because the order is known.
 struct AgreedOrder {
     private struct Begun {
-        /// How many writes had returned.
+        /// The number of writes that had returned when this one began.
         let returned: Int
         let write: Write
     }
@@ -18,10 +18,10 @@ struct AgreedOrder {
     private var begun: [RequestID: Begun] = [:]
     private var places: [RequestID: Int] = [:]
     private(set) var returned: [Write] = []
-    /// The first that has returned and was not applied anywhere.
+    /// The index in `returned` of the first write that no replica has applied.
     private var firstMissing = 0
 
-    /// - Parameter replicas: how many there are.
+    /// - Parameter replicas: the number of replicas.
     init(replicas: Int) {
         positions = Array(repeating: 0, count: replicas)
     }
@@ -40,10 +40,10 @@ struct AgreedOrder {
     /// A write's position in the order, or nil if no replica has applied it.
     func place(of write: Write) -> Int? { places[write.id] }
 
-    /// A replica begins with the first slot again.
+    /// Resets the position of a restarting replica, which applies every slot again.
     mutating func replicaWillStart(_ replica: Int) { positions[replica] = 0 }
 
-    /// A client asks for a write, perhaps not for the first time.
+    /// Records that a client has begun a write. Retries are ignored.
     mutating func didBegin(_ write: Write) {
         if begun[write.id] == nil { begun[write.id] = Begun(returned: returned.count, write: write) }
     }
@@ -51,8 +51,8 @@ struct AgreedOrder {
     /// Records that a write has returned.
     mutating func didReturn(_ write: Write) { returned.append(write) }
 
-    /// A replica applies its next slot.
-    /// - Parameter write: what is done there; nil if nothing is.
+    /// Checks the next slot that a replica applies against the agreed order.
+    /// - Parameter write: the write that it applies, or nil for an empty slot or a duplicate.
     mutating func replica(_ replica: Int, didApply slot: Slot, _ write: Write?) throws(LabFailure) {
         let position = positions[replica]
         positions[replica] += 1
@@ -68,7 +68,7 @@ struct AgreedOrder {
         try checkTime(of: write, at: slot)
     }
 
-    /// All that had returned when a write began must have been applied.
+    /// Checks that every write that returned before this one began has already been applied.
     private mutating func checkTime(of write: Write, at slot: Slot) throws(LabFailure) {
         while firstMissing < returned.count, places[returned[firstMissing].id] != nil { firstMissing += 1 }
         guard firstMissing < begun[write.id]?.returned ?? 0 else { return }
@@ -120,9 +120,9 @@ struct AgreedOrder {
 
 /// A read sees everything that was written or read before it began (5B.11).
 struct Reads {
-    /// What a read must find.
+    /// The writes that a read must see.
     struct Goal {
-        /// How many writes had returned.
+        /// The number of writes that had returned when the read began.
         fileprivate let returned: Int
         /// The largest number of applied slots that any earlier read saw.
         fileprivate let position: Int
@@ -130,7 +130,7 @@ struct Reads {
 
     private var position = 0
 
-    /// A client asks to read.
+    /// Returns the goal of a read that begins now.
     func begin(_ order: AgreedOrder) -> Goal { Goal(returned: order.returned.count, position: position) }
 
     /// Checks a replica whose `synchronize()` has returned.

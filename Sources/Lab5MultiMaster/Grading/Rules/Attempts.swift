@@ -14,7 +14,7 @@ struct Attempts {
     /// The number of attempts. Resending a request is not a new attempt.
     var count: Int { asked.count }
 
-    /// A replica asks another to accept.
+    /// Checks that an `AcceptSlot` reuses neither a ballot nor a slot.
     mutating func check(_ request: AcceptSlot, from sender: Int, to receiver: Int) throws(LabFailure) {
         try checkBallot(request, from: sender, to: receiver)
         guard request.slot.column == sender, request.voted == .zero, let write = request.value.write else { return }

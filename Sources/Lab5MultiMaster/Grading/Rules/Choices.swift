@@ -6,13 +6,13 @@ import LabKit
 ///
 /// This holds whether or not the slot is decided, because the receiver cannot know that.
 struct Choices {
-    private struct Place: Hashable {
+    private struct ReplicaSlot: Hashable {
         let replica: Int
         let slot: Slot
     }
 
-    private struct Question {
-        /// What the replica knew when it was asked.
+    private struct PendingRequests {
+        /// The replica's state for the slot when the request arrived.
         let known: SlotState
         /// The number of requests in progress. If there are several, the checker cannot know which is handled first.
         var count = 0
@@ -24,9 +24,9 @@ struct Choices {
         let ballot: Ballot
     }
 
-    private var questions: [Place: Question] = [:]
+    private var questions: [ReplicaSlot: PendingRequests] = [:]
     /// The ballots in which each replica was asked to vote.
-    private var offered: [Place: Set<Ballot>] = [:]
+    private var offered: [ReplicaSlot: Set<Ballot>] = [:]
     private var accepted: [Vote: SlotValue] = [:]
 
     /// Forgets the requests that a restarted replica was handling.
@@ -34,10 +34,10 @@ struct Choices {
         questions = questions.filter { $0.key.replica != replica }
     }
 
-    /// A replica is asked about a slot, of which it knows this.
+    /// Records a replica's state for a slot when an `AcceptSlot` arrives.
     mutating func replica(_ replica: Int, isAskedAbout slot: Slot, knowing state: SlotState) {
-        let place = Place(replica: replica, slot: slot)
-        var question = questions[place] ?? Question(known: state)
+        let place = ReplicaSlot(replica: replica, slot: slot)
+        var question = questions[place] ?? PendingRequests(known: state)
         question.isAlone = question.count == 0
         question.count += 1
         questions[place] = question
@@ -45,7 +45,7 @@ struct Choices {
 
     /// Records that a request has reached a replica.
     mutating func request(_ request: AcceptSlot, didReach replica: Int) {
-        offered[Place(replica: replica, slot: request.slot), default: []].insert(request.ballot)
+        offered[ReplicaSlot(replica: replica, slot: request.slot), default: []].insert(request.ballot)
     }
 
     /// Why a replica's vote cannot come from accepting a proposal; nil if it can.
@@ -53,21 +53,21 @@ struct Choices {
         if let first = accepted[Vote(slot: slot, ballot: ballot)] {
             return first == value ? nil : "the value accepted in that ballot is \(first.oneLine)"
         }
-        let isOffered = offered[Place(replica: replica, slot: slot)]?.contains(ballot) ?? false
+        let isOffered = offered[ReplicaSlot(replica: replica, slot: slot)]?.contains(ballot) ?? false
         return isOffered ? nil : "it was not asked in that ballot, and no other replica has accepted in it"
     }
 
-    /// A replica has answered.
-    /// - Returns: what it knew when it was asked; nil if that is uncertain.
+    /// Records that a replica has replied to an `AcceptSlot`.
+    /// - Returns: its state when the request arrived, or nil if several requests overlapped.
     mutating func replica(_ replica: Int, didAnswerAbout slot: Slot) -> SlotState? {
-        let place = Place(replica: replica, slot: slot)
+        let place = ReplicaSlot(replica: replica, slot: slot)
         guard var question = questions[place] else { return nil }
         question.count -= 1
         questions[place] = question.count > 0 ? question : nil
         return question.isAlone ? question.known : nil
     }
 
-    /// A replica asks another to accept what it has accepted itself: that must be what was accepted in that ballot.
+    /// Checks that the vote reported in a request has the value that was accepted in that ballot.
     func check(_ request: AcceptSlot, from sender: Int) throws(LabFailure) {
         guard let value = accepted[Vote(slot: request.slot, ballot: request.voted)], value != request.value else {
             return
@@ -84,9 +84,9 @@ struct Choices {
                 """)
     }
 
-    /// A replica accepts a value.
-    /// - Parameter known: what it knew when it was asked; nil if that is uncertain.
-    /// - Returns: a slip, if it leaves the slot empty without need.
+    /// Checks the value that a replica accepts.
+    /// - Parameter known: its state when the request arrived, or nil if that is uncertain.
+    /// - Returns: a minor violation if it needlessly leaves the slot empty.
     mutating func replica(
         _ replica: Int, didAccept value: SlotValue, _ request: AcceptSlot, knowing known: SlotState?
     ) throws(LabFailure) -> LabFailure? {
@@ -110,7 +110,7 @@ struct Choices {
                 """)
     }
 
-    /// Neither of the two has accepted anything.
+    /// Checks the accepted value when neither replica has voted before.
     private func check(
         _ value: SlotValue, of replica: Int, _ request: AcceptSlot, _ own: SlotValue?
     ) throws(LabFailure) -> LabFailure? {

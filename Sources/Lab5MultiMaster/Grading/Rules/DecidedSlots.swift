@@ -18,7 +18,7 @@ struct DecidedSlots {
     /// The ballots in which a proposer has reported its own vote in a later request.
     private var completed: [Slot: Set<Ballot>] = [:]
     private var decided: [Slot: (ballot: Ballot, value: SlotValue)] = [:]
-    /// The values that replicas took for decided without two votes, if that does not end the run.
+    /// The values that replicas treated as decided without two votes, in runs that continue after that violation.
     private var claimed: [Slot: SlotValue] = [:]
 
     /// The decided value of a slot, or nil if no replica has reported one.
@@ -60,7 +60,7 @@ struct DecidedSlots {
     /// Checks a replica that treats a slot as decided.
     /// - Returns: whether this is the first report of the decision.
     mutating func replica(
-        _ replica: Int, takesForDecided value: SlotValue, at slot: Slot, checks: SafetyChecks
+        _ replica: Int, treatsAsDecided value: SlotValue, at slot: Slot, checks: SafetyChecks
     ) throws(LabFailure) -> Bool {
         if let first = self.value(at: slot) {
             guard first != value else { return false }

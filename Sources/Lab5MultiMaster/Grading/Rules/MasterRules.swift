@@ -3,26 +3,23 @@ import LabKit
 
 /// All the invariants of the lab. Passes each message, replica state and client call to the invariants that need it.
 struct MasterRules {
-    /// What is decided.
     private(set) var slots = DecidedSlots()
-    /// In which order all is applied.
     var order = AgreedOrder(replicas: 3)
-    /// Which slot comes next.
+    /// Tracks which slot must be applied next.
     private(set) var turns = Turns()
-    /// What reads must see.
     var reads = Reads()
     var checks: SafetyChecks = .all
     private var attempts = Attempts()
     private var choices = Choices()
     private var related = RelatedSlots()
     private var votes = Votes()
-    /// Where each write was proposed.
+    /// The slots for which each write was proposed.
     private var proposed: [RequestID: Set<Slot>] = [:]
-    /// Of each column, how many slots are decided from its first on without a gap.
+    /// The length of each column's decided prefix.
     private var decided = Frontier()
     private var slips: [LabFailure] = []
 
-    /// Returns the slips that were found since the last call. They are not thrown, because a run goes on after them.
+    /// Returns the minor violations found since the last call. They are not thrown, because the run continues.
     mutating func takeSlips() -> [LabFailure] {
         defer { slips = [] }
         return slips
@@ -30,7 +27,7 @@ struct MasterRules {
 
     // MARK: - Messages
 
-    /// A replica asks another to accept.
+    /// Checks and records an outgoing `AcceptSlot`.
     mutating func replica(_ sender: Int, didAsk receiver: Int, _ request: AcceptSlot) throws(LabFailure) {
         do {
             try attempts.check(request, from: sender, to: receiver)
@@ -47,7 +44,7 @@ struct MasterRules {
         if let write = value.write { proposed[write.id, default: []].insert(slot) }
     }
 
-    /// A replica answers.
+    /// Checks and records a reply to `AcceptSlot`.
     mutating func replica(
         _ replica: Int, didAnswer request: AcceptSlot, _ reply: AcceptSlot.Reply
     ) throws(LabFailure) {
@@ -58,7 +55,7 @@ struct MasterRules {
             votes.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
             try slots.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
         case .committed(let value):
-            try self.replica(replica, takesForDecided: value, at: request.slot)
+            try self.replica(replica, treatsAsDecided: value, at: request.slot)
         case .refused(let ballot):
             guard ballot <= request.ballot else { return }
             let slip = LabFailure(
@@ -73,7 +70,7 @@ struct MasterRules {
         }
     }
 
-    /// A replica is asked to accept something for a slot, of which it knows this.
+    /// Records a replica's state for a slot when an `AcceptSlot` arrives.
     mutating func replica(_ replica: Int, isAskedAbout slot: Slot, knowing state: SlotState) {
         choices.replica(replica, isAskedAbout: slot, knowing: state)
     }
@@ -126,8 +123,8 @@ struct MasterRules {
     // MARK: - Replicas
 
     /// Checks a replica that announces a decision or reports one through `inspect`.
-    mutating func replica(_ replica: Int, takesForDecided value: SlotValue, at slot: Slot) throws(LabFailure) {
-        guard try slots.replica(replica, takesForDecided: value, at: slot, checks: checks) else { return }
+    mutating func replica(_ replica: Int, treatsAsDecided value: SlotValue, at slot: Slot) throws(LabFailure) {
+        guard try slots.replica(replica, treatsAsDecided: value, at: slot, checks: checks) else { return }
         do { try related.slot(slot, isDecidedAs: value) } catch { try checks.raise(error) }
         while slots.value(at: next(of: slot.column)) != nil { decided.insert(next(of: slot.column)) }
     }
@@ -135,7 +132,7 @@ struct MasterRules {
     /// Records that a replica has revealed a decision to other replicas or a client. If it made the decision itself,
     /// its own vote now counts as reported.
     /// - Returns: whether this is the first report of that vote.
-    mutating func replica(_ replica: Int, didTellOf slot: Slot) -> Bool {
+    mutating func replica(_ replica: Int, didAnnounce slot: Slot) -> Bool {
         guard let (ballot, value) = slots.decision(at: slot), ballot.proposer == replica + 1,
             votes.vote(of: replica, at: slot) < ballot
         else { return false }
@@ -154,17 +151,17 @@ struct MasterRules {
     /// Checks a replica's state for a slot.
     mutating func look(at replica: Int, _ slot: Slot, _ state: SlotState) throws(LabFailure) {
         do { try votes.look(at: replica, slot, state) } catch { try checks.raise(error) }
-        if state.isCommitted, let value = state.value { try self.replica(replica, takesForDecided: value, at: slot) }
+        if state.isCommitted, let value = state.value { try self.replica(replica, treatsAsDecided: value, at: slot) }
     }
 
     /// Checks the state that a replica loads from its disk.
-    mutating func lookAtDisk(
+    mutating func checkDisk(
         of replica: Int, _ slot: Slot, _ restored: SlotState, isTrial: Bool
     ) throws(LabFailure) {
         do { try votes.check(replica, slot, restored: restored, isTrial: isTrial) } catch { try checks.raise(error) }
     }
 
-    /// How many attempts there were at all slots.
+    /// The total number of attempts on all slots.
     var attemptCount: Int { attempts.count }
 
     /// The slots for which a replica has reported anything.
@@ -239,7 +236,7 @@ struct MasterRules {
         }
     }
 
-    /// Where a write was proposed.
+    /// The slots for which a write was proposed.
     func slots(of write: Write) -> [Slot] { (proposed[write.id] ?? []).sorted() }
 
     /// Checks that the position of a returning write is certain.

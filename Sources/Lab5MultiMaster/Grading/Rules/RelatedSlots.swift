@@ -6,10 +6,10 @@ struct RelatedSlots {
     private var dependencies: [[Int: Frontier]] = Frontier.columns.map { _ in [:] }
     private var last = Frontier()
 
-    /// A slot is decided.
+    /// Checks a newly decided slot against the decided slots of the other columns.
     mutating func slot(_ slot: Slot, isDecidedAs value: SlotValue) throws(LabFailure) {
         for column in Frontier.columns where column != slot.column {
-            // The slot itself depends on all slots before this one.
+            // The decided slot depends on all slots of this column before `first`.
             let first = value.dependencies[column] + 1
             for number in first..<max(first, last[column] + 1) {
                 guard let others = dependencies[column][number], !others.contains(slot) else { continue }

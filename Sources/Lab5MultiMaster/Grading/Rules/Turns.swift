@@ -1,9 +1,9 @@
 import Harness
 import LabKit
 
-/// The apply order (5B.17): among a head and all heads that it leads to, the one that needs the fewest columns comes
-/// first, and ties go to the first column. The order follows from the decided values, so it can be checked on one
-/// replica.
+/// Checks the apply order (5B.17). A head is the first unapplied slot of a column. Among a head and the heads that it
+/// transitively depends on, the one that needs the fewest columns comes first, and ties go to the first column. The
+/// order follows from the decided values, so it can be checked on one replica.
 struct Turns {
     /// The slots that any replica has applied.
     private var applied = Frontier()
@@ -11,9 +11,9 @@ struct Turns {
     /// The next slot of each column.
     var heads: [Slot] { Frontier.columns.map { Slot(column: $0, number: applied[$0] + 1) } }
 
-    /// A replica applies a slot, and none has applied it before.
+    /// Checks a slot when it is first applied by any replica.
     /// - Parameter decided: the decided value of a slot, or nil if no replica knows it.
-    /// - Returns: a slip, if another slot is next.
+    /// - Returns: a minor violation if another slot should come first.
     mutating func replica(
         _ replica: Int, isFirstToApply slot: Slot, decided: (Slot) -> SlotValue?
     ) -> LabFailure? {
@@ -22,7 +22,7 @@ struct Turns {
             guard let value = decided(heads[column]) else { return [] }
             return Frontier.columns.filter { $0 != column && value.dependencies[$0] > applied[$0] }
         }
-        // With three columns whatever it leads to is two steps away at most.
+        // With three columns, every transitive dependency is at most two edges away.
         let reached = Set([slot.column] + needs(slot.column) + needs(slot.column).flatMap(needs))
         let candidates = reached.filter { decided(heads[$0]) != nil }.map { (needs: needs($0).count, column: $0) }
         let turn = candidates.min { $0 < $1 }.map { heads[$0.column] } ?? slot

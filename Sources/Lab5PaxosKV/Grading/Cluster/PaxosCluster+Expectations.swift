@@ -55,7 +55,7 @@ extension PaxosCluster {
     public func expect(_ proposal: Proposal, _ expected: String?, within roundTrips: Double = 100) async throws {
         let value = try await end(of: proposal, within: roundTrips)?.content
         guard value != expected else { return }
-        // The invariants have passed the result, and without the scripted votes nothing forces the expected one.
+        // The result satisfies the invariants. If a scripted Accept was refused, Paxos does not force the expected one.
         guard !refusedScripts.contains(proposal.instance) else {
             throw LabFailure(
                 .wrongReply, section: "2.2",

@@ -5,7 +5,7 @@ import Simulation
 // The metrics of a Paxos store for `labs compare`. The only fault is one crashed server. A round trip is 10 ms.
 
 /// The names of the metrics.
-private enum Paxos5 {
+private enum MetricNames {
     static let write = "an append returns"
     static let read = "a get returns"
     static let requests = "requests for each append"
@@ -75,35 +75,35 @@ private enum Paxos5 {
 
 extension PaxosCluster: MeasuredCluster {
     package static var measuredSetups: [Setup] { [Setup(servers: 5)] }
-    package static var yardstick: Yardstick { Paxos5.yardstick }
+    package static var yardstick: Yardstick { MetricNames.yardstick }
 
     package func measure(with meter: Meter) async throws {
         let clients = (0..<8).map { _ in makeClient() }
         for client in clients { try await client.append("x", ".") }
         try await measureAppends(meter, by: clients[0])
-        for _ in 0..<20 { meter.note(try await time { try await clients[0].get("x") }, as: Paxos5.read) }
+        for _ in 0..<20 { meter.note(try await time { try await clients[0].get("x") }, as: MetricNames.read) }
         let crowd = try await time {
             try await withThrowingTaskGroup(of: Void.self) { tasks in
                 for client in clients { tasks.addTask { try await client.append("x", "y") } }
                 try await tasks.waitForAll()
             }
         }
-        meter.note(crowd, as: Paxos5.crowd)
+        meter.note(crowd, as: MetricNames.crowd)
         crash(0)
-        for _ in 0..<20 { meter.note(try await time { try await clients[0].append("x", "z") }, as: Paxos5.loss) }
+        for _ in 0..<20 { meter.note(try await time { try await clients[0].append("x", "z") }, as: MetricNames.loss) }
     }
 
     private func measureAppends(_ meter: Meter, by client: PaxosClient<Clerk>) async throws {
         for disk in servers.disks { disk.savedBytes = 0 }
         let (before, count) = (world.network.traffic, 40)
         for number in 0..<count {
-            meter.note(try await time { try await client.append("x", "\(number) ") }, as: Paxos5.write)
+            meter.note(try await time { try await client.append("x", "\(number) ") }, as: MetricNames.write)
         }
         let traffic = world.network.traffic
-        meter.note(Double(traffic.calls - before.calls) / Double(count), as: Paxos5.requests)
-        meter.note(Double(traffic.bytes - before.bytes) / Double(count), as: Paxos5.bytes)
+        meter.note(Double(traffic.calls - before.calls) / Double(count), as: MetricNames.requests)
+        meter.note(Double(traffic.bytes - before.bytes) / Double(count), as: MetricNames.bytes)
         let saved = servers.disks.reduce(0) { $0 + ($1.savedBytes ?? 0) }
-        meter.note(Double(saved) / Double(count) / 1024, as: Paxos5.saved)
+        meter.note(Double(saved) / Double(count) / 1024, as: MetricNames.saved)
         for disk in servers.disks { disk.savedBytes = nil }
     }
 

@@ -57,7 +57,7 @@ extension PaxosCluster: MessageWatcher {
         of acceptor: Int, at instance: Instance, reported: Vote? = nil, answering request: String, _ ballot: Ballot,
         _ rules: PaxosRules
     ) throws(LabFailure) {
-        // The record must show a vote that these checks reject.
+        // Record the state first, so that the run's record shows a vote that fails these checks.
         if let recorder = world.recorder, let state = inspect(acceptor, instance) {
             recorder.look(at: servers.numbers[acceptor], [state.variable(of: instance)])
         }
@@ -79,7 +79,7 @@ extension PaxosCluster: MessageWatcher {
         let restored = servers.tryStart(acceptor, on: servers.disks[acceptor].storage) { trial, platform in
             world.visit(trial, on: platform) { $0.inspect(instance) }
         }
-        try rules.lookAtDisk(of: acceptor, instance, restored, isTrial: true)
+        try rules.checkDisk(of: acceptor, instance, restored, isTrial: true)
     }
 
     /// Whether to check the disk now. Large disks take longer to load, so they are checked less often.
@@ -87,12 +87,12 @@ extension PaxosCluster: MessageWatcher {
         instances <= 12 || trialChoices.chance(4 / Double(instances))
     }
 
-    /// The versions of a key with the values that are chosen there, or can be by votes that no reply has reported.
+    /// The versions of a key with their chosen values, including values that unreported votes may have chosen.
     func possiblyChosen(of key: String) -> [(instance: Instance, value: PaxosValue)] {
         rules.possiblyChosen(of: key, state: inspect)
     }
 
-    /// Whether a text is chosen in an instance, or can be by votes that no reply has reported.
+    /// Whether a value with this content is chosen in an instance, or may have been chosen by unreported votes.
     package func mayBeChosen(_ content: String, at instance: Instance) -> Bool {
         possiblyChosen(of: instance.key).contains { $0.instance == instance && $0.value.content == content }
     }
@@ -129,7 +129,7 @@ extension PaxosCluster: MessageWatcher {
                 """)
     }
 
-    /// Reports slips, and ends the run if an invariant is violated.
+    /// Runs a check. Minor violations are reported, and a violated invariant ends the run.
     func check(_ body: (inout PaxosRules) throws(LabFailure) -> Void) {
         do throws(LabFailure) { try body(&rules) } catch { world.fail(error) }
         for slip in rules.takeSlips() { world.violate(slip) }
@@ -144,7 +144,7 @@ extension PaxosCluster: LifeObserver {
             for instance in rules.instances(of: server) {
                 guard let state = inspect(server, instance) else { return }
                 world.recorder?.look(at: servers.numbers[server], [state.variable(of: instance)])
-                try rules.lookAtDisk(of: server, instance, state, isTrial: false)
+                try rules.checkDisk(of: server, instance, state, isTrial: false)
                 try rules.look(at: server, instance, state)
             }
         }

@@ -16,10 +16,10 @@ extension PaxosCluster {
         return true
     }
 
-    /// Declares the bound of a wait.
+    /// Declares the time limit that a wait enforces.
     /// - Returns: the requirement that a delay violates, or nil for the test's own requirement.
     func enforce(roundTrips: Double) -> String? {
-        // For the generous bounds, the requirement states only the shortest.
+        // All limits of 100 round trips or more share one requirement, which states only the shortest.
         let requirement = roundTrips >= 100 ? "5A.20" : nil
         world.enforces(min(roundTrips, 100), "round trips", .tooSlow, citing: requirement)
         world.enforces(Self.grace, .noDecision)
@@ -28,9 +28,9 @@ extension PaxosCluster {
 
     /// Waits for something that is overdue, and reports it as slow if it still happens.
     /// - Parameters:
-    ///   - requirement: what a delay cites.
+    ///   - requirement: the requirement that a delay violates.
     ///   - hasHappened: whether it has happened by now.
-    ///   - failure: describes the present situation as a failure of a kind.
+    ///   - failure: creates a failure of the given kind that describes the current state.
     /// - Throws: `noDecision` if it does not happen.
     func awaitOverdue(
         citing requirement: String?, until hasHappened: () -> Bool, _ failure: (LabFailure.Kind) -> LabFailure

@@ -25,7 +25,7 @@ struct BackedValues {
         owners[value, default: []].formUnion(server.map { [$0] } ?? [])
     }
 
-    /// A promise reaches the proposer that asked for it.
+    /// Records that a promise has reached its proposer.
     mutating func promise(_ promise: Promise, of acceptor: Int, didReach proposer: Int) {
         guard promise.isGranted else { return }
         let attempt = Attempt(proposer: proposer, instance: promise.instance, ballot: promise.ballot)
@@ -38,9 +38,10 @@ struct BackedValues {
         return received.keys.count { $0 != server } + 1 >= quorum
     }
 
-    /// A server proposes a value.
+    /// Checks that the promises a server has received justify its `Accept`.
     /// - Parameter own: the state of the server's own acceptor, which it may have consulted without a message.
-    /// - Returns: a slip, if the value is safe to propose, but is not the server's own or rests on that acceptor.
+    /// - Returns: a minor violation if the value is safe to propose, but is not the server's own or relies on a promise
+    ///   that its acceptor never sent.
     func check(_ request: Accept, from server: Int, own: AcceptorState?) throws(LabFailure) -> LabFailure? {
         let attempt = Attempt(proposer: server, instance: request.instance, ballot: request.ballot)
         let all = (promises[attempt] ?? [:]).sorted { $0.key < $1.key }.map { ($0.key, $0.value.vote) }

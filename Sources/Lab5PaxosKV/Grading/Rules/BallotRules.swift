@@ -20,7 +20,7 @@ struct BallotRules {
         return (first + later).sorted { ($0.instance, $0.vote.ballot) < ($1.instance, $1.vote.ballot) }
     }
 
-    /// A value is proposed.
+    /// Checks that an `Accept` does not reuse a ballot for a different value.
     mutating func check(_ request: Accept) throws(LabFailure) {
         let first = values[request.instance, default: [:]][request.ballot]
         values[request.instance, default: [:]][request.ballot] = first ?? request.value

@@ -12,7 +12,7 @@ struct ChosenValues {
         let vote: Vote
     }
 
-    /// A clerk may use the same IDs as the test's own values.
+    /// Identifies a write. The ID alone is not enough, because a clerk and the test may use the same IDs.
     private struct Write: Hashable {
         let id: RequestID
         let isOfTest: Bool
@@ -38,13 +38,13 @@ struct ChosenValues {
     /// How many instances are decided.
     var count: Int { chosen.count }
 
-    /// Whether a key has a version whose text passes.
+    /// Whether the chosen value of some version of a key satisfies the predicate.
     func hasVersion(of key: String, where passes: (String) -> Bool) -> Bool {
         chosen.contains { instance, vote in instance.key == key && passes(vote.value.content) }
     }
 
-    /// Whether a proposal is chosen, or can be by votes that no reply has reported. A server may vote without a
-    /// message, or crash before it replies.
+    /// Whether a proposal is chosen, or may have been chosen by unreported votes. A server may vote without a message,
+    /// or crash before it replies.
     /// - Parameter state: an acceptor's state for the instance, or nil if it is down.
     func mayBeChosen(_ vote: Vote, at instance: Instance, state: (_ acceptor: Int) -> AcceptorState?) -> Bool {
         if let known = chosen[instance] { return known.value == vote.value }

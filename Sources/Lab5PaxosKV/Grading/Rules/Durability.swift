@@ -42,12 +42,12 @@ struct Durability {
     ) throws(LabFailure) {
         guard let reported = reported[acceptor]?[instance] else { return }
         let (vote, found) = (reported.vote?.ballot ?? .zero, restored.vote?.ballot ?? .zero)
-        let (deed, rest): (String, String)
+        let (action, rest): (String, String)
         if restored.floor < reported.promised {
-            deed = "promised \(reported.promised.oneLine)"
+            action = "promised \(reported.promised.oneLine)"
             rest = restored.promised == .zero ? "no promise" : "only a promise of \(restored.promised.oneLine)"
         } else if found < vote {
-            deed = "accepted in ballot \(vote.oneLine)"
+            action = "accepted in ballot \(vote.oneLine)"
             rest = restored.vote == nil ? "no vote" : "only a vote in ballot \(found.oneLine)"
         } else {
             return
@@ -55,7 +55,7 @@ struct Durability {
         throw LabFailure(
             .notDurable, nodes: [acceptor], section: "2.5",
             message: """
-                S\(acceptor) reported that it had \(deed) for \(instance.oneLine). A server created from its disk \
+                S\(acceptor) reported that it had \(action) for \(instance.oneLine). A server created from its disk \
                 \(isTrial ? "right now" : "after a crash") has \(rest) when init returns.
                 """,
             question: """

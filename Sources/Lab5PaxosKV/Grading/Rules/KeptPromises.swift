@@ -6,7 +6,7 @@ import LabKit
 /// Replies may leave out of order, so the check ignores their order: an acceptor that promises ballot b and reports a
 /// vote in ballot w never accepts a ballot between w and b, either before or afterwards.
 struct KeptPromises {
-    private struct Place: Hashable {
+    private struct AcceptorInstance: Hashable {
         let acceptor: Int
         let instance: Instance
     }
@@ -18,12 +18,12 @@ struct KeptPromises {
         var state = AcceptorState()
     }
 
-    private var reported: [Place: Reported] = [:]
+    private var reported: [AcceptorInstance: Reported] = [:]
 
     /// Checks a promise that is leaving an acceptor.
     mutating func acceptor(_ acceptor: Int, didPromise promise: Promise) throws(LabFailure) {
         guard promise.isGranted, promise.ballot > .zero else { return }
-        let place = Place(acceptor: acceptor, instance: promise.instance)
+        let place = AcceptorInstance(acceptor: acceptor, instance: promise.instance)
         let vote = promise.vote?.ballot ?? .zero
         if let between = reported[place]?.accepted.first(where: { $0 > vote && $0 < promise.ballot }) {
             throw broken(place, promise.ballot, promise.vote?.ballot, accepted: between)
@@ -34,7 +34,7 @@ struct KeptPromises {
     /// Checks a reply to `Accept`.
     mutating func acceptor(_ acceptor: Int, didAnswer reply: Accepted) throws(LabFailure) {
         guard reply.isGranted else { return }
-        let place = Place(acceptor: acceptor, instance: reply.instance)
+        let place = AcceptorInstance(acceptor: acceptor, instance: reply.instance)
         let promise = reported[place]?.promises.first { reply.ballot > $0.vote && reply.ballot < $0.ballot }
         if let promise {
             throw broken(place, promise.ballot, promise.vote == .zero ? nil : promise.vote, accepted: reply.ballot)
@@ -45,7 +45,7 @@ struct KeptPromises {
 
     /// An acceptor's state when it was last inspected.
     func lastState(of acceptor: Int, at instance: Instance) -> AcceptorState {
-        reported[Place(acceptor: acceptor, instance: instance)]?.state ?? AcceptorState()
+        reported[AcceptorInstance(acceptor: acceptor, instance: instance)]?.state ?? AcceptorState()
     }
 
     /// A crash may undo what an acceptor had neither saved nor reported. `Durability` checks the rest.
@@ -55,7 +55,7 @@ struct KeptPromises {
 
     /// Checks an acceptor's state between two steps.
     mutating func look(at acceptor: Int, _ instance: Instance, _ state: AcceptorState) throws(LabFailure) {
-        let place = Place(acceptor: acceptor, instance: instance)
+        let place = AcceptorInstance(acceptor: acceptor, instance: instance)
         let before = lastState(of: acceptor, at: instance)
         reported[place, default: Reported()].state = state
         let (old, new) = (before.vote?.ballot ?? .zero, state.vote?.ballot ?? .zero)
@@ -83,18 +83,19 @@ struct KeptPromises {
 
     /// Compares what an acceptor answers with the promise that it reports.
     /// - Parameter isVote: whether it answers `Accept`.
-    /// - Returns: a slip, if it refuses without naming a larger ballot, or grants a ballot below the one that it names.
-    ///   It may have made that promise after it granted the request, so the other checks decide whether it broke one.
+    /// - Returns: a minor violation if it refuses without naming a larger ballot, or grants a ballot below the one that
+    ///   it names. It may have made that promise after it granted the request, so the other checks decide whether it
+    ///   broke one.
     func checkAnswer(
         _ acceptor: Int, _ ballot: Ballot, _ isGranted: Bool, _ promised: Ballot, _ instance: Instance, isVote: Bool
     ) -> LabFailure? {
-        // A query may be granted or refused.
+        // A `Prepare` with ballot zero is only a query, and may be granted or refused.
         if isGranted == (promised <= ballot) || ballot == .zero && !isVote { return nil }
-        let deed = isGranted ? "granted" : "refused"
+        let action = isGranted ? "granted" : "refused"
         return LabFailure(
             .impreciseReply, nodes: [acceptor], section: "2.2",
             message: """
-                S\(acceptor) \(deed) ballot \(ballot.oneLine) for \(instance.oneLine), but reported that its promise \
+                S\(acceptor) \(action) ballot \(ballot.oneLine) for \(instance.oneLine), but reported that its promise \
                 was \(promised.oneLine).
                 """,
             question: """
@@ -103,7 +104,8 @@ struct KeptPromises {
                 """)
     }
 
-    private func broken(_ place: Place, _ promised: Ballot, _ vote: Ballot?, accepted: Ballot) -> LabFailure {
+    private func broken(_ place: AcceptorInstance, _ promised: Ballot, _ vote: Ballot?, accepted: Ballot) -> LabFailure
+    {
         LabFailure(
             .brokenPromise, nodes: [place.acceptor], section: "2.2",
             message: """

@@ -3,12 +3,10 @@ import LabKit
 
 /// All the invariants of Paxos. Passes each message and each acceptor state to the invariants that need it.
 struct PaxosRules {
-    /// What is chosen.
     private(set) var chosen: ChosenValues
     private var ballots = BallotRules()
     private var promises = KeptPromises()
     private var values: BackedValues
-    /// What acceptors must not forget.
     private(set) var durability = Durability()
     private var slips: [LabFailure] = []
     private let checks: SafetyChecks
@@ -20,7 +18,7 @@ struct PaxosRules {
         values = BackedValues(servers: servers)
     }
 
-    /// Returns the slips that were found since the last call. They are not thrown, because a run goes on after them.
+    /// Returns the minor violations found since the last call. They are not thrown, because the run continues.
     mutating func takeSlips() -> [LabFailure] {
         defer { slips = [] }
         return slips
@@ -45,7 +43,7 @@ struct PaxosRules {
         guard isServer else { return }
         chosen.acceptor(machine, canAccept: request)
         note(ballots.slip(in: request.ballot, of: request.instance, from: machine))
-        // Anybody may safely repeat a proposal.
+        // Any server may safely resend an existing proposal.
         guard isNew else { return }
         do { note(try values.check(request, from: machine, own: own)) } catch { try checks.raise(error) }
     }
@@ -53,7 +51,7 @@ struct PaxosRules {
     /// Records that an `Accept` has reached an acceptor.
     mutating func request(_ request: Accept, didReach acceptor: Int) { chosen.acceptor(acceptor, canAccept: request) }
 
-    /// The versions of a key with the values that are chosen there, or can be by votes that no reply has reported.
+    /// The versions of a key with their chosen values, including values that unreported votes may have chosen.
     /// - Parameter state: an acceptor's state, or nil if it is down.
     func possiblyChosen(
         of key: String, state: (_ acceptor: Int, Instance) -> AcceptorState?
@@ -92,7 +90,7 @@ struct PaxosRules {
         try checks.raise(failure.citing("5A.1"))
     }
 
-    /// An acceptor answers `Prepare`.
+    /// Checks and records a reply to `Prepare`.
     mutating func acceptor(_ acceptor: Int, didAnswer request: Prepare, _ promise: Promise) throws(LabFailure) {
         try checkEcho(
             acceptor, promise.from, promise.instance == request.instance && promise.ballot == request.ballot)
@@ -104,7 +102,7 @@ struct PaxosRules {
         if let vote = promise.vote { try chosen.acceptor(acceptor, didAccept: vote, at: promise.instance) }
     }
 
-    /// An acceptor answers `Accept`.
+    /// Checks and records a reply to `Accept`.
     mutating func acceptor(_ acceptor: Int, didAnswer request: Accept, _ reply: Accepted) throws(LabFailure) {
         try checkEcho(acceptor, reply.from, reply.instance == request.instance && reply.ballot == request.ballot)
         note(
@@ -136,7 +134,7 @@ struct PaxosRules {
     }
 
     /// Checks the state that a server would load from its disk.
-    func lookAtDisk(
+    func checkDisk(
         of acceptor: Int, _ instance: Instance, _ restored: AcceptorState, isTrial: Bool
     ) throws(LabFailure) {
         try durability.check(acceptor, instance, restored: restored, isTrial: isTrial)

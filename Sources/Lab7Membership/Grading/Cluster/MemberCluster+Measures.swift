@@ -7,7 +7,7 @@ import Simulation
 // ms.
 
 /// The names of the metrics.
-private enum Members6 {
+private enum MetricNames {
     static let commit = "a command is committed"
     static let join = "a fourth server joins"
     static let exchange = "three servers give way to three others"
@@ -61,7 +61,7 @@ private enum Members6 {
 
 extension MemberCluster: MeasuredCluster {
     package static var measuredSetups: [Setup] { [Setup(servers: 6)] }
-    package static var yardstick: Yardstick { Members6.yardstick }
+    package static var yardstick: Yardstick { MetricNames.yardstick }
 
     package func measure(with meter: Meter) async throws {
         let leader = try await settle()
@@ -69,17 +69,17 @@ extension MemberCluster: MeasuredCluster {
             try await sleep(for: .milliseconds(60))
             let start = world.now
             try await write(at: leader, within: .seconds(5))
-            meter.note(world.now - start, as: Members6.commit)
+            meter.note(world.now - start, as: MetricNames.commit)
         }
         beginWriting(every: .milliseconds(10))
-        meter.note(try await time(of: .majority([0, 1, 2, 3])), as: Members6.join)
+        meter.note(try await time(of: .majority([0, 1, 2, 3])), as: MetricNames.join)
         let calls = world.network.traffic.calls
         let pauses = Pauses()
         let watch = Task { try await self.watch(pauses) }
-        meter.note(try await time(of: .majority([3, 4, 5])), as: Members6.exchange)
+        meter.note(try await time(of: .majority([3, 4, 5])), as: MetricNames.exchange)
         watch.cancel()
-        meter.note(pauses.longest, as: Members6.pause)
-        meter.note(Double(world.network.traffic.calls - calls), as: Members6.requests)
+        meter.note(pauses.longest, as: MetricNames.pause)
+        meter.note(Double(world.network.traffic.calls - calls), as: MetricNames.requests)
     }
 
     private func time(of voters: Voters) async throws -> Duration {

@@ -9,7 +9,7 @@ import LabRPC
 /// logs contain it, without trusting what the other servers report.
 package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     /// The observed state of a server.
-    struct Sight {
+    struct ObservedState {
         let state: RaftState
         let entry: MembershipEntry
     }
@@ -27,7 +27,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     private let first: Membership
     private let world: World
-    private let see: (_ server: Int) -> Sight?
+    private let see: (_ server: Int) -> ObservedState?
     private let logTerm: (_ server: Int, _ index: Int) -> Int?
     /// Sorted by index, and for equal indexes in the order in which they were seen.
     private var changes: [Change] = []
@@ -46,7 +46,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     }
 
     /// The last observed state of each server.
-    private var sights: [Int: Sight] = [:]
+    private var lastObserved: [Int: ObservedState] = [:]
     /// Each server's last index and membership when `note` last saw it. They survive a crash.
     private var logs: [Int: (lastIndex: Int, entry: MembershipEntry)] = [:]
     /// The servers that have lost power in a step, and have not been seen since.
@@ -75,7 +75,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     ///   - see: inspects a server; nil if it is not running.
     ///   - logTerm: the term of a server's entry at an index; nil if it has none there.
     init(
-        first: Membership, in world: World, see: @escaping (_ server: Int) -> Sight?,
+        first: Membership, in world: World, see: @escaping (_ server: Int) -> ObservedState?,
         logTerm: @escaping (_ server: Int, _ index: Int) -> Int?
     ) {
         self.first = first
@@ -88,7 +88,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     package func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
     package func serverDidStart(_ server: Int, isRestart: Bool) { look(at: server) }
-    package func serverDidCrash(_ server: Int) { (sights[server], settled[server]) = (nil, nil) }
+    package func serverDidCrash(_ server: Int) { (lastObserved[server], settled[server]) = (nil, nil) }
 
     package func serverWillLosePower(_ server: Int) { powerless.insert(server) }
 
@@ -98,54 +98,54 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     /// Checks the invariants on a server's current state.
     func look(at server: Int) {
-        guard let sight = see(server) else { return }
-        let last = sights.updateValue(sight, forKey: server)
-        if last?.entry != sight.entry { world.recorder?.look(at: server, sight.entry.membership.variables) }
-        guard last?.state != sight.state || last?.entry != sight.entry else { return }
-        if last?.entry != sight.entry || sight.entry.index > sight.state.commitIndex { settled[server] = nil }
-        if settled[server] == nil, sight.entry.index <= sight.state.commitIndex { settled[server] = world.now }
+        guard let observed = see(server) else { return }
+        let last = lastObserved.updateValue(observed, forKey: server)
+        if last?.entry != observed.entry { world.recorder?.look(at: server, observed.entry.membership.variables) }
+        guard last?.state != observed.state || last?.entry != observed.entry else { return }
+        if last?.entry != observed.entry || observed.entry.index > observed.state.commitIndex { settled[server] = nil }
+        if settled[server] == nil, observed.entry.index <= observed.state.commitIndex { settled[server] = world.now }
         do throws(LabFailure) {
-            try note(sight, of: server)
-            try expectLast(sight, of: server)
-            try expectVote(sight, since: last, of: server)
+            try note(observed, of: server)
+            try expectLast(observed, of: server)
+            try expectVote(observed, since: last, of: server)
         } catch {
             world.violate(error)
         }
-        noteCommits(in: sight, of: server)
+        noteCommits(in: observed, of: server)
     }
 
     /// Marks the changes that a server has committed. It must follow every `note`, after which a commit counts as
     /// observed: the server's next step may replace the entries with a snapshot.
-    private func noteCommits(in sight: Sight, of server: Int) {
+    private func noteCommits(in observed: ObservedState, of server: Int) {
         for place in changes.indices where !changes[place].isCommitted {
             let index = changes[place].entry.index
-            let isCommitted = index <= sight.state.commitIndex && logTerm(server, index) == changes[place].term
+            let isCommitted = index <= observed.state.commitIndex && logTerm(server, index) == changes[place].term
             changes[place].isCommitted = isCommitted
         }
     }
 
     /// Records the membership that a server uses, and checks that all servers agree on the contents of that entry.
-    private func note(_ sight: Sight, of server: Int) throws(LabFailure) {
-        let (state, entry) = (sight.state, sight.entry)
+    private func note(_ observed: ObservedState, of server: Int) throws(LabFailure) {
+        let (state, entry) = (observed.state, observed.entry)
         let initial = (lastIndex: 0, entry: MembershipEntry(index: 0, membership: first))
         let before = logs.updateValue((state.lastIndex, entry), forKey: server) ?? initial
-        noteUnobserved(in: sight, of: server, after: before.lastIndex)
+        noteUnobserved(in: observed, of: server, after: before.lastIndex)
         guard entry.index > state.snapshotIndex else { return noteCompacted(entry) }
         guard let term = logTerm(server, entry.index) else { return }
         if let known = changes.first(where: { $0.entry.index == entry.index && $0.term == term }) {
             guard known.entry != entry else { return }
             throw wrong(
-                sight, server,
+                observed, server,
                 """
                 reports the membership at index \(entry.index) as \(entry.membership.words), but that entry contains \
                 \(known.entry.membership.words).
                 """)
         }
         var change = Change(entry: entry, term: term, step: world.simulator.steps)
-        // Otherwise the leader appended the entry in a step that did not show it.
+        // If this server did not append the entry, its leader did so in an unobserved step.
         guard state.role == .leader, state.term == term else { return insert(change) }
         change.earlierVoters = [before.entry.membership.voters]
-        // Between the two, it may have appended and committed a membership in which it is a quorum by itself.
+        // Between the two memberships, the leader may have committed a third in which it is a quorum by itself.
         let alone = Voters.majority([server])
         if before.lastIndex < min(state.commitIndex, entry.index - 1),
             [before.entry, entry].allSatisfy({ $0.membership.voters.overlaps(alone) })
@@ -153,13 +153,13 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
             change.earlierVoters.append(alone)
         }
         insert(change)
-        try judge(sight, of: server, after: before.entry)
+        try judge(observed, of: server, after: before.entry)
     }
 
     /// Records the indexes whose contents or commit a server's last step may have hidden.
     /// - Parameter end: the last index of its log before that step.
-    private func noteUnobserved(in sight: Sight, of server: Int, after end: Int) {
-        let (state, index) = (sight.state, sight.entry.index)
+    private func noteUnobserved(in observed: ObservedState, of server: Int, after end: Int) {
+        let (state, index) = (observed.state, observed.entry.index)
         let lastHidden = index > state.snapshotIndex ? index - 1 : index
         if powerless.remove(server) != nil {
             unobserved.formUnion(stride(from: end + 1, through: lastHidden, by: 1))
@@ -187,12 +187,12 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     }
 
     /// The last change in a server's log.
-    private func lastChange(in sight: Sight, of server: Int) -> Change? {
-        changes.last { isInLog($0, sight, of: server) }
+    private func lastChange(in observed: ObservedState, of server: Int) -> Change? {
+        changes.last { isInLog($0, observed, of: server) }
     }
 
-    private func isInLog(_ change: Change, _ sight: Sight, of server: Int) -> Bool {
-        change.entry.index > sight.state.snapshotIndex
+    private func isInLog(_ change: Change, _ observed: ObservedState, of server: Int) -> Bool {
+        change.entry.index > observed.state.snapshotIndex
             ? logTerm(server, change.entry.index) == change.term : change.isCommitted
     }
 
@@ -201,28 +201,29 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     /// Checks that a leader sends no requests to non-members. Asking a non-member for its vote is useless but harmless.
     package func handlerWillBegin(at server: Int, from caller: Int?, _ method: any Method.Type, arguments: [UInt8]) {
         // A leader may answer a non-member's request with a request of its own.
-        if let caller, let own = sights[server], own.state.role == .leader, !own.entry.membership.contains(caller) {
+        if let caller, let own = lastObserved[server], own.state.role == .leader, !own.entry.membership.contains(caller)
+        {
             disturbances[Disturbance(leader: server, term: own.state.term, server: caller), default: 0] -= 1
         }
-        guard let caller, caller != server, let sight = sights[caller], sight.state.role == .leader,
+        guard let caller, caller != server, let observed = lastObserved[caller], observed.state.role == .leader,
             goals[caller]?.contains(server) != true,
-            isStranger(server) || isOutside(server, by: caller) && isOutside(server, by: server),
+            wasNeverMember(server) || isOutside(server, by: caller) && isOutside(server, by: server),
             // Only Raft's own requests carry a term. A service may contact any server, as a new leader does in Lab 8 to
             // collect records.
             (method as? any LabelledMethod.Type)?.terms(in: arguments).isEmpty == false
         else { return }
         // Vote requests from its candidacy may arrive late, but not five of them.
-        let disturbance = Disturbance(leader: caller, term: sight.state.term, server: server)
+        let disturbance = Disturbance(leader: caller, term: observed.state.term, server: server)
         disturbances[disturbance, default: 0] += 1
         guard disturbances[disturbance] == 5 else { return }
-        let since = isStranger(server) ? "never was one" : "both servers have known that for more than a second"
+        let since = wasNeverMember(server) ? "never was one" : "both servers have known that for more than a second"
         world.violate(
             LabFailure(
-                .outsiderDisturbed, nodes: [caller, server], term: sight.state.term, section: "6",
+                .outsiderDisturbed, nodes: [caller, server], term: observed.state.term, section: "6",
                 message: """
-                    S\(caller), the leader of term \(sight.state.term), keeps sending \(method.name) to S\(server), \
+                    S\(caller), the leader of term \(observed.state.term), keeps sending \(method.name) to S\(server), \
                     although S\(server) is not a member and \(since). The membership is \
-                    \(sight.entry.membership.words).
+                    \(observed.entry.membership.words).
                     """,
                 question: """
                     The peers array includes servers that are not members. Does the leader send only to the voters \
@@ -231,34 +232,34 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     }
 
     /// Whether no membership has ever named a server.
-    private func isStranger(_ server: Int) -> Bool {
+    private func wasNeverMember(_ server: Int) -> Bool {
         !first.contains(server) && !changes.contains { $0.entry.membership.contains(server) }
     }
 
     /// Whether `witness` has known for over a second that `server` is not a member. Until then, the leader may still be
     /// informing that server of its removal.
     private func isOutside(_ server: Int, by witness: Int) -> Bool {
-        guard let time = settled[witness], let sight = sights[witness] else { return false }
-        return world.now - time > .seconds(1) && !sight.entry.membership.contains(server)
+        guard let time = settled[witness], let observed = lastObserved[witness] else { return false }
+        return world.now - time > .seconds(1) && !observed.entry.membership.contains(server)
     }
 
     /// Checks that a server uses the last membership in its log, committed or not.
-    private func expectLast(_ sight: Sight, of server: Int) throws(LabFailure) {
-        let expected = lastChange(in: sight, of: server)?.entry ?? MembershipEntry(index: 0, membership: first)
-        guard expected != sight.entry else { return }
+    private func expectLast(_ observed: ObservedState, of server: Int) throws(LabFailure) {
+        let expected = lastChange(in: observed, of: server)?.entry ?? MembershipEntry(index: 0, membership: first)
+        guard expected != observed.entry else { return }
         let place = { (index: Int) in index == 0 ? "that the cluster began with" : "at index \(index)" }
         throw wrong(
-            sight, server,
+            observed, server,
             """
-            uses the membership \(place(sight.entry.index)), \(sight.entry.membership.words). The last one in its log \
-            is the one \(place(expected.index)): \(expected.membership.words).
+            uses the membership \(place(observed.entry.index)), \(observed.entry.membership.words). The last one in \
+            its log is the one \(place(expected.index)): \(expected.membership.words).
             """)
     }
 
-    private func wrong(_ sight: Sight, _ server: Int, _ fact: String) -> LabFailure {
+    private func wrong(_ observed: ObservedState, _ server: Int, _ fact: String) -> LabFailure {
         LabFailure(
-            .wrongMembership, nodes: [server], term: sight.state.term, index: sight.entry.index, section: "6",
-            message: "S\(server), with a log up to index \(sight.state.lastIndex), \(fact)",
+            .wrongMembership, nodes: [server], term: observed.state.term, index: observed.entry.index, section: "6",
+            message: "S\(server), with a log up to index \(observed.state.lastIndex), \(fact)",
             question: """
                 Does the server update its membership whenever its log changes? Check appending as leader, appending \
                 as follower, removing conflicting entries, installing a snapshot and restarting.
@@ -266,25 +267,25 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     }
 
     /// Checks that a candidate is a voter, or has just lost its vote and does not know whether that is committed.
-    private func expectVote(_ sight: Sight, since last: Sight?, of server: Int) throws(LabFailure) {
-        guard let last, sight.state.role != .follower, sight.state.term > last.state.term,
-            !sight.entry.membership.voters.contains(server)
+    private func expectVote(_ observed: ObservedState, since last: ObservedState?, of server: Int) throws(LabFailure) {
+        guard let last, observed.state.role != .follower, observed.state.term > last.state.term,
+            !observed.entry.membership.voters.contains(server)
         else { return }
-        let before = changes.last { $0.entry.index < sight.entry.index && $0.isCommitted }
+        let before = changes.last { $0.entry.index < observed.entry.index && $0.isCommitted }
         let hadVote = (before?.entry.membership ?? first).voters.contains(server)
-        if hadVote, sight.entry.index > last.state.commitIndex { return }
+        if hadVote, observed.entry.index > last.state.commitIndex { return }
         throw LabFailure(
-            .candidateWithoutVote, nodes: [server], term: sight.state.term, section: "6",
+            .candidateWithoutVote, nodes: [server], term: observed.state.term, section: "6",
             message: """
-                S\(server) started an election in term \(sight.state.term), although it has no vote in the last \
-                membership in its log, at index \(sight.entry.index): \(sight.entry.membership.words).
+                S\(server) started an election in term \(observed.state.term), although it has no vote in the last \
+                membership in its log, at index \(observed.entry.index): \(observed.entry.membership.words).
                 """,
             question: "When the election timer expires, does the server first check whether it may be a candidate?")
     }
 
     /// Checks that a leader was allowed to append its newest membership.
-    private func judge(_ sight: Sight, of leader: Int, after last: MembershipEntry) throws(LabFailure) {
-        let (state, new) = (sight.state, sight.entry)
+    private func judge(_ observed: ObservedState, of leader: Int, after last: MembershipEntry) throws(LabFailure) {
+        let (state, new) = (observed.state, observed.entry)
         func violation(_ kind: LabFailure.Kind, _ fact: String, _ question: String) -> LabFailure {
             LabFailure(
                 kind, nodes: [leader], term: state.term, index: new.index, section: "6",
@@ -300,7 +301,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         // Reported last, so that it hides no violation of safety.
         var early: LabFailure?
         if last.index > state.commitIndex {
-            let isSafe = keepsVoters || !isChangingVoters(sight, of: leader, upTo: last)
+            let isSafe = keepsVoters || !isChangingVoters(observed, of: leader, upTo: last)
             let failure = violation(
                 isSafe ? .wrongProposalAnswer : .twoChanges,
                 """
@@ -343,11 +344,11 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     }
 
     /// Whether the voters of an uncommitted membership in a leader's log differ from those of the last committed one.
-    private func isChangingVoters(_ sight: Sight, of leader: Int, upTo last: MembershipEntry) -> Bool {
-        let entries = changes.filter { $0.entry.index <= last.index && isInLog($0, sight, of: leader) }.map(\.entry)
-        let committed = entries.last { $0.index <= sight.state.commitIndex }?.membership ?? first
+    private func isChangingVoters(_ observed: ObservedState, of leader: Int, upTo last: MembershipEntry) -> Bool {
+        let entries = changes.filter { $0.entry.index <= last.index && isInLog($0, observed, of: leader) }.map(\.entry)
+        let committed = entries.last { $0.index <= observed.state.commitIndex }?.membership ?? first
         return (entries + [last]).contains {
-            $0.index > sight.state.commitIndex && $0.membership.voters != committed.voters
+            $0.index > observed.state.commitIndex && $0.membership.voters != committed.voters
         }
     }
 
@@ -356,11 +357,11 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     /// The voters that a server may have counted in its last step. There are several sets if it appended a membership
     /// in that step.
     private func voters(of server: Int) -> [Voters] {
-        guard let sight = see(server) else { return [first.voters] }
-        do throws(LabFailure) { try note(sight, of: server) } catch { world.violate(error) }
-        if sights[server]?.state != sight.state { noteCommits(in: sight, of: server) }
-        let last = lastChange(in: sight, of: server)
-        guard let last, last.step == world.simulator.steps, sight.state.role == .leader else {
+        guard let observed = see(server) else { return [first.voters] }
+        do throws(LabFailure) { try note(observed, of: server) } catch { world.violate(error) }
+        if lastObserved[server]?.state != observed.state { noteCommits(in: observed, of: server) }
+        let last = lastChange(in: observed, of: server)
+        guard let last, last.step == world.simulator.steps, observed.state.role == .leader else {
             return [last?.entry.membership.voters ?? first.voters]
         }
         return [last.entry.membership.voters] + last.earlierVoters

@@ -2,7 +2,7 @@ import Harness
 import LabKit
 import Simulation
 
-// What scenarios expect.
+// Assertions for scenarios.
 
 extension CurpCluster {
     // MARK: - Clients
@@ -59,7 +59,7 @@ extension CurpCluster {
     public func expectQuiet() async throws {
         world.enforces(.seconds(1), .memoryGrows)
         if try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(2), until: { isQuiet }) { return }
-        // A server that has left receives no more entries, and its record is in nobody's way.
+        // A removed server receives no more entries, and its record cannot block any command.
         let last = newestLeader(among: servers.runningServers).flatMap { membership(of: $0) }
         let members = servers.runningServers.filter { last?.contains($0) != false }
         guard let server = members.first(where: { inspect($0)?.commands.isEmpty == false }) else { return }
@@ -108,7 +108,7 @@ extension CurpCluster {
         if let place = records.firstIndex(where: { $0 != .accepted }) { throw refused(command, by: witnesses[place]) }
     }
 
-    /// Runs commands that commute and that no later step needs on record, so a refusal only costs efficiency.
+    /// Runs commuting commands, and reports a refusal only as an inefficiency. No later step may rely on their records.
     /// - Throws: `tooSlow`.
     package func expectNoFalseConflict(_ body: () async throws -> Void) async throws {
         do {
@@ -245,8 +245,9 @@ extension CurpCluster {
             throw LabFailure(
                 .resultChanged, nodes: [active.leader], section: "3.3",
                 message: """
-                    this command was resent repeatedly while it was being committed: \(swap.oneLine). Its result is \
-                    '', but S\(active.leader) once returned '1', the value that the command itself wrote. \(situation)
+                    S\(active.leader) returned '1' for a duplicate of this command: \(swap.oneLine). The correct \
+                    result is '', the key's value before the swap. The test kept resending the command while it was \
+                    being committed. \(situation)
                     """,
                 question: """
                     The leader checks whether a command is executed, and then whether it is pending. Is there an \
@@ -412,7 +413,7 @@ extension CurpCluster {
         try await expectEverywhere(at: key) { value }
     }
 
-    /// Checks the same for a value that may still change.
+    /// Like `expectEverywhere(_:at:)`, for an expected value that may change during the wait.
     package func expectEverywhere(at key: String, _ expected: () -> String) async throws {
         world.enforces(.seconds(3), .noAgreement)
         let isEverywhere = try await world.wait(within: .seconds(3)) {

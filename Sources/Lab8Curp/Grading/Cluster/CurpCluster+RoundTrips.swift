@@ -51,7 +51,7 @@ extension CurpCluster {
     /// Checks that a command completes in one round trip while the test prevents the leader from committing.
     /// - Throws: `tooSlow`, or `noFastPath` if only another leader completes it.
     package func expectFastPath(since reason: String, _ body: () async throws -> Void) async throws {
-        // Leftover records are a slip of their own, and may rightly conflict with the command.
+        // Leftover records are reported separately, and may legitimately conflict with the command.
         let (start, term, wasQuiet) = (world.now, newestTerm, isQuiet)
         try await expect(roundTrips: 1, since: reason) {
             try await body()
@@ -119,7 +119,7 @@ extension CurpCluster {
         ).citing(requirement)
     }
 
-    /// Whether Raft itself needs more than a round trip to commit an entry. Lab 2 charges that.
+    /// Whether Raft itself needs more than a round trip to commit an entry. That violates a requirement of Lab 2.
     func isRaftSlow(at leader: Int) async throws -> Bool {
         var late = 0
         for _ in 0..<5 {
@@ -127,11 +127,11 @@ extension CurpCluster {
             try await sleep(for: latency * 2.8)
             if servers.inspect(leader)?.commitIndex ?? 0 < entry.index { late += 1 }
         }
-        // One or two may have waited for the reply to a heartbeat.
+        // Allow two late entries, which may have waited for the reply to a heartbeat.
         return late > 2
     }
 
-    /// Waiting for one more message adds at least half a round trip.
+    /// Allows a margin of 0.4 round trips, because waiting for one more message adds at least half a round trip.
     private func exceeds(_ duration: Duration, roundTrips most: Int) -> Bool {
         duration / (latency * 2) > Double(most) + 0.4
     }

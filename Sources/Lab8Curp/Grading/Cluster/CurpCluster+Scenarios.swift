@@ -175,9 +175,9 @@ extension CurpCluster {
         return elected != nil
     }
 
-    /// Completes a command with the record of a new leader that is still collecting. That leader may accept it only if
-    /// it takes its own record afterwards, and then it recovers the command.
-    /// - Throws: `wrongValue` if it does not.
+    /// Completes a command by recording it at a new leader that is still collecting records. That leader may accept the
+    /// command only if it collects its own record afterwards, and must then recover the command.
+    /// - Throws: `wrongValue` if the command is lost.
     package func completeAtACollectingLeader() async throws {
         let script = makeScript()
         let active = try await settle(makeClient())

@@ -101,7 +101,7 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
     /// Creates a clerk whose operations are not part of the history.
     public func makeClerk() -> Clerk { makeClerkAndMachine().clerk }
 
-    /// Creates such a clerk, and also returns the ID of its machine.
+    /// Like `makeClerk()`, but also returns the ID of the clerk's machine.
     func makeClerkAndMachine() -> (clerk: Clerk, machine: Int) {
         let platform = makeMachine()
         let node = Node(platform: platform)

@@ -12,7 +12,7 @@ public final class ScriptedClient: @unchecked Sendable {
     /// The ID of the client's machine.
     public let machine: Int
     private let servers: [Peer]
-    /// Checks the argument of a call.
+    /// Checks that the server ID passed to the named method exists.
     private let hasServer: (Int, StaticString) -> Bool
     private let id: UInt64
     private var sequence = 0

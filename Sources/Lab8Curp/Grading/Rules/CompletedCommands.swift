@@ -23,9 +23,9 @@ struct CompletedCommands {
     private var current: [Int: CurpCommand] = [:]
     /// The commands that clients have completed.
     private var completed: Set<CommandID> = []
-    /// The clients whose last operation was a command that a server had executed when it returned.
+    /// The clients whose last command had already been executed by some server when their operation returned.
     private(set) var servedByLog: Set<Int> = []
-    /// What was executed, with its result if that was still known.
+    /// The executed commands, each with its result if the server still had it.
     private var executed: [CommandID: String?] = [:]
 
     /// Whether any server has executed a command.
@@ -46,7 +46,7 @@ struct CompletedCommands {
         // A request may leave after its command has completed.
         if !completed.contains(command.id) { current[client] = command }
         if let place = open.firstIndex(where: { $0.command.id == command.id }) {
-            // A clerk may ask in two views at the same time, and what it sent first may leave last.
+            // A clerk may propose in two views concurrently, and the requests may be sent out of order.
             open[place].view = max(open[place].view, view)
         } else if !isExecuted(command.id) {
             open.append(Entry(command: command, client: client, view: view))
@@ -94,7 +94,7 @@ struct CompletedCommands {
         completed.insert(id)
         if let actual = executed[id] {
             servedByLog.insert(client)
-            // The command itself is forgotten if it was executed when it was proposed again.
+            // A command that had already been executed when it was proposed again has no entry in `open`.
             guard let place = open.firstIndex(where: { $0.command.id == id }) else { return }
             try expect(actual, for: open.remove(at: place), received: result)
         } else if let place = open.firstIndex(where: { $0.command.id == id }) {

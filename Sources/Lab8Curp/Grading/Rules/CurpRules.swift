@@ -83,7 +83,7 @@ final class CurpRules {
         commands.isExecuted(id) || probe.outcome(server, id) != .unknown
     }
 
-    /// This also covers orphans, which no client has proposed.
+    /// Whether any server has executed a command. This includes orphans, which no client has proposed.
     private func isExecutedAnywhere(_ id: CommandID) -> Bool {
         states.keys.sorted().contains { isExecuted(id, at: $0) }
     }
@@ -123,7 +123,7 @@ extension CurpRules: StepObserver, LifeObserver {
     func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
     func serverWillLosePower(_ server: Int) { powerless.insert(server) }
     func serverDidStart(_ server: Int, isRestart: Bool) {
-        // In its last, unobserved step, it may have executed a command and saved a record without it.
+        // In its last, unobserved step, the server may have executed a command and removed it from its saved record.
         if powerless.remove(server) != nil, let state = probe.state(server) {
             commands.assumeExecuted(records.missing(in: state, of: server))
         }

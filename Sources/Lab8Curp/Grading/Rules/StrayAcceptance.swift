@@ -3,7 +3,7 @@ import LabKit
 
 /// A server accepted a command for one view, and recorded it in another.
 ///
-/// That alone does not end a run. But a clerk cannot notice it, so a report of its effects must ask about the server.
+/// This alone does not end a run. A clerk cannot detect it, so the report of a resulting failure must blame the server.
 struct StrayAcceptance {
     private static let effects: [LabFailure.Kind] = [.notRecoverable, .lostRecord, .wrongValue, .resultChanged]
 
@@ -12,7 +12,7 @@ struct StrayAcceptance {
     let named: View
     let actual: View
 
-    /// Puts this cause before a later failure that it can explain.
+    /// Prepends this cause to the message of a later failure that it can explain.
     func explain(_ failure: LabFailure) -> LabFailure {
         guard Self.effects.contains(failure.kind) else { return failure }
         let kind: LabFailure.Kind = failure.kind.isPrecursor ? .wronglyAccepted : .wronglyAccepted.asHarm

@@ -88,7 +88,7 @@ struct Zipfian {
     /// - Parameter random: from 0 up to, but not including, 1.
     /// - Returns: a number from 0 on; the smallest comes most often.
     func number(_ random: Double) -> Int {
-        // The first two are exact, all others come close.
+        // The probabilities of the first two numbers are exact, and the rest are approximate.
         if random * sum < 1 { return 0 }
         if random * sum < 1 + pow(0.5, exponent) { return 1 }
         let firstTwo = 1 + pow(0.5, exponent)

@@ -23,14 +23,14 @@ final class ClusterDirectory {
         name = try Self.isUnused(path) ? Self.create(path, servers: servers) : Self.readName(path, servers: servers)
     }
 
-    /// Runs something with a new directory on the kit's disk, and removes that afterwards.
+    /// Runs `body` with a temporary directory in the kit's build folder.
     static func temporary<Result>(_ body: (String) throws -> Result) rethrows -> Result {
         let path = "\(ServerProgram.scratch)/data-\(UUID().uuidString)"
         defer { try? FileManager.default.removeItem(atPath: path) }
         return try body(path)
     }
 
-    /// Whether the directory holds no more than a start leaves that fails before any server has a journal.
+    /// Whether the directory is empty, except for leftovers of a start that failed before any journal was created.
     private static func isUnused(_ path: String) -> Bool {
         func entries(_ path: String) -> [String]? { try? FileManager.default.contentsOfDirectory(atPath: path) }
         return entries(path)?.allSatisfy { entry in

@@ -28,7 +28,7 @@ final class LocalCluster {
         for (server, address) in zip(servers, addresses) { try Self.wait(for: server, toListenOn: address) }
     }
 
-    /// Runs something with a new cluster on free ports, and leaves nothing behind.
+    /// Runs `body` with a new cluster on free ports, then stops the cluster and deletes its data.
     static func temporary<Result>(
         program: String, settings: ServerSettings, servers: Int = 3, _ body: (LocalCluster) throws -> Result
     ) throws -> Result {

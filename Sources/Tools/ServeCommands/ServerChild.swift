@@ -8,7 +8,7 @@ final class ServerChild {
         case status(Int32)
         case signal(Int32)
 
-        /// Whether somebody ended it, as opposed to a failure of its own.
+        /// Whether the process was killed from outside, as opposed to failing by itself.
         var isKill: Bool { [.signal(SIGKILL), .signal(SIGTERM), .signal(SIGINT)].contains(self) }
 
         var description: String {
@@ -43,7 +43,7 @@ final class ServerChild {
 
     deinit { kill() }
 
-    /// Nil while it runs or is paused.
+    /// How the process ended; nil while it is running or paused.
     var end: End? {
         if knownEnd == nil { collect(WNOHANG) }
         return knownEnd

@@ -2,7 +2,7 @@ import Foundation
 
 /// The program that runs one server of a lab, built in release mode from the solution that `LAB_SOLUTION` names.
 enum ServerProgram {
-    /// All solutions share it, so that the kit is compiled once.
+    /// The build directory. All solutions share it, so that the kit is compiled once.
     static let scratch: String = "\(Kit.root)/.build/serve"
     private static let solution: String = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
 

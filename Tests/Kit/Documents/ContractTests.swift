@@ -45,12 +45,12 @@ final class ContractTests: XCTestCase {
         }
     }
 
-    func testNoDefaultIsSilentlyEmpty() {
+    func testContractsHaveNoEmptyDefaultMethods() {
         let contracts = Document.labs.flatMap { files(in: "Sources/\($0)/Contract") }
         assertNone(contracts.flatMap { Pattern(#"public func .* \{\}"#).matches(in: $0.text) }.map { $0[0] })
     }
 
-    func testEachOmissionIsFound() {
+    func testMissingStubsAndLinksAreDetected() {
         let contract = [
             Document("A.swift", "public protocol A {\n    init(\n  a: Int)\n    func b()\n    var c: Int { get }\n}"),
             Document("B.swift", ""),
@@ -61,7 +61,7 @@ final class ContractTests: XCTestCase {
         XCTAssertEqual(unlinked(contract, in: page), ["a.md does not link to B.swift"])
     }
 
-    func testADefaultSaysThatItRanWithoutChangingTheRun() {
+    func testDefaultMethodAddsHintWithoutChangingDigest() {
         let worlds = [true, false].map { callsDefault in
             let world = World(seed: 1, timeLimit: .seconds(1), isRecorded: true)
             let failure = world.run {
@@ -83,7 +83,7 @@ final class ContractTests: XCTestCase {
 /// Calls the method through the protocol, as the graders do.
 private func takeSnapshot(of raft: isolated some RaftPeer) { raft.snapshot(upTo: 1, state: []) }
 
-/// Its `snapshot` is `async`, and so not the protocol's.
+/// A Raft whose `snapshot` is `async`, and therefore does not satisfy the protocol requirement.
 private actor AsyncSnapshotRaft: RaftPeer {
     nonisolated let node: Node
 

@@ -14,7 +14,8 @@ struct Document {
             .compactMap { try? Document(reading: $0) }
     }()
 
-    /// The same without the samples in Tests/Project, and without these tests, which quote what they refuse.
+    /// `all` without the samples in Tests/Project, and without these tests, which contain the patterns that they
+    /// forbid.
     static let course: [Document] = all.filter { !$0.isIn("Tests/Project/", "Tests/Kit/Documents/") }
 
     /// The folders of Sources that are labs.

@@ -45,7 +45,7 @@ final class ExampleTests: XCTestCase {
         }
     }
 
-    func testNoTaskComesBetweenTheCheckAndTheChange() {
+    func testSynchronousCheckAndUpdateIsAtomic() {
         simulate { _, server in
             var tickets: [Int] = []
             for task in (0..<5).map({ _ in Task { await server.takeTicket() } }) {

@@ -1,7 +1,7 @@
 import Foundation
 import XCTest
 
-/// What the pages say about the repository is true.
+/// Checks the documentation against the repository.
 final class LabPageTests: XCTestCase {
     private func matches(_ pattern: String, in text: String) -> [[String]] { Pattern(pattern).matches(in: text) }
 
@@ -32,7 +32,7 @@ final class LabPageTests: XCTestCase {
 
     // MARK: - Examples for instructors
 
-    func testTheExampleScoreSheetHasLab2AsPoints() throws {
+    func testExampleScoreSheetMatchesPointsOfLab2A() throws {
         let lab = try Document(reading: "Sources/Lab2Raft/HANDOUT.md").text
         let size = try XCTUnwrap(matches(#"^Lab2A has (\d+) tests and (\d+) points"#, in: lab).first)
         let (tests, points) = (size[1], size[2])
@@ -56,7 +56,7 @@ final class LabPageTests: XCTestCase {
         }
     }
 
-    func testTheTableOfLabsIsRight() throws {
+    func testLabTableMatchesRepositoryCounts() throws {
         let profile = try Document(reading: "Tests/Project/Profiles/version-3.txt").text
         var counts: [String: [Int]] = [:]
         for (number, labs) in Dictionary(grouping: Document.labs, by: { matches(#"(?:MIT)?\d+"#, in: $0)[0][0] }) {
@@ -69,7 +69,7 @@ final class LabPageTests: XCTestCase {
         assertNone(wrongRows(in: try Document(reading: "Sources/Docs/measurements.md").text, counts: counts))
     }
 
-    func testAWrongRowIsFound() {
+    func testWrongLabTableRowIsDetected() {
         let page = "| 2, Raft | 1 | 2 |\n| 3, a store | 1 | 2 |\n"
         XCTAssertEqual(
             wrongRows(in: page, counts: ["2": [1, 2], "3": [1, 5], "4": [1, 2]]),

@@ -11,7 +11,7 @@ final class ManualTests: XCTestCase {
         return texts.map { $0.utf8.split { $0 == 0x20 || $0 == 0x0A }.count }.reduce(0, +)
     }
 
-    func testThePagesKeepTheirLimits() throws {
+    func testPagesStayWithinWordLimits() throws {
         let advice: String = "say each fact once, or leave a rare case to its error message"
         XCTAssertLessThanOrEqual(try words(in: ["README.md"]), 700, advice)
         XCTAssertLessThanOrEqual(try words(in: ["HANDOUT.md"]), 2_800, advice)
@@ -24,7 +24,7 @@ final class ManualTests: XCTestCase {
         assertNone(pages.filter { $0 != "README.md" && !index.contains("](\($0))") }.map { "the index lacks \($0)" })
     }
 
-    func testThePageInLabsListsEveryLab() throws {
+    func testLabsReadmeListsEveryLab() throws {
         let page: String = try Document(reading: "Labs/README.md").text
         let missing: [String] = Document.labs.filter { !page.contains("](../Sources/\($0)/HANDOUT.md)") }
         assertNone(missing.map { "Labs/README.md lacks \($0)" })

@@ -33,7 +33,7 @@ final class SourceTests: XCTestCase {
         assertNone(occurrences(of: longLine, in: Document.all.filter(\.isSwift)))
     }
 
-    func testTheHarnessKnowsNoLab() {
+    func testHarnessSourceMentionsNoLab() {
         let harness = Document.all.filter {
             $0.isIn("Sources/Kit/Testing/Harness/", "Sources/Kit/Simulator/SimulatedWorld/")
         }
@@ -41,7 +41,7 @@ final class SourceTests: XCTestCase {
         assertNone(occurrences(of: labName, in: harness))
     }
 
-    func testOnlyALabNamesItsBenchmark() {
+    func testSharedCodeMentionsNoLabBenchmark() {
         assertNone(mentionsOfBenchmarks(in: Document.all))
     }
 
@@ -53,7 +53,7 @@ final class SourceTests: XCTestCase {
         assertNone(occurrences(of: unmarkedKind, in: Document.all.filter { $0.isSwift && $0.isIn("Sources/") }))
     }
 
-    func testEachMistakeIsFound() {
+    func testEachConventionViolationIsDetected() {
         let kinds = ["", "/// Sound because.\n"].map {
             Document("A.swift", "/// A.\n\($0)static let a = Self(\nprecursor: \"a\")")
         }

@@ -2,9 +2,9 @@ import LabRPC
 import Simulation
 import XCTest
 
-/// Messages that arrive many at a time.
+/// Batched message delivery.
 final class ArrivalTests: XCTestCase {
-    func testMessagesArriveAtWholeMultiples() throws {
+    func testMessagesArriveAtMultiplesOfArrivalInterval() throws {
         try Fixture.run { fixture in
             fixture.network.conditions.arrivalInterval = .milliseconds(20)
             fixture.boot(1, Server { $0 })
@@ -17,8 +17,8 @@ final class ArrivalTests: XCTestCase {
         }
     }
 
-    /// What arrives at one instant takes turns wherever it awaits something.
-    func testHandlersOfOneInstantInterleave() throws {
+    /// Handlers of requests that arrive at the same instant can interleave at every suspension point.
+    func testSimultaneousHandlersInterleave() throws {
         var hasInterleaved = false
         for seed in 1...20 as ClosedRange<UInt64> {
             let log = Log()

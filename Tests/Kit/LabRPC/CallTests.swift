@@ -15,7 +15,7 @@ final class CallTests: XCTestCase {
         }
     }
 
-    func testEachWayTakesTheLatency() throws {
+    func testLatencyAppliesInEachDirection() throws {
         try Fixture.run(latency: .constant(.milliseconds(4))) { fixture in
             let arrival = Counter()
             fixture.boot(
@@ -120,8 +120,8 @@ final class CallTests: XCTestCase {
         }
     }
 
-    /// However a call ends, its caller goes on on the caller's machine.
-    func testACallerGoesOnOnItsOwnMachine() throws {
+    /// However a call ends, the caller resumes on its own machine.
+    func testCallerResumesOnItsOwnMachine() throws {
         try Fixture.run { fixture in
             let names = Names()
             fixture.boot(1)
@@ -137,7 +137,7 @@ final class CallTests: XCTestCase {
                     from: caller, to: server, method: Ask.self, arguments: [], timeout: timeout)
                 names.add(fixture.simulator.currentMachine?.name)
             }
-            // A detached task has no executor of its own: whoever resumes it, has it.
+            // A detached task has no executor of its own, so it runs on whichever machine resumes it.
             let calls = caller.perform {
                 Task.detached {
                     await call(1)
@@ -178,7 +178,7 @@ final class CallTests: XCTestCase {
         XCTAssertEqual(Set(digests).count, 10)
     }
 
-    func testWhatIsSaidIsInTheDigest() throws {
+    func testDigestCoversArgumentsAndReplies() throws {
         func digest(_ arguments: [UInt8], _ reply: [UInt8]) throws -> Digest {
             try Fixture.run { fixture in
                 fixture.boot(1, Server { _ in reply })

@@ -3,7 +3,7 @@ import LabRPC
 import Simulation
 import XCTest
 
-/// How a call ends without an answer for the caller's own reasons.
+/// Calls that end because the caller times out, is cancelled or crashes.
 final class EndingTests: XCTestCase {
     private static func bootSlowServer(_ fixture: Fixture) -> Counter {
         let answered = Counter()
@@ -17,7 +17,7 @@ final class EndingTests: XCTestCase {
         return answered
     }
 
-    func testATimeOut() throws {
+    func testCallReturnsNilAtTimeout() throws {
         try Fixture.run { fixture in
             let answered = Self.bootSlowServer(fixture)
             let (reply, time) = await fixture.timedCall(1, timeout: .milliseconds(30))
@@ -28,7 +28,7 @@ final class EndingTests: XCTestCase {
         }
     }
 
-    func testATimeOutThatIsNotReached() throws {
+    func testReplyBeforeTimeoutIsDelivered() throws {
         try Fixture.run { fixture in
             fixture.boot(1)
             let (reply, time) = await fixture.timedCall(1, timeout: .milliseconds(30))
@@ -38,7 +38,7 @@ final class EndingTests: XCTestCase {
         }
     }
 
-    func testATimeOutRunsByTheCallersClock() throws {
+    func testTimeoutUsesCallersClock() throws {
         try Fixture.run { fixture in
             _ = Self.bootSlowServer(fixture)
             let hasty = fixture.simulator.boot(number: 8, name: "hasty", clockRate: 2)
@@ -112,8 +112,8 @@ final class EndingTests: XCTestCase {
         }
     }
 
-    /// Nor does a reply to a machine's former life arrive in its next.
-    func testACrashedCallersReplyDoesNotReachItsNextLife() throws {
+    /// A reply to one incarnation of a machine is not delivered to the next.
+    func testReplyIsNotDeliveredToRestartedCaller() throws {
         try Fixture.run { fixture in
             fixture.boot(1)
             let caller = fixture.boot(2)
@@ -137,7 +137,7 @@ final class EndingTests: XCTestCase {
         }
     }
 
-    /// It is parked: neither the run nor the thread is held up.
+    /// The task is suspended permanently, so it blocks neither the run nor the thread.
     func testACrashedMachineThatCallsForEverIsParked() throws {
         try Fixture.run { fixture in
             fixture.boot(1)

@@ -2,7 +2,7 @@ import LabRPC
 import Simulation
 import XCTest
 
-/// What becomes of single messages, if somebody decides.
+/// Interceptors, which hold, drop, delay or duplicate individual messages.
 final class InterceptorTests: XCTestCase {
     func testARequestIsHeldUntilItIsReleased() throws {
         try Fixture.run { fixture in
@@ -80,8 +80,8 @@ final class InterceptorTests: XCTestCase {
         }
     }
 
-    /// A held request outlives its caller, as any does that is on its way; a held reply finds nobody who waits.
-    func testHeldMessagesComeTooLate() throws {
+    /// A held request is still delivered after its call times out, but the reply is discarded.
+    func testHeldRequestIsDeliveredAfterTimeoutButReplyIsNot() throws {
         try Fixture.run { fixture in
             let decider = Decider { _ in .held }
             let server = Server()
@@ -99,8 +99,8 @@ final class InterceptorTests: XCTestCase {
         }
     }
 
-    /// Who only looks changes nothing, not even a delay.
-    func testLookingChangesNothing() throws {
+    /// An interceptor that only observes changes nothing, not even a delay.
+    func testPassiveInterceptorDoesNotChangeDigest() throws {
         func digest(isWatched: Bool) throws -> Digest {
             let fixture = try Fixture.run(seed: 7, latency: .uniform(.milliseconds(1) ... .milliseconds(9))) {
                 fixture in
@@ -119,7 +119,7 @@ final class InterceptorTests: XCTestCase {
     }
 }
 
-/// Decides by what a test says, and remembers all messages.
+/// An interceptor that delegates to a closure and records all messages.
 private final class Decider: MessageInterceptor, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
     var decide: (Message) -> MessageFate

@@ -4,7 +4,7 @@ import XCTest
 @testable import LabRPC
 
 final class LatencyTests: XCTestCase {
-    /// Drawn times in milliseconds, in order of size.
+    /// Sampled latencies in milliseconds, sorted.
     private func sample(_ latency: Latency) -> [Double] {
         var choices = ChoiceStream(seed: 11, purpose: "latency")
         return (0..<20_000).map { _ in Double(latency.draw(using: &choices)) / 1e6 }.sorted()
@@ -13,11 +13,11 @@ final class LatencyTests: XCTestCase {
     private func mean(_ times: [Double]) -> Double { times.reduce(0, +) / Double(times.count) }
     private func median(_ times: [Double]) -> Double { times[times.count / 2] }
 
-    func testConstant() {
+    func testConstantLatencyNeverVaries() {
         XCTAssertEqual(Set(sample(.constant(.milliseconds(3)))), [3])
     }
 
-    func testUniform() {
+    func testUniformLatencyHasExpectedDistribution() {
         let times = sample(.uniform(.milliseconds(10) ... .milliseconds(30)))
         assertIn(times.first!, 10...10.1)
         assertIn(times.last!, 29.9...30)
@@ -25,7 +25,7 @@ final class LatencyTests: XCTestCase {
         XCTAssertEqual(median(times), 20, accuracy: 0.3)
     }
 
-    func testExponential() {
+    func testExponentialLatencyHasExpectedDistribution() {
         let times = sample(.exponential(minimum: .milliseconds(10), mean: .milliseconds(30)))
         assertIn(times.first!, 10...10.1)
         XCTAssertEqual(mean(times), 30, accuracy: 0.6)
@@ -33,12 +33,12 @@ final class LatencyTests: XCTestCase {
         XCTAssertGreaterThan(times.last!, 100)
     }
 
-    /// A mean below the minimum leaves no room for chance.
+    /// If the mean is below the minimum, every sample equals the minimum.
     func testExponentialNeverUndercutsItsMinimum() {
         XCTAssertEqual(Set(sample(.exponential(minimum: .milliseconds(10), mean: .milliseconds(5)))), [10])
     }
 
-    func testLogNormal() {
+    func testLogNormalLatencyHasExpectedDistribution() {
         let times = sample(.logNormal(median: .milliseconds(40), sigma: 0.5))
         XCTAssertEqual(median(times), 40, accuracy: 1)
         XCTAssertEqual(mean(times), 40 * 1.1331, accuracy: 1)
@@ -52,7 +52,7 @@ final class LatencyTests: XCTestCase {
         XCTAssertEqual(Set(sample(.logNormal(median: .milliseconds(40), sigma: 0))), [40])
     }
 
-    func testEachMessageDrawsItsOwnTime() throws {
+    func testLatencyIsSampledPerMessage() throws {
         try Fixture.run(latency: .exponential(minimum: .milliseconds(1), mean: .milliseconds(9))) { fixture in
             fixture.boot(1)
             let times = await fixture.calls(200, to: 1).map(\.time)

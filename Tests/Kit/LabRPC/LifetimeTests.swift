@@ -2,13 +2,13 @@ import LabRPC
 import Simulation
 import XCTest
 
-/// After a run, nothing of the network is left, however many calls were under way.
+/// The network is deallocated after a run, even with calls in flight.
 final class LifetimeTests: XCTestCase {
     private final class Weak: @unchecked Sendable {
         weak var service: Server?
     }
 
-    func testNothingOutlivesTheRun() throws {
+    func testNetworkIsDeallocatedAfterRun() throws {
         weak var network: Network?
         let held = Weak()
         weak var client: Machine?

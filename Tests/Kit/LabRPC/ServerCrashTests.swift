@@ -40,8 +40,8 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    /// The new life answers new requests, not the old one's.
-    func testARestartIsNoticedToo() throws {
+    /// The restarted server answers new requests, but not those that it received before the crash.
+    func testServerRestartFailsPendingCall() throws {
         try callDuring { fixture, machine in
             machine.crash()
             fixture.boot(1, Self.slowServer(fixture))
@@ -53,7 +53,7 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    func testACutIsNoticedWithin100Milliseconds() throws {
+    func testCutLinkFailsCallWithin100Milliseconds() throws {
         try callDuring { fixture, _ in
             fixture.network.setLink(from: 1, to: 0, isUp: false)
         } then: { fixture, reply, finished in
@@ -65,7 +65,7 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    func testACutThatIsMendedInTimeDoesNotShow() throws {
+    func testCallSurvivesBriefLinkFailure() throws {
         try callDuring { fixture, _ in
             fixture.network.setLink(from: 0, to: 1, isUp: false)
             fixture.client.spawn {
@@ -78,8 +78,8 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    /// Each of many handlers is looked after, whichever ended before.
-    func testEveryCallerNotices() throws {
+    /// A crash fails every pending call, regardless of which handlers finished earlier.
+    func testServerCrashFailsAllPendingCalls() throws {
         try Fixture.run { fixture in
             let machine = fixture.boot(
                 1,
@@ -94,7 +94,7 @@ final class ServerCrashTests: XCTestCase {
             machine.crash()
             for (number, call) in calls.enumerated() {
                 let reply = await call.value
-                // The reply of number 49 is under way at the crash.
+                // The reply to call 49 is in flight at the crash.
                 XCTAssertEqual(reply != nil, number <= 48, "call \(number)")
             }
             XCTAssertLessThanOrEqual(fixture.now, .zero + .milliseconds(151))
@@ -102,7 +102,7 @@ final class ServerCrashTests: XCTestCase {
     }
 
     /// A handler that ignores the crash can't answer any more.
-    func testALateReplyReachesNobody() throws {
+    func testReplyFromCrashedHandlerIsDropped() throws {
         try Fixture.run { fixture in
             let finished = Counter()
             let machine = fixture.boot(1, Self.slowServer(fixture, finished: finished))
@@ -118,7 +118,7 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    /// What a dead server's handler returns isn't even sent.
+    /// A handler's reply is not sent if its server has crashed.
     func testADeadServerSendsNothing() throws {
         let fixture = try Fixture.run { fixture in
             let machine = fixture.boot(1, Self.slowServer(fixture))
@@ -131,10 +131,10 @@ final class ServerCrashTests: XCTestCase {
         XCTAssertFalse(fixture.simulator.trace.events.contains { $0.kind.verb.description == "answers" })
     }
 
-    /// A reply that sets out on a cut link is lost, even if the link is mended before it would arrive.
-    func testAReplyDoesNotSetOutOnACutLink() throws {
+    /// A reply sent on a cut link is lost, even if the link heals before the reply would arrive.
+    func testReplySentOnCutLinkIsLost() throws {
         try Fixture.run { fixture in
-            // Between two of the moments at which callers notice that a link is cut.
+            // The handler finishes between two of the periodic checks for cut links.
             fixture.boot(1, Self.slowServer(fixture, pause: .milliseconds(950)))
             async let reply = fixture.call(1)
             try await fixture.sleep(for: .microseconds(950_500))
@@ -165,8 +165,8 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    /// A request that left before the crash reaches whoever has the number when it arrives.
-    func testARequestFromBeforeARestartReachesTheNewLife() throws {
+    /// A request sent before a restart is delivered to the new incarnation.
+    func testInFlightRequestReachesRestartedServer() throws {
         try Fixture.run { fixture in
             let machine = fixture.boot(1, Server { _ in [1] })
             async let reply = fixture.call(1)
@@ -178,7 +178,7 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    func testAHandlerThatNeverEndsHoldsNoCallerUpAfterACrash() throws {
+    func testCrashFailsCallToStuckHandler() throws {
         try Fixture.run { fixture in
             let machine = fixture.boot(
                 1,

@@ -30,7 +30,7 @@ final class SlownessTests: XCTestCase {
         }
     }
 
-    func testASlowMachineSlowsItsLinksLatencyToo() throws {
+    func testSlowdownMultipliesPerLinkLatency() throws {
         try Fixture.run { fixture in
             fixture.boot(1)
             fixture.network.setLatency(.constant(.milliseconds(5)), from: 0, to: 1)

@@ -2,14 +2,14 @@ import LabRPC
 import Simulation
 import XCTest
 
-/// The procedure that tests call; what it does is the server's business.
+/// The RPC method that the tests call. Each test's server defines its behavior.
 enum Ask: LabRPC.Method {
     static let name = "Ask"
     static func describe(arguments: [UInt8]) -> String { "\(arguments.count) bytes" }
     static func describe(reply: [UInt8]) -> String { "\(reply.count) bytes" }
 }
 
-/// A server that echoes, or does what it is told.
+/// A server that runs a given handler, or echoes by default.
 final class Server: RequestHandler, @unchecked Sendable {
     typealias Handler = @Sendable ([UInt8]) async -> [UInt8]?
 
@@ -40,7 +40,7 @@ final class Fixture: @unchecked Sendable {
         network.attach(client, handler: Server())
     }
 
-    /// - Parameter latency: exactly 1 ms unless the test says otherwise, so that times can be told to the nanosecond.
+    /// - Parameter latency: a constant 1 ms by default, so that tests can assert exact times.
     @discardableResult
     static func run(
         seed: UInt64 = 1, latency: Latency = .constant(.milliseconds(1)),
@@ -70,7 +70,7 @@ final class Fixture: @unchecked Sendable {
         await network.call(from: client, to: server, method: Ask.self, arguments: arguments, timeout: timeout)
     }
 
-    /// Calls from the client, and tells how long it took.
+    /// Calls from the client, and measures the elapsed time.
     func timedCall(
         _ server: Int, _ arguments: [UInt8] = [1, 2, 3], timeout: Duration? = nil
     ) async -> (reply: [UInt8]?, time: Duration) {
@@ -79,7 +79,7 @@ final class Fixture: @unchecked Sendable {
         return (reply, now - start)
     }
 
-    /// Many calls at once, in order of their ends.
+    /// Makes concurrent calls, and returns their results in order of completion.
     func calls(_ count: Int, to server: Int) async -> [(reply: [UInt8]?, time: Duration)] {
         await withTaskGroup { group in
             for _ in 0..<count { group.addTask { await self.timedCall(server) } }

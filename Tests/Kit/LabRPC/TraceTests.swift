@@ -2,7 +2,7 @@ import LabRPC
 import Simulation
 import XCTest
 
-/// What people read about messages.
+/// The trace lines that describe messages.
 final class TraceTests: XCTestCase {
     private func lines(_ arrange: @escaping @Sendable (Fixture) -> Void) throws -> [String] {
         let fixture = try Fixture.run { fixture in
@@ -15,25 +15,25 @@ final class TraceTests: XCTestCase {
         }
     }
 
-    func testAnAnsweredCall() throws {
+    func testTraceShowsRequestAndReply() throws {
         XCTAssertEqual(
             try lines { _ in },
             ["1 receives from 0: 3 bytes", "0 gets a reply from 1: Ask → 2 bytes"])
     }
 
-    func testALostRequest() throws {
+    func testTraceShowsLostRequest() throws {
         XCTAssertEqual(
             try lines { $0.network.conditions.requestLoss = 1 },
             ["0 gets no reply (request lost) from 1: 3 bytes"])
     }
 
-    func testALostReply() throws {
+    func testTraceShowsLostReply() throws {
         XCTAssertEqual(
             try lines { $0.network.conditions.replyLoss = 1 },
             ["1 receives from 0: 3 bytes", "0 gets no reply (reply lost) from 1: 3 bytes"])
     }
 
-    func testNobodyThere() throws {
+    func testTraceShowsUnreachableServer() throws {
         XCTAssertEqual(
             try lines { $0.network.setLink(from: 0, to: 1, isUp: false) },
             ["0 gets no reply (down or unreachable) from 1: 3 bytes"])

@@ -4,7 +4,7 @@ import XCTest
 
 /// Calls, requests and bytes, counted as MIT's labrpc counts.
 final class TrafficTests: XCTestCase {
-    func testRequestsCountAtTheirServer() throws {
+    func testRequestsAreCountedPerServer() throws {
         let network = try Fixture.run { fixture in
             for number in 1...2 { fixture.boot(number) }
             for _ in 0..<17 { _ = await fixture.call(1) }
@@ -18,7 +18,7 @@ final class TrafficTests: XCTestCase {
         XCTAssertEqual(network.traffic.calls(by: 1), [:])
     }
 
-    func testBytesAreThoseOfArgumentsAndReplies() throws {
+    func testByteCountIncludesArgumentsAndReplies() throws {
         let network = try Fixture.run { fixture in
             fixture.boot(1, Server { _ in [UInt8](repeating: 0, count: 1000) })
             for _ in 0..<10 { _ = await fixture.call(1, [UInt8](repeating: 0, count: 30)) }
@@ -27,8 +27,8 @@ final class TrafficTests: XCTestCase {
         XCTAssertEqual(network.traffic.bytesReceived, [10_000, 300])
     }
 
-    /// Every call counts, also to nobody; bytes count when they are sent, replies only when they arrive.
-    func testWhatGoesAstrayCountsWhereItWasSent() throws {
+    /// Undelivered calls count too. Request bytes count when they are sent, and reply bytes only when they arrive.
+    func testLostRequestsCountAsSentButNotReceived() throws {
         let network = try Fixture.run { fixture in
             fixture.boot(1)
             _ = await fixture.call(42, [1, 2])
@@ -59,7 +59,7 @@ final class TrafficTests: XCTestCase {
         XCTAssertEqual(network.traffic.bytesReceived, [0, 2])
     }
 
-    func testARestartCountsFromZero() throws {
+    func testRestartResetsServerCounters() throws {
         let network = try Fixture.run { fixture in
             let machine = fixture.boot(1)
             for _ in 0..<3 { _ = await fixture.call(1) }

@@ -22,11 +22,11 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    func testADisconnectedServerIsSilentUpTo99Milliseconds() throws {
+    func testCallToDisconnectedServerFailsWithin99Milliseconds() throws {
         try check(.zero ... .milliseconds(99)) { $0.network.setLink(from: 0, to: 1, isUp: false) }
     }
 
-    func testWithLongDelaysUpTo7Seconds() throws {
+    func testLongDelaysPostponeFailureByUpTo7Seconds() throws {
         try check(.zero ... .milliseconds(6999)) {
             $0.network.setLink(from: 0, to: 1, isUp: false)
             $0.network.conditions.setLongDelays(true)
@@ -41,14 +41,14 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    func testADeadServer() throws {
+    func testCallToCrashedServerFails() throws {
         try check(.zero ... .milliseconds(99)) { fixture in
             fixture.boot(1).crash()
         }
     }
 
-    /// The silence begins when the request would have arrived.
-    func testAServerThatDiesWhileTheRequestIsUnderWay() throws {
+    /// The failure delay starts when the request would have arrived.
+    func testCallFailsIfServerCrashesWithRequestInFlight() throws {
         try check(.milliseconds(1) ... .milliseconds(100)) { fixture in
             let machine = fixture.boot(1)
             fixture.client.spawn {
@@ -58,7 +58,7 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    func testAMachineThatIsDeadAlreadyIsNotAttached() throws {
+    func testAttachingCrashedMachineHasNoEffect() throws {
         try Fixture.run { fixture in
             let machine = fixture.simulator.boot(number: 1, name: "S1")
             machine.crash()
@@ -68,7 +68,7 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    func testADetachedServer() throws {
+    func testCallToDetachedServerFails() throws {
         try check(.zero ... .milliseconds(99)) { fixture in
             fixture.network.detach(fixture.boot(1))
         }
@@ -85,7 +85,7 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    func testAServerThatNeverWas() throws {
+    func testCallToUnknownServerFails() throws {
         try Fixture.run { fixture in
             let (reply, time) = await fixture.timedCall(42)
             XCTAssertNil(reply)
@@ -93,7 +93,7 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    func testAMendedLinkCarriesAgain() throws {
+    func testHealedLinkDeliversMessages() throws {
         try Fixture.run { fixture in
             fixture.boot(1)
             fixture.network.setLink(from: 0, to: 1, isUp: false)
@@ -107,8 +107,8 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    /// Cut one way only, requests pass but replies don't, and the other way round.
-    func testAOneWayCut() throws {
+    /// With only the link from server to client cut, requests reach the server, but nothing that it sends arrives.
+    func testOneWayCutBlocksOnlyOneDirection() throws {
         try Fixture.run { fixture in
             let server = Server()
             let machine = fixture.boot(1, server)
@@ -165,7 +165,7 @@ final class UnreachableTests: XCTestCase {
     }
 
     /// A link that is cut while a request is under way does not deliver it.
-    func testACutStopsRequestsUnderWay() throws {
+    func testCutLinkDropsInFlightRequests() throws {
         try Fixture.run { fixture in
             let server = Server()
             fixture.boot(1, server)
@@ -178,8 +178,8 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    /// Nor does it deliver a reply that is under way.
-    func testACutStopsRepliesUnderWay() throws {
+    /// A link that is cut while a reply is in flight does not deliver it.
+    func testCutLinkDropsInFlightReplies() throws {
         try Fixture.run { fixture in
             let server = Server()
             fixture.boot(1, server)

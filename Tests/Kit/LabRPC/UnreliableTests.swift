@@ -4,7 +4,7 @@ import XCTest
 
 /// MIT's unreliable mode, long reordering, and duplication.
 final class UnreliableTests: XCTestCase {
-    /// Many calls under some conditions.
+    /// Makes many concurrent calls under the given network conditions.
     private func outcomes(
         _ count: Int = 5000, server: Server = Server(), _ arrange: @escaping @Sendable (inout Conditions) -> Void
     ) throws -> [(reply: [UInt8]?, time: Duration)] {
@@ -38,7 +38,7 @@ final class UnreliableTests: XCTestCase {
         assertIn(median, .milliseconds(14) ... .milliseconds(16))
     }
 
-    /// A lost message is noticed at once, as MIT's labrpc has it, not after a time-out.
+    /// As in MIT's labrpc, a lost message fails its call immediately, without a timeout.
     func testLossIsNoticedAtOnce() throws {
         let times = try outcomes { $0.setUnreliable(true) }.filter { $0.reply == nil }.map(\.time)
         XCTAssertLessThanOrEqual(times.max()!, .milliseconds(28))
@@ -52,7 +52,7 @@ final class UnreliableTests: XCTestCase {
         XCTAssertTrue(outcomes.allSatisfy { $0.reply != nil && $0.time == .milliseconds(2) })
     }
 
-    func testConditionsCountOnlyWhereTheyAreSet() throws {
+    func testDisablingAllFaultsRestoresReliableConditions() throws {
         var conditions = Conditions.reliable()
         conditions.setUnreliable(true)
         conditions.setLongReordering(true)
@@ -66,7 +66,7 @@ final class UnreliableTests: XCTestCase {
 
     // MARK: - Long reordering
 
-    func testTwoRepliesInThreeAreHeld() throws {
+    func testLongReorderingDelaysTwoThirdsOfReplies() throws {
         let outcomes = try outcomes { $0.setLongReordering(true) }
         XCTAssertTrue(outcomes.allSatisfy { $0.reply != nil })
         let held = outcomes.map { $0.time - .milliseconds(2) }.filter { $0 > .zero }
@@ -93,7 +93,7 @@ final class UnreliableTests: XCTestCase {
         }
     }
 
-    /// No link has an order: a later request may arrive before an earlier one.
+    /// Links are not FIFO: a later request may arrive before an earlier one.
     func testRequestsOvertakeEachOther() throws {
         try Fixture.run { fixture in
             fixture.network.conditions.setUnreliable(true)
@@ -127,7 +127,7 @@ final class UnreliableTests: XCTestCase {
         }
     }
 
-    func testTheFirstReplyCounts() throws {
+    func testDuplicatedCallReturnsFirstReply() throws {
         try Fixture.run { fixture in
             fixture.network.conditions.duplication = 1
             let order = Counter()
@@ -147,7 +147,7 @@ final class UnreliableTests: XCTestCase {
     }
 
     /// A call fails only when no copy can bring a reply any more.
-    func testOneCopyIsEnough() throws {
+    func testCallSucceedsIfAnyDuplicateIsAnswered() throws {
         try Fixture.run { fixture in
             fixture.network.conditions.duplication = 1
             let order = Counter()
@@ -176,13 +176,13 @@ final class UnreliableTests: XCTestCase {
         }
     }
 
-    func testCopiesTravelOnTheirOwn() throws {
+    func testDuplicateCanArriveWhenOriginalIsLost() throws {
         let server = Server()
         let outcomes = try outcomes(1000, server: server) {
             $0.duplication = 0.25
             $0.requestLoss = 0.5
         }
-        // A copy rescues a quarter of the lost half.
+        // Half of the requests are lost, but a duplicate gets through for a quarter of those.
         let replies = outcomes.filter { $0.reply != nil }.count
         XCTAssertEqual(share(of: replies, in: outcomes.count), 0.625, accuracy: 0.05)
         XCTAssertEqual(share(of: server.requests.count, in: outcomes.count), 0.75, accuracy: 0.06)

@@ -1,6 +1,6 @@
 import Linearizability
 
-/// The definition itself, for small histories: tries every order of every subset that real time allows.
+/// Decides linearizability of small histories by trying every order of every subset that real time allows.
 struct BruteForce<Object: Model> {
     let operations: [ClientOperation<Object.Input, Object.Output>]
     let model: Object
@@ -11,7 +11,7 @@ struct BruteForce<Object: Model> {
         let left = operations.indices.filter { !done[$0] }
         if left.allSatisfy({ operations[$0].end == nil }) { return true }
         return left.contains { candidate in
-            // Nothing that is left may have returned before this one was called.
+            // No remaining operation may have returned before the candidate was called.
             let isFree = left.allSatisfy { other in
                 operations[other].end.map { $0 >= operations[candidate].call } ?? true
             }

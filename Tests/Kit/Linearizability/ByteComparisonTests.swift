@@ -8,14 +8,14 @@ final class ByteComparisonTests: XCTestCase {
     private let composed: String = "\u{e9}"
     private let decomposed: String = "e\u{301}"
 
-    func testAReadOfOtherBytesIsAViolation() throws {
+    func testReadOfEquivalentUnicodeWithDifferentBytesIsAViolation() throws {
         let history = sequence((.put(key: "x", value: composed), .done), (.get(key: "x"), .value(decomposed)))
         let verdict = try check(history, KeyValueModel())
         XCTAssertTrue(Explanation(of: verdict, history, KeyValueModel()).words.contains("has different bytes"))
         XCTAssertFalse(try isLinearizable(sequence((.put(key: "x", value: "K"), .done), (get, .value("\u{212a}")))))
     }
 
-    func testKeysOfOtherBytesAreOtherKeys() throws {
+    func testKeysWithDifferentBytesAreDistinct() throws {
         let keys = [composed, decomposed, "e⟨U+0301⟩", "K", "\u{212a}"]
         XCTAssertEqual(Set(keys.map { KeyValueModel().partition(of: .get(key: $0)) }).count, keys.count)
         XCTAssertEqual(KeyValueModel().partition(of: .get(key: composed)), composed)
@@ -23,7 +23,7 @@ final class ByteComparisonTests: XCTestCase {
             try isLinearizable(sequence((.put(key: composed, value: "a"), .done), (.get(key: decomposed), .value("")))))
     }
 
-    func testAnAppendMayContinueACharacter() throws {
+    func testAppendMayExtendAGraphemeCluster() throws {
         for (first, second) in [("e", "\u{301}"), ("\r", "\n")] {
             let history = sequence(
                 (.append(key: "x", value: first), .done), (get, .value(first)),
@@ -45,7 +45,7 @@ final class ByteComparisonTests: XCTestCase {
         }
     }
 
-    func testRegistersInFiles() throws {
+    func testRegisterValuesInFilesAreComparedAsBytes() throws {
         let text = "0 :invoke :write \"\(composed)\"\n0 :ok :write nil\n0 :invoke :read nil\n0 :ok :read "
         XCTAssertEqual(try AnyHistory(text: text + #""\u00e9""#).isLinearizable(), true)
         XCTAssertEqual(try AnyHistory(text: text + "\"\(decomposed)\"").isLinearizable(), false)

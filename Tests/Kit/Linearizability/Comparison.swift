@@ -2,11 +2,11 @@ import Linearizability
 import XCTest
 
 extension XCTestCase {
-    /// Compares verdicts with the definition, replays every order, and tries every core.
+    /// Compares verdicts with brute force, replays every order, and verifies every core.
     /// - Parameters:
     ///   - seeds: how many histories.
     ///   - model: the object.
-    ///   - budget: of each check; 0 if none of them may need a search.
+    ///   - budget: the step budget of each check; 0 to forbid a search.
     ///   - make: makes the history of a seed.
     func compare<Object: Model>(
         seeds: UInt64, _ model: Object, budget: Int = 10_000_000, line: UInt = #line,
@@ -31,16 +31,16 @@ extension XCTestCase {
                 XCTAssertFalse(isLinearizable, "seed \(seed)", line: line)
                 XCTAssertTrue(
                     isMinimal(evidence.core, of: history, evidence.partition, model), "seed \(seed)", line: line)
-                XCTAssertTrue(isBeginning(evidence, of: history, model), "seed \(seed)", line: line)
+                XCTAssertTrue(hasValidPrefix(evidence, of: history, model), "seed \(seed)", line: line)
             case .undecided: XCTFail("seed \(seed) is undecided", line: line)
             }
             if testRun?.failureCount ?? 0 > 0 { return }
         }
-        // Both must be common, or the comparison shows nothing.
+        // Both verdicts must be common, or the comparison proves little.
         XCTAssertGreaterThan(min(good, bad), Int(seeds) / 20, "\(good) good, \(bad) bad", line: line)
     }
 
-    /// A core fails by the definition, and no longer without any one of its operations.
+    /// Checks by brute force that a core is not linearizable, but becomes so without any one of its operations.
     private func isMinimal<Object: Model>(
         _ core: [Int], of history: [ClientOperation<Object.Input, Object.Output>], _ partition: String, _ model: Object
     ) -> Bool {

@@ -25,7 +25,7 @@ final class DirectModelTests: XCTestCase {
         }
     }
 
-    func testAMaybeTakesEffectAfterItsReturnButNotBeforeItsCall() throws {
+    func testIndeterminatePutMayApplyAfterReturnButNotBeforeCall() throws {
         let maybe = Versioned(client: 0, input: put("a", 0), output: .maybe, call: 10, end: 11)
         let missed = Versioned(client: 0, input: .get(key: "x"), output: .noKey, call: 12, end: 13)
         var seen = Versioned(client: 0, input: .get(key: "x"), output: .value("a", version: 1), call: 14, end: 15)
@@ -39,7 +39,7 @@ final class DirectModelTests: XCTestCase {
         XCTAssertTrue(try words([maybe, seen], VersionedRegisterModel()).contains("before it is called"))
     }
 
-    func testExplanations() throws {
+    func testExplanationsNameTheViolatedRule() throws {
         let puts = [
             Versioned(client: 0, input: put("a", 0), output: .done, call: 1, end: 2),
             Versioned(client: 1, input: put("b", 0), output: .done, call: 3, end: 4),
@@ -68,7 +68,7 @@ final class DirectModelTests: XCTestCase {
         }
     }
 
-    func testLongHistoriesWithManyMaybesNeedNoBudget() throws {
+    func testLongHistoriesWithUnknownOutcomesNeedNoSearch() throws {
         var dice = Dice(seed: 1)
         var history = versionedHistory(&dice, count: 5_000, clients: 10, liesOneIn: .max)
         XCTAssertGreaterThan(history.count { $0.output == .maybe }, 500)
@@ -102,7 +102,7 @@ final class DirectModelTests: XCTestCase {
         Explanation(of: try check(history, model), history, model).words
     }
 
-    /// Operation `n` takes effect at time `n`. A maybe may return before that, and a lie has a random response.
+    /// Operation `n` takes effect at time `n`, though a `.maybe` can return earlier. One response in `lies` is random.
     private func versionedHistory(_ dice: inout Dice, count: Int, clients: Int, liesOneIn lies: Int) -> [Versioned] {
         func random(_ range: ClosedRange<Int>) -> Int { Int.random(in: range, using: &dice) }
         var (value, version) = ("", 0)
@@ -142,7 +142,7 @@ final class DirectModelTests: XCTestCase {
             case .notLinearizable(let evidence):
                 refuted += 1
                 XCTAssertFalse(isLinearizable(keeping: Array(history.indices)), "seed \(seed)")
-                XCTAssertTrue(isBeginning(evidence, of: history, model), "seed \(seed)")
+                XCTAssertTrue(hasValidPrefix(evidence, of: history, model), "seed \(seed)")
                 guard hasMinimalCores, refuted < 500 else { continue }
                 XCTAssertFalse(isLinearizable(keeping: evidence.core), "seed \(seed)")
                 for place in evidence.core {

@@ -4,7 +4,7 @@ import XCTest
 
 private typealias Entry = ClientOperation<KeyValueModel.Input, KeyValueModel.Output>
 
-/// What people are told of a verdict.
+/// The prose and the timeline that explain a verdict.
 final class ExplanationTests: XCTestCase {
     /// A read that misses an append which was done before it began.
     private let missed = [
@@ -19,7 +19,7 @@ final class ExplanationTests: XCTestCase {
         return Explanation(of: try check(history, model), history, model, marks: marks)
     }
 
-    func testWordsSayWhatWasMissed() throws {
+    func testExplanationNamesMissedUpdate() throws {
         XCTAssertEqual(
             try explain(missed).words,
             """
@@ -30,7 +30,7 @@ final class ExplanationTests: XCTestCase {
             """)
     }
 
-    func testWordsSayThatAReadWentBack() throws {
+    func testExplanationReportsNonMonotonicRead() throws {
         let words = try explain([
             Entry(client: 1, input: .append(key: "x", value: "a"), output: nil, call: 1, end: nil),
             Entry(client: 2, input: .get(key: "x"), output: .value("a"), call: 2, end: 5),
@@ -39,7 +39,7 @@ final class ExplanationTests: XCTestCase {
         XCTAssertTrue(words.contains("client 2's get(x) → \"a\" had returned at 5: a read must see everything"), words)
     }
 
-    func testWordsSayThatAReadSawTheFuture() throws {
+    func testExplanationReportsReadOfFutureWrite() throws {
         let words = try explain([
             Entry(client: 2, input: .get(key: "x"), output: .value("a"), call: 2, end: 5),
             Entry(client: 1, input: .put(key: "x", value: "b"), output: .done, call: 6, end: 7),
@@ -49,7 +49,7 @@ final class ExplanationTests: XCTestCase {
         XCTAssertTrue(words.contains("called at 8"), words)
     }
 
-    func testWordsSayThatNobodyWroteIt() throws {
+    func testExplanationReportsReadOfUnwrittenValue() throws {
         let words = try explain([
             Entry(client: 2, input: .get(key: "x"), output: .value("a"), call: 2, end: 5)
         ]).words
@@ -57,7 +57,7 @@ final class ExplanationTests: XCTestCase {
         XCTAssertTrue(words.contains("No operation can come first: at that point x is \"\""), words)
     }
 
-    func testWordsOfReadsThatOverlap() throws {
+    func testExplanationNamesOverlappingReads() throws {
         let words = try explain([
             Entry(client: 1, input: .append(key: "x", value: "a"), output: nil, call: 1, end: nil),
             Entry(client: 4, input: .append(key: "x", value: "b"), output: nil, call: 1, end: nil),
@@ -67,7 +67,7 @@ final class ExplanationTests: XCTestCase {
         XCTAssertTrue(words.contains("overlaps client 2's get(x) → \"ab\" (2 to 8)"), words)
     }
 
-    func testWordsOfLongValuesSayWhereTheyDiffer() throws {
+    func testExplanationShowsWhereLongValuesDiffer() throws {
         let value = String(repeating: "token ", count: 100)
         let words = try explain([
             Entry(client: 1, input: .put(key: "x", value: value + "left"), output: .done, call: 1, end: 2),
@@ -78,7 +78,7 @@ final class ExplanationTests: XCTestCase {
         XCTAssertLessThan(words.count, 1000)
     }
 
-    func testWordsOfAGoodHistory() throws {
+    func testLinearizableAndUndecidedVerdictsAreExplained() throws {
         let good = Array(missed.dropLast())
         XCTAssertEqual(try explain(good).words, "3 operations have an order that explains every answer.")
         XCTAssertEqual(try explain(good).timeline(), "")
@@ -86,7 +86,7 @@ final class ExplanationTests: XCTestCase {
         XCTAssertTrue(undecided.words.contains("budget"), undecided.words)
     }
 
-    func testTimeline() throws {
+    func testTimelineDrawsOperationsAndMarks() throws {
         let text = try explain(missed, marks: [TimeMark(time: 32, text: "server 2 crashes")]).timeline(columns: 60)
         XCTAssertEqual(
             text,
@@ -101,7 +101,7 @@ final class ExplanationTests: XCTestCase {
             """)
     }
 
-    func testTimelineOfExtremeTimes() throws {
+    func testTimelineHandlesExtremeTimesAndControlCharacters() throws {
         let explanation = try explain([
             Entry(client: .min, input: .append(key: "x\n\u{1b}[31m", value: "a"), output: .done, call: .min, end: .min),
             Entry(client: .max, input: .get(key: "x\n\u{1b}[31m"), output: .value(""), call: .max, end: .max),
@@ -111,7 +111,7 @@ final class ExplanationTests: XCTestCase {
         XCTAssertFalse((text + explanation.words).contains("\u{1b}"))
     }
 
-    func testEveryCoreOfRandomHistoriesIsDrawn() throws {
+    func testTimelineDrawsEveryOperationOfRandomViolations() throws {
         var drawn = 0
         for seed in UInt64(0)..<3000 {
             var random = RandomHistory(dice: Dice(seed: seed), clients: 4, operations: 9, lies: 4, crashes: 6)

@@ -2,12 +2,12 @@ import Foundation
 import Linearizability
 import XCTest
 
-/// Histories in files: what is read is what was written, and what is no history is refused with its line.
+/// History files round-trip, and invalid input is rejected with its line number.
 final class HistoryFileTests: XCTestCase {
     private typealias StoreEntry = ClientOperation<KeyValueModel.Input, KeyValueModel.Output>
     private typealias RegisterEntry = ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>
 
-    func testStoreHistoriesComeBack() throws {
+    func testKeyValueHistoriesRoundTrip() throws {
         let history = [
             StoreEntry(client: 1, input: .get(key: "k \"\\/\n\u{2028}é"), output: .value(""), call: .min, end: 0),
             StoreEntry(client: 2, input: .put(key: "", value: "</a>\r\n\u{0}"), output: .done, call: 3, end: 3),
@@ -25,7 +25,7 @@ final class HistoryFileTests: XCTestCase {
         XCTAssertEqual(read.map(\.client), history.map(\.client))
     }
 
-    func testRegisterHistoriesComeBack() throws {
+    func testRegisterHistoriesRoundTrip() throws {
         let history = [
             RegisterEntry(client: 1, input: .read, output: .value(nil), call: 1, end: 2),
             RegisterEntry(client: 1, input: .read, output: .value(.max), call: 3, end: 4),
@@ -41,7 +41,7 @@ final class HistoryFileTests: XCTestCase {
         XCTAssertEqual(read.map(\.output), history.map(\.output))
     }
 
-    func testLinesOfWindowsAndEmptyLines() throws {
+    func testCRLFAndBlankLinesAreAccepted() throws {
         let lines = [
             "", #"{"client": 1, "op": "write", "value": 3, "call": 1, "end": null}"#, "  ",
             #"{"client":2,"op":"read","output":3,"call":2,"end":4}"#, "",
@@ -54,7 +54,7 @@ final class HistoryFileTests: XCTestCase {
         XCTAssertEqual(logged.map(\.end), [2])
     }
 
-    func testClientsOfLogsKeepTheNumbersOfTheirProcesses() throws {
+    func testJepsenProcessNumbersBecomeClientIDs() throws {
         let log = """
             {:process 3, :type :invoke, :f :put, :key "x", :value "a"}
             {:process 3, :type :info, :f :put, :key "x", :value "a"}
@@ -65,7 +65,7 @@ final class HistoryFileTests: XCTestCase {
         XCTAssertEqual(history.map(\.client), [3, 1, 0])
     }
 
-    func testWhatIsWrongIsSaidWithItsLine() {
+    func testErrorsReportReasonAndLine() {
         let good = #"{"client":1,"op":"get","key":"x","output":"","call":1,"end":2}"#
         let cases: [(text: String, line: Int, reason: String)] = [
             ("\n\nhello", 3, "this is not a history"),
@@ -108,8 +108,8 @@ final class HistoryFileTests: XCTestCase {
         }
     }
 
-    /// Whatever is cut off, changed or put in: an answer or a refusal, and never a crash.
-    func testDamagedFiles() {
+    /// Truncated or mutated input must be parsed or rejected, and must never crash the reader.
+    func testCorruptFilesDoNotCrashReader() {
         let files = [
             #"{"client":1,"op":"append","key":"x","value":"a","call":10,"end":25}"# + "\n"
                 + #"{"client":2,"op":"get","key":"x","output":"a","call":10,"end":25}"#,
@@ -140,7 +140,7 @@ final class HistoryFileTests: XCTestCase {
         }
     }
 
-    func testRegistersBeyondOneOfIntegersNeedParsedHistory() {
+    func testHistoryFileRejectsKeyedAndNonIntegerRegisters() {
         for value in ["[0 1]\n0 :ok :write [0 1]\n0 :invoke :read [0 nil]", "\"a\"", "nil"] {
             assertRefused(Data("0 :invoke :write \(value)".utf8), 1, "ParsedHistory")
         }

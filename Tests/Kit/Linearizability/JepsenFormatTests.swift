@@ -18,7 +18,7 @@ final class JepsenFormatTests: XCTestCase {
         }
     }
 
-    func testRandomHistoriesComeBackFromEveryFormat() throws {
+    func testRandomHistoriesRoundTripInEveryFormat() throws {
         for seed in 0..<60 as Range<UInt64> {
             let (events, expected) = randomHistory(seed: seed)
             for (text, unrelated) in printed(events) {
@@ -31,7 +31,7 @@ final class JepsenFormatTests: XCTestCase {
         }
     }
 
-    func testEncodingsAndLineEnds() throws {
+    func testUTF16ByteOrderMarksAndAllLineEndingsAreAccepted() throws {
         let (events, expected) = randomHistory(seed: 1)
         let text = "; é😀\n" + events.map(\.map).joined(separator: "\n")
         let utf16 = ("\u{feff}" + text).utf16.map { [UInt8($0 & 0xff), UInt8($0 >> 8)] }

@@ -1,7 +1,7 @@
 import Linearizability
 import XCTest
 
-/// What the events of a Jepsen history mean.
+/// The semantics of Jepsen's events.
 final class JepsenSemanticsTests: XCTestCase {
     func testAFailedOperationDidNotHappen() throws {
         let start = done("write", "1") + "1 :invoke :cas [1 2]\n1 :fail :cas [1 2]\n"
@@ -24,7 +24,7 @@ final class JepsenSemanticsTests: XCTestCase {
         XCTAssertEqual(try AnyHistory(text: done("append", "[:k 3]")).descriptions, [#"append(:k, "3")"#])
     }
 
-    func testAmbiguousPairsNameTheOptionThatDecides() throws {
+    func testAmbiguousPairErrorSuggestsKeysOption() throws {
         let text = "\n" + done("write", "[1 5]") + done("write", "[2 6]") + read("[1 5]")
         assertRefused(text, at: 2, "'[1 5]' is ambiguous: it may be a key and a value; pass --keys independent")
         XCTAssertEqual(try verdict(text) { $0.keys = .independent }, true)
@@ -40,7 +40,7 @@ final class JepsenSemanticsTests: XCTestCase {
         assertRefused(write + "\n" + #"{"process":1,"type":"invoke","f":"write","value":1}"#, at: 2, "has no key")
     }
 
-    func testOptionsForWhatAFileCannotSay() throws {
+    func testInitialValueAndNilReadOptionsChangeVerdict() throws {
         XCTAssertEqual(try verdict(read("0")), false)
         XCTAssertEqual(try hint(read("0"))?.contains("--initial"), true)
         XCTAssertEqual(try verdict(read("0") + done("write", "0") + read("0")) { try $0.setInitialValue("0") }, true)

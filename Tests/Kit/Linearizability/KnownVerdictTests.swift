@@ -2,14 +2,14 @@ import Foundation
 import Linearizability
 import XCTest
 
-/// Real histories with known verdicts, where they are at hand: `../shared` beside the package.
+/// Real histories with known verdicts. The tests are skipped unless the files are in `../shared`.
 final class KnownVerdictTests: XCTestCase {
     private struct Known: Decodable {
         let model: String
         let linearizable: Bool
     }
 
-    func testVerdictsOfRealHistories() throws {
+    func testRealHistoriesGetExpectedVerdicts() throws {
         let folder = try shared("data")
         let verdicts = try Data(contentsOf: folder.appendingPathComponent("verdicts.json"))
         let known = try JSONDecoder().decode([String: Known].self, from: verdicts)
@@ -24,17 +24,17 @@ final class KnownVerdictTests: XCTestCase {
         }
     }
 
-    func testVerdictsOfKnossos() throws {
+    func testKnossosHistoriesGetExpectedVerdicts() throws {
         for (name, expected) in [("good", true), ("bad", false)] {
             try expectVerdicts(in: try shared("data/knossos/\(name)")) { _ in expected }
         }
     }
 
-    func testVerdictsOfSmallCases() throws {
+    func testSmallHistoriesGetExpectedVerdicts() throws {
         try expectVerdicts(in: try shared("cases/histories")) { $0.contains("-ok.") }
     }
 
-    func testARealLockHasTwoHolders() throws {
+    func testRealMutexHistoriesGetExpectedVerdicts() throws {
         try expectVerdicts(in: try shared("data/mutex")) { !$0.contains("-bad.") }
     }
 
@@ -76,8 +76,8 @@ final class KnownVerdictTests: XCTestCase {
         }
     }
 
-    /// A core fails, and no longer without any one of its operations: as histories of their own, searched without what
-    /// the search for cores takes for granted.
+    /// Checks that a core is not linearizable, but becomes so without any one of its operations. Each case is checked
+    /// as a separate history, without the minimizer's shortcuts.
     private func checkCore<Object: Model>(
         of evidence: Evidence, _ history: [ClientOperation<Object.Input, Object.Output>], _ model: Object,
         _ name: String
@@ -87,7 +87,7 @@ final class KnownVerdictTests: XCTestCase {
                 model.partition(of: history[place].input) == evidence.partition
                     && (kept.contains(place) || !model.isReadOnly(history[place].input, history[place].output))
             }
-            // A client that never returns may ask nothing else, so each operation has one of its own.
+            // A client can have only one open operation, so each operation gets its own client.
             let relaxed = places.enumerated().map { client, place in
                 let (entry, isKept) = (history[place], kept.contains(place))
                 return ClientOperation(

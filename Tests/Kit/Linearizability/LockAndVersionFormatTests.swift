@@ -7,7 +7,7 @@ final class LockAndVersionFormatTests: XCTestCase {
         #"{"client":0,"op":"\#(op)","call":\#(call),"end":\#(call + 1),\#(fields)}"# + "\n"
     }
 
-    func testVersionedLines() throws {
+    func testVersionedOperationsAreParsedFromJSONLines() throws {
         let parsed = try AnyHistory(
             text: line("versioned-put", #""key":"x","value":"a","version":0,"output":"maybe""#)
                 + line("versioned-get", #""key":"x","output":null"#, at: 3)
@@ -41,7 +41,7 @@ final class LockAndVersionFormatTests: XCTestCase {
         XCTAssertNil(try explain(.wrongVersion, .maybe).refusedPut)
     }
 
-    func testTheTimelineOfAWrongRefusalShowsThePutBeforeIt() throws {
+    func testTimelineOfWronglyRejectedPutShowsPreviousPut() throws {
         let history: [VersionedRegisterModel.Entry] = [
             .init(client: 0, input: .put(key: "x", value: "a", version: 0), output: .done, call: 1, end: 2),
             .init(client: 1, input: .put(key: "x", value: "b", version: 1), output: .wrongVersion, call: 3, end: 4),
@@ -51,7 +51,7 @@ final class LockAndVersionFormatTests: XCTestCase {
         XCTAssert(timeline.contains(#"1: client 0's put(x, "a", version 0) → ok"#), timeline)
     }
 
-    func testVersionedEventsWithAndWithoutKeys() throws {
+    func testVersionedEventsAreParsedWithAndWithoutKeys() throws {
         let get = "1 :invoke :versioned-get"
         let single = "0 :invoke :versioned-put [7 0]\n0 :info :versioned-put\n\(get) nil\n1 :ok :versioned-get [7 1]"
         XCTAssertEqual(
@@ -61,7 +61,7 @@ final class LockAndVersionFormatTests: XCTestCase {
             try AnyHistory(text: keyed).descriptions, [#"put(5, "7", version 0) → ?"#, #"get(5) → "7", version 1"#])
     }
 
-    func testLockEvents() throws {
+    func testJepsenLockEventsAreParsed() throws {
         func history(_ release: String) throws -> AnyHistory {
             let events = [(0, "acquire", "ok"), (0, "release", release), (1, "acquire", "ok")]
             return try AnyHistory(

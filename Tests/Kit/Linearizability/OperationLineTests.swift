@@ -18,7 +18,7 @@ final class OperationLineTests: XCTestCase {
         XCTAssertEqual(parsed.warnings.count, 1)
     }
 
-    func testNumbersAsValuesAndExtraFields() throws {
+    func testNumericValuesAreAcceptedAndExtraFieldsWarn() throws {
         let parsed = try AnyHistory(
             text: """
                 {"client":1,"op":"put","key":7,"value":1.50,"call":1,"end":2,"node":{"id":[1]}}
@@ -37,17 +37,17 @@ final class OperationLineTests: XCTestCase {
         XCTAssertEqual(try AnyHistory(text: text).isLinearizable(), true)
     }
 
-    func testAMisnamedEndIsNotAnExtraField() throws {
+    func testMisnamedEndFieldIsRejected() throws {
         let put = #"{"client":1,"op":"put","key":"x","value":"a","call":1,"return":2"#
         assertRefused(put + "}", at: 1, "there is 'return', but no 'end'")
         XCTAssertEqual(try AnyHistory(text: put + #","end":null}"#).intervals, [[1, nil]])
     }
 
-    func testALineThatIsCutShortIsTheOneNamed() {
+    func testErrorNamesTheTruncatedLine() {
         assertRefused("\n{\"client\":1,\n{\"client\":2}", at: 2, "this is not a complete JSON object: on line 3")
     }
 
-    func testRandomHistoriesComeBack() throws {
+    func testRandomHistoriesRoundTrip() throws {
         var dice = Dice(seed: 47)
         let pieces = ["a", "\"", "\\", "\n", "\u{0}", "\u{e9}", "e\u{301}", "😀", "\u{feff}", "1"]
         func text() -> String { (0..<dice.next() % 4).map { _ in pieces.randomElement(using: &dice)! }.joined() }

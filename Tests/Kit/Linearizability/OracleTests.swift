@@ -1,9 +1,9 @@
 import Linearizability
 import XCTest
 
-/// The checker against the definition, on many small histories, good and bad.
+/// Compares the checker with brute force on many small histories, both valid and invalid.
 final class OracleTests: XCTestCase {
-    func testRegistersWithCompareAndSet() throws {
+    func testRegisterVerdictsMatchBruteForce() throws {
         try compare(seeds: 60_000, CompareAndSetRegister()) { seed in
             var history = RandomHistory(dice: Dice(seed: seed), clients: 3, operations: 6, lies: 12, crashes: 8)
             return history.make(
@@ -29,7 +29,7 @@ final class OracleTests: XCTestCase {
         }
     }
 
-    func testKeysAndValues() throws {
+    func testKeyValueVerdictsMatchBruteForce() throws {
         try compare(seeds: 60_000, KeyValueModel()) { seed in
             var history = RandomHistory(dice: Dice(seed: seed), clients: 4, operations: 7, lies: 10, crashes: 8)
             return history.make(

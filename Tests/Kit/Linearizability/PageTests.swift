@@ -4,7 +4,7 @@ import XCTest
 
 private typealias Entry = ClientOperation<KeyValueModel.Input, KeyValueModel.Output>
 
-/// The page, as far as it can be known without a browser.
+/// Tests of the HTML page that need no browser.
 final class PageTests: XCTestCase {
     private let nasty = [
         Entry(client: 1, input: .put(key: "</script>", value: "<img onerror=1>"), output: .done, call: 1, end: 2),
@@ -17,7 +17,7 @@ final class PageTests: XCTestCase {
             .page(title: "a <b> & \"c\"")
     }
 
-    /// The data that its script reads.
+    /// Extracts the JSON that the page's script reads.
     private func data(of page: String) throws -> [String: Any] {
         let start = try XCTUnwrap(page.range(of: "id=\"data\">")).upperBound
         let end = try XCTUnwrap(page.range(of: "</script>", range: start..<page.endIndex)).lowerBound
@@ -29,19 +29,19 @@ final class PageTests: XCTestCase {
         let page = try page(nasty)
         XCTAssertTrue(page.contains("<title>a &lt;b&gt; &amp; &quot;c&quot;</title>"))
         for text in ["<img", "&<b>", "<cut>"] { XCTAssertFalse(page.contains(text), text) }
-        // Its own two scripts end, and nothing else.
+        // The only closing tags are those of the page's own two scripts.
         XCTAssertEqual(page.components(separatedBy: "</script>").count, 3)
         XCTAssertEqual(try data(of: page)["keys"] as? [String], ["</script>"])
     }
 
-    func testItNeedsNothingElse() throws {
+    func testPageLoadsNoExternalResources() throws {
         let page = try page(nasty)
         for text in ["http:", "https:", "src=", "<link", "@import", "import("] {
             XCTAssertFalse(page.contains(text), text)
         }
     }
 
-    func testItHoldsTheEvidence() throws {
+    func testPageEmbedsEvidenceOfViolation() throws {
         let data = try data(of: page(nasty))
         XCTAssertEqual(data["core"] as? [Int], [1])
         XCTAssertEqual(data["stuck"] as? Int, 1)
@@ -49,7 +49,7 @@ final class PageTests: XCTestCase {
         XCTAssertEqual((data["operations"] as? [[Any]])?.count, 2)
     }
 
-    func testPagesOfAnyVerdictAreTheSameAgain() throws {
+    func testPageOutputIsDeterministic() throws {
         for history in [[], Array(nasty.prefix(1)), nasty] { XCTAssertEqual(try page(history), try page(history)) }
         XCTAssertTrue(Explanation(of: .undecided, nasty, KeyValueModel()).page(title: "").contains(">undecided<"))
     }

@@ -14,14 +14,14 @@ struct Dice: RandomNumberGenerator {
     }
 }
 
-/// Random histories: an object that really answers, at a moment within each operation, and now and then a lie.
+/// Generates histories by applying each operation at a random point in its interval, and corrupting some responses.
 struct RandomHistory {
     var dice: Dice
     let clients: Int
     let operations: Int
-    /// One operation in so many gets an answer that is made up.
+    /// On average, one operation in this many gets a random response.
     let lies: Int
-    /// One in so many never returns, and a new client takes the place of its client.
+    /// On average, one operation in this many never returns, and its client is replaced.
     let crashes: Int
 
     private struct Draft<Input, Output> {
@@ -36,8 +36,8 @@ struct RandomHistory {
 
     /// - Parameters:
     ///   - model: the object.
-    ///   - input: draws what is asked.
-    ///   - answer: what the object answers in a state.
+    ///   - input: generates a random request.
+    ///   - answer: returns the correct response in a state.
     ///   - lie: draws an answer that may be wrong.
     mutating func make<Object: Model>(
         _ model: Object, input: (inout Dice) -> Object.Input, answer: (Object.State, Object.Input) -> Object.Output,
@@ -65,7 +65,7 @@ struct RandomHistory {
             let state = states[key] ?? model.initialState
             let truth = answer(state, asked)
             drafts[place].output = Int.random(in: 0..<lies, using: &dice) == 0 ? lie(&dice, asked) : truth
-            // What is lost took effect, or it didn't.
+            // An operation that never returned may or may not have taken effect.
             if drafts[place].isLost, Bool.random(using: &dice) { continue }
             states[key] = model.step(state, asked, truth) ?? state
         }

@@ -1,7 +1,7 @@
 import Linearizability
 
-/// Replays an order that the checker gave, by itself: every operation that returned once, in real time's order, with
-/// the answers that the model gives.
+/// Independently verifies an order from the checker: it must contain every completed operation once, respect real time,
+/// and agree with the model.
 func isWitness<Object: Model>(
     _ order: [Int], of history: [ClientOperation<Object.Input, Object.Output>], partition: String, _ model: Object
 ) -> Bool {
@@ -12,8 +12,8 @@ func isWitness<Object: Model>(
         }
 }
 
-/// Replays the longest prefix of some evidence: of those left out, `stuck` returned first.
-func isBeginning<Object: Model>(
+/// Verifies that the evidence's longest prefix is valid, and that `stuck` is the first remaining operation to return.
+func hasValidPrefix<Object: Model>(
     _ evidence: Evidence, of history: [ClientOperation<Object.Input, Object.Output>], _ model: Object
 ) -> Bool {
     let isPlaced = Set(evidence.longestPrefix)

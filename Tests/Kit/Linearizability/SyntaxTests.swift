@@ -5,7 +5,7 @@ import XCTest
 
 /// The parsers of EDN and JSON.
 final class SyntaxTests: XCTestCase {
-    func testEveryElementOfEDN() throws {
+    func testEveryEDNElementIsParsed() throws {
         let spellings: [(text: String, value: String)] = [
             ("[nil true false a/b -x + :k :a.b/c?]", "[nil true false a/b -x + :k :a.b/c?]"),
             ("(+1 -0 7N -9223372036854775808 9223372036854775808N)", "[1 0 7 \(Int.min) 9223372036854775808]"),
@@ -17,7 +17,7 @@ final class SyntaxTests: XCTestCase {
             ("[1; ] comment\n #_ 2 #_ #_ [3] 4 5 #_6]", "[1 5]"),
             (#"#inst "2020-01-01""#, #"#inst "2020-01-01""#),
             ("#a.B{:c[1]}", "#a.B {:c [1]}"),
-            // What Clojure prints beyond EDN.
+            // Clojure's extensions to EDN.
             (#"#object[java.lang.Object 0x1f "x"]"#, #"#object [java.lang.Object 31 "x"]"#),
             (###"[3/2 ##-Inf #'a/b #"\d\"" #:n{:a 1}]"###, ###"[3/2 ##-Inf #var a/b #regex "\\d\\\"" {:n/a 1}]"###),
         ]
@@ -36,7 +36,7 @@ final class SyntaxTests: XCTestCase {
         for (text, line, reason) in cases { assertRefused(text, at: line, reason) }
     }
 
-    func testLimits() {
+    func testInputBeyondLimitsIsRejected() {
         for opener in ["[", "{:a ", "#{", "#t ", "#_"] {
             assertRefused("{:a " + String(repeating: opener, count: 100_000), at: 1, "limit of 128 levels")
         }

@@ -6,13 +6,13 @@ struct TokenHistory {
 
     let clients: Int
     let operations: Int
-    /// What clients ask, each as often as any other.
+    /// The kinds of request, which are chosen uniformly.
     let kinds: [Kind]
 
     /// - Parameters:
-    ///   - seed: of the dice.
-    ///   - lies: one read in so many finds an old value, or one that never was, or half a token.
-    ///   - crashes: one operation in so many never returns.
+    ///   - seed: the random seed.
+    ///   - lies: one read in this many returns a stale, invented or truncated value.
+    ///   - crashes: one operation in this many never returns.
     func make(seed: UInt64, lies: Int, crashes: Int) -> [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>] {
         var history = RandomHistory(
             dice: Dice(seed: seed), clients: clients, operations: operations, lies: lies, crashes: crashes)
@@ -43,7 +43,7 @@ struct TokenHistory {
     }
 }
 
-/// The key/value model without its hints about texts.
+/// The key/value model without `textOperation`, which forces the general search.
 struct Unhinted: Model {
     private let model = KeyValueModel()
     var initialState: String { model.initialState }

@@ -1,9 +1,9 @@
 import Linearizability
 import XCTest
 
-/// Histories in which each update writes a token of its own: decided without a search, for which there is no budget.
+/// Histories in which each update writes a unique token. A budget of 0 proves that they are decided without a search.
 final class UniqueTokenTests: XCTestCase {
-    func testTextsAgainstTheDefinition() throws {
+    func testStringVerdictsMatchBruteForce() throws {
         try compare(seeds: 60_000, KeyValueModel(), budget: 0) { seed in
             let kinds: [[TokenHistory.Kind]] = [[.get, .put], [.get, .append], [.get, .get, .put, .append]]
             return TokenHistory(clients: 4, operations: 7, kinds: kinds[Int(seed) % 3]).make(
@@ -11,7 +11,7 @@ final class UniqueTokenTests: XCTestCase {
         }
     }
 
-    func testKeysThatBeginWithAnEmptyPut() throws {
+    func testInitialEmptyPutNeedsNoSearch() throws {
         try compare(seeds: 12_000, KeyValueModel(), budget: 0) { seed in
             let first = ClientOperation<KeyValueModel.Input, KeyValueModel.Output>(
                 client: 9, input: .put(key: "x", value: ""), output: .done, call: -2, end: -1)
@@ -21,14 +21,14 @@ final class UniqueTokenTests: XCTestCase {
         }
     }
 
-    func testEmptyPutsAtAnyTime() throws {
+    func testVerdictsWithEmptyPutsMatchBruteForce() throws {
         try compare(seeds: 12_000, KeyValueModel()) { seed in
             TokenHistory(clients: 3, operations: 6, kinds: [.get, .get, .put, .append, .putNothing]).make(
                 seed: seed, lies: 6, crashes: 8)
         }
     }
 
-    func testRegistersAgainstTheDefinition() throws {
+    func testRegisterVerdictsMatchBruteForce() throws {
         try compare(seeds: 30_000, CompareAndSetRegister(), budget: 0) { seed in
             var history = RandomHistory(dice: Dice(seed: seed), clients: 4, operations: 7, lies: 6, crashes: 8)
             var written = 0
@@ -47,22 +47,22 @@ final class UniqueTokenTests: XCTestCase {
         }
     }
 
-    /// Larger than the definition can be tried on: the search, without the hint, must agree.
-    func testTextsAgainstTheSearch() throws {
+    /// These histories are too large for brute force, so the general search is the oracle.
+    func testStringVerdictsMatchGeneralSearch() throws {
         for seed in UInt64(1)...1000 {
             let history = TokenHistory(clients: 4, operations: 14, kinds: [.get, .get, .put, .append]).make(
                 seed: seed, lies: 20, crashes: 30)
             switch (try check(history, KeyValueModel(), budget: 0), try check(history, Unhinted())) {
             case (.linearizable, .linearizable): break
             case (.notLinearizable(let evidence), .notLinearizable):
-                XCTAssertTrue(isBeginning(evidence, of: history, KeyValueModel()), "seed \(seed)")
+                XCTAssertTrue(hasValidPrefix(evidence, of: history, KeyValueModel()), "seed \(seed)")
                 XCTAssertLessThanOrEqual(evidence.core.count, 6, "seed \(seed)")
             default: XCTFail("seed \(seed)")
             }
         }
     }
 
-    func testHundredClientsOnOneKey() throws {
+    func testHundredClientsOnOneKeyNeedNoSearch() throws {
         try decideLarge(
             TokenHistory(clients: 100, operations: 20_000, kinds: [.get] + Array(repeating: .put, count: 2)))
         let mostlyAppends: [TokenHistory.Kind] =
@@ -71,7 +71,7 @@ final class UniqueTokenTests: XCTestCase {
         try decideLarge(TokenHistory(clients: 100, operations: 3000, kinds: mostlyAppends))
     }
 
-    /// A good history is explained; with one read that finds an old value it isn't, and few operations show it.
+    /// Checks that a valid history passes, and that one stale read makes it fail with a small core.
     private func decideLarge(_ kind: TokenHistory, line: UInt = #line) throws {
         var history = kind.make(seed: 7, lies: .max, crashes: 500)
         guard case .linearizable(let orders) = try check(history, KeyValueModel(), budget: 0) else {
@@ -86,13 +86,13 @@ final class UniqueTokenTests: XCTestCase {
         guard case .notLinearizable(let evidence) = try check(history, KeyValueModel(), budget: 0) else {
             return XCTFail("a bad history is explained", line: line)
         }
-        XCTAssertTrue(isBeginning(evidence, of: history, KeyValueModel()), line: line)
+        XCTAssertTrue(hasValidPrefix(evidence, of: history, KeyValueModel()), line: line)
         XCTAssertTrue((1...6).contains(evidence.core.count), "\(evidence.core)", line: line)
         XCTAssertTrue(evidence.core.contains(late), "\(evidence.core)", line: line)
     }
 
-    func testTokensThatCannotBeToldApartAreLeftToTheSearch() throws {
-        // The value "aa" is one append of it, or two of "a".
+    func testAmbiguousTokensFallBackToSearch() throws {
+        // "aa" can be parsed as one token, or as "a" twice.
         let history: [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>] = [
             .init(client: 1, input: .append(key: "x", value: "a"), output: .done, call: 0, end: 9),
             .init(client: 2, input: .append(key: "x", value: "aa"), output: .done, call: 0, end: 9),
@@ -102,7 +102,7 @@ final class UniqueTokenTests: XCTestCase {
         guard case .linearizable = try check(history, KeyValueModel()) else { return XCTFail("\"aa\" can be read") }
     }
 
-    func testTheEndsOfTime() throws {
+    func testStaleReadIsDetectedAtExtremeTimestamps() throws {
         let history: [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>] = [
             .init(client: 1, input: .put(key: "x", value: "a"), output: .done, call: .min, end: .min),
             .init(client: 2, input: .get(key: "x"), output: .value(""), call: .min + 1, end: .max),

@@ -12,7 +12,7 @@ final class HandshakeTests: XCTestCase {
         return settings
     }
 
-    /// S0 calls what it takes for S1.
+    /// Runs a handshake from S0 to a server that S0 expects to be S1.
     /// - Returns: the four messages.
     private func shakeHands(with other: ServerSettings) throws -> [[UInt8]] {
         var sides = [Handshake(settings(id: 0), calling: 1), Handshake(other)]
@@ -47,7 +47,7 @@ final class HandshakeTests: XCTestCase {
     }
 
     /// The expected values are those of Python's `hashlib` and `hmac`.
-    func testSHA256() {
+    func testSHA256AndHMACMatchKnownValues() {
         func hex(_ bytes: [UInt8]) -> String { bytes.map { String(format: "%02x", $0) }.joined() }
         let long = [UInt8](repeating: 0xAA, count: 131)
         XCTAssertEqual(hex(SHA256.hash([])), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")

@@ -72,7 +72,7 @@ final class JournalTests: XCTestCase {
     }
 
     /// A killed process leaves unsynced bytes in the page cache, and the next one acts on them.
-    func testWhatRecoveryFindsSurvivesALaterPowerFailure() throws {
+    func testRecoveredStateSurvivesLaterPowerFailure() throws {
         for operations in 0... {
             let files = LossyFiles()
             guard interrupt(files, after: operations, slack: 300) != nil else { break }
@@ -102,7 +102,7 @@ final class JournalTests: XCTestCase {
         assertRefused(LossyFiles(["journal": file]), saying: "is corrupt at byte \(intact)")
     }
 
-    func testALostJournalIsNotANewDisk() throws {
+    func testMissingOrTruncatedJournalIsRejected() throws {
         let new = try written([])
         for count in 0..<new.count {
             assertRefused(LossyFiles(["journal": Array(new.prefix(count))]), saying: "corrupt")
@@ -110,7 +110,7 @@ final class JournalTests: XCTestCase {
         assertRefused(LossyFiles(["owner": []]), saying: "is missing")
     }
 
-    func testAnotherOwnerIsRefused() throws {
+    func testJournalOfAnotherServerIsRejected() throws {
         let files = LossyFiles()
         _ = try Journal(in: files, owner: "S1 of a test")
         assertRefused(files, saying: "belongs to S1 of a test, not to S0 of a test")
@@ -169,7 +169,7 @@ final class JournalTests: XCTestCase {
     }
 
     /// Users have such files: never change this one. It was built from the documented format, not by `Journal`.
-    func testFormatVersion1() throws {
+    func testFormatVersion1IsUnchanged() throws {
         let encoded = """
             UVVPUlVNREIAAAABpQAAAAxDAc+sUzAgb2YgYSB0ZXN0kR2xhKWlAAAAJEeIeCMAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
             AAAAAAAAAAD6JibSpaUAAAAnogNfhAAAAAAAAAAAAAAAA1thXQAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAKfVU16lpQAAACeshlC5

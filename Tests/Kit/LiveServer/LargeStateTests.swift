@@ -4,7 +4,7 @@ import XCTest
 
 @testable import LiveServer
 
-/// What keeps a server stable when its state, its messages or its clients' buffers are large.
+/// A server stays stable when its state, its messages or its clients' buffers are large.
 final class LargeStateTests: XCTestCase {
     private let largeKey = String(repeating: "k", count: Limits.largeMessage + 1)
 
@@ -18,7 +18,7 @@ final class LargeStateTests: XCTestCase {
         }
     }
 
-    func testALargeRequestWaitsForItsPeerAndItsCopiesAreLost() throws {
+    func testLargeRequestWaitsForConnectionAndDuplicatesAreDropped() throws {
         let cluster = try ToyCluster(size: 2)
         try cluster.start(0)
         let calls = (0..<3).map { _ in cluster.spawn(on: 0) { [largeKey] in await $0.read(largeKey) } }

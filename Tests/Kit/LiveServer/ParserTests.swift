@@ -33,7 +33,7 @@ final class ParserTests: XCTestCase {
         return (items, nil)
     }
 
-    func testBothProtocolsInPiecesOfEverySize() {
+    func testRedisAndPeerParsersAcceptFragmentedInput() {
         let commands = [["SET", "k", "a\r\nb"], ["PING", "x"], [], [""]].map { $0.map { Array($0.utf8) } }
         for piece in 1...70 {
             XCTAssertEqual(parse(Array(Self.pipeline.utf8), piece: piece, with: redis).items, commands)
@@ -52,7 +52,7 @@ final class ParserTests: XCTestCase {
         }
     }
 
-    func testMalformedCommands() {
+    func testMalformedCommandsAreRejected() {
         let cases: KeyValuePairs<String, String> = [
             "*-2\r\n": "expected '*'", "*1\r\n+PING\r\n": "expected '$'", "*1\r\n$1\r\nab\r\n": "longer than announced",
             "*17\r\n": "17 words exceed", "*1\r\n$262145\r\n": "262145 bytes exceed",
@@ -66,7 +66,7 @@ final class ParserTests: XCTestCase {
         }
     }
 
-    func testMalformedFrames() {
+    func testMalformedFramesAreRejected() {
         XCTAssertEqual(
             parse([0, 0, 0, 101], piece: 4, with: peer).error, "a frame of 101 bytes exceeds the limit of 100")
         for body: [UInt8] in [[], [9], [3, 0], [3, 0, 0, 0, 0, 0, 0, 1, 0, 2, 65], [5, 0, 0, 0, 0, 0, 0, 1, 0]] {
@@ -76,7 +76,7 @@ final class ParserTests: XCTestCase {
     }
 
     /// Damaged input must not trap, and must mean the same however it is split. `QUORUM_FUZZ` sets the rounds.
-    func testFuzzing() {
+    func testFuzzedInputParsesTheSameWholeOrSplit() {
         let rounds = ProcessInfo.processInfo.environment["QUORUM_FUZZ"].flatMap { Int($0) } ?? 3000
         fuzz(redis, from: Array(Self.pipeline.utf8), rounds: rounds)
         fuzz(peer, from: Self.frames.flatMap(\.bytes), rounds: rounds)
@@ -104,7 +104,7 @@ final class ParserTests: XCTestCase {
         XCTAssert((rounds / 10..<rounds).contains(refused), "\(refused) of \(rounds) were refused")
     }
 
-    func testEveryByteStringHasItsOwnText() {
+    func testLatin1ConversionIsLossless() {
         let all = Array(UInt8.min...UInt8.max)
         XCTAssertEqual(String(latin1: all).latin1, all)
         XCTAssertNotEqual(String(latin1: Array("\u{E9}".utf8)), String(latin1: Array("e\u{301}".utf8)))

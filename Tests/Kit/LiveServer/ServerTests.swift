@@ -15,7 +15,7 @@ final class ServerTests: XCTestCase {
 
     /// Either disk fails at each of its operations in turn. A request, a reply or an answer that left before the sync
     /// would show a write that the sender's disk lacks.
-    func testNothingLeavesBeforeItsSaveIsSynced() throws {
+    func testNoMessageIsSentBeforeStateIsSynced() throws {
         for failing in 0..<2 {
             for operations in 0..<6 {
                 let cluster = try started(2) { $0.timeout = .milliseconds(300) }
@@ -90,7 +90,7 @@ final class ServerTests: XCTestCase {
         XCTAssertGreaterThanOrEqual(uptime(), earliest)
     }
 
-    func testNamesOfPrivateRequestsHoldNoAddress() {
+    func testPrivateRPCTypeNamesContainNoMemoryAddress() {
         XCTAssertEqual(ToyCluster.method, "LiveServerTests.ToyCluster.Command")
     }
 
@@ -125,7 +125,7 @@ final class ServerTests: XCTestCase {
             "$-1 +OK +OK +PONG $2 12 $1 x +OK")
     }
 
-    func testHelloAndClientNames() throws {
+    func testHelloAndClientCommandsSetClientName() throws {
         let answers = try started(1).talk(
             "AUTH default x\nHELLO 3 SETNAME a AUTH default x\nCLIENT GETNAME\nclient setname b\nCLIENT GETNAME\nGET k")
         XCTAssertEqual(
@@ -147,12 +147,12 @@ final class ServerTests: XCTestCase {
         XCTAssertEqual(try cluster.talk("GET a"), ["$-1", "+OK"])
     }
 
-    func testInfo() throws {
+    func testInfoReportsRaftStatusAndStateSizes() throws {
         let fields = ["role:toy", "term:2", "commit_index:3", "raft_state_bytes:6", "snapshot_bytes:0"]
         XCTAssertEqual(Set(fields).subtracting(try started(1).talk("SET a 1\nINFO")), [])
     }
 
-    func testWhatIsNotSupportedGetsAnErrorAndHasNoEffect() throws {
+    func testUnsupportedCommandsFailWithoutEffect() throws {
         let commands = [
             "DEL a", "SET a 1 NX", "GET", "SELECT 1", "AUTH x", "AUTH other x", "HELLO 4", "HELLO 3 SETNAME",
             "CLIENT SETNAME 'a b'", "CLIENT KILL", "MULTI", "SET a 1", "EXEC",

@@ -118,13 +118,13 @@ final class ToyCluster {
     }
 
     /// The result of a task, once it has one.
-    final class Outcome<Value>: @unchecked Sendable {
+    final class TaskResult<Value>: @unchecked Sendable {
         var value: Value?
     }
 
     /// Starts a task on a server.
-    func spawn<Value: Sendable>(on id: Int, _ body: @escaping @Sendable (Server) async -> Value) -> Outcome<Value> {
-        let (outcome, server) = (Outcome<Value>(), servers[id]!)
+    func spawn<Value: Sendable>(on id: Int, _ body: @escaping @Sendable (Server) async -> Value) -> TaskResult<Value> {
+        let (outcome, server) = (TaskResult<Value>(), servers[id]!)
         processes[id]?.loop.executor.start { _ in outcome.value = .some(await body(server)) }
         return outcome
     }
@@ -134,7 +134,7 @@ final class ToyCluster {
         return clients[clients.count - 1]
     }
 
-    /// What a server would find after a power failure now.
+    /// The values that a server would recover after a power failure at this moment.
     func durableValues(of id: Int) throws -> [String: String] {
         let bytes = try Journal(in: disks[id].synced, owner: "S\(id) of \(settings[id].clusterIdentity)").blocks[0]
         return bytes.isEmpty ? [:] : try WireDecoder().decode([String: String].self, from: bytes)

@@ -23,7 +23,7 @@ final class AnomalyTests: XCTestCase {
         try XCTUnwrap(findAnomaly(in: history(texts), at: level))
     }
 
-    func testEachAnomalyHasItsNameFromTheWeakestLevelThatForbidsIt() throws {
+    func testEachAnomalyIsReportedOnlyAtLevelsThatForbidIt() throws {
         let examples: [(Anomaly.Kind, [String], String)] = [
             (.garbageRead, ["x=1"], "no transaction appended 1"),
             (.duplicateAppend, ["x+1", "x=1,1"], "T1 appended it only once"),
@@ -56,7 +56,7 @@ final class AnomalyTests: XCTestCase {
         }
     }
 
-    func testWhatDoubtAllowsIsNoAnomaly() throws {
+    func testUnknownOutcomesAndTiedTimesCauseNoFalseAnomaly() throws {
         let examples = [
             [], [""], ["x+1 unknown @1", "x= @2", "x=1 @3"], ["x= x+1 unknown", "x= x+2"],
             ["x=9 aborted", "x=9 unknown"],
@@ -65,7 +65,7 @@ final class AnomalyTests: XCTestCase {
         for texts in examples { XCTAssertNil(try findAnomaly(in: history(texts), at: .strictSerializable), "\(texts)") }
     }
 
-    func testAnExplanationAndItsDrawing() throws {
+    func testWriteSkewIsExplainedAndDrawn() throws {
         let found = try anomaly(.serializable, "z+1", "x= y+1", "y= x+2")
         XCTAssertEqual(found.transactions, [1, 2])
         XCTAssertEqual(
@@ -101,20 +101,20 @@ final class AnomalyTests: XCTestCase {
         }
     }
 
-    func testALongListIsCutToWhatMatters() throws {
+    func testLongListIsAbridgedInExplanation() throws {
         let values = (1...50).map(String.init)
         let texts = values.map { "x+\($0)" + ($0 == "20" ? " aborted" : "") } + ["x=" + values.joined(separator: ",")]
         let found = try XCTUnwrap(findAnomaly(in: history(texts), at: .readCommitted))
         XCTAssert(found.explanation.contains("[1, …, 20, …, 49, 50]"), found.explanation)
     }
 
-    func testACycleAsLongAsTheHistory() throws {
+    func testCycleThroughWholeHistoryIsFound() throws {
         let count = 2000
         let texts = (0..<count).map { "\($0)+1 \(($0 + 1) % count)=1" }
         XCTAssertEqual(try findAnomaly(in: history(texts), at: .readCommitted)?.transactions.count, count)
     }
 
-    func testARepeatedAppendHasNoVerdict() {
+    func testRepeatedAppendThrows() {
         XCTAssertThrowsError(try findAnomaly(in: history(["x+1 aborted", "y+1", "x+1"]), at: .readCommitted)) {
             XCTAssertEqual($0 as? IsolationCheckError, .repeatedAppend(key: "x", value: "1", first: 0, second: 2))
         }

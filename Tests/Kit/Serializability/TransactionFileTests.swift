@@ -44,7 +44,7 @@ final class TransactionFileTests: XCTestCase {
         }
     }
 
-    func testValuesThatOnlyLookAlikeDiffer() throws {
+    func testValuesWithDifferentTypesOrBytesAreDistinct() throws {
         let value = "[[:append 1 1] [:append 1 \"1\"] [:append 1 \"\u{c5}\"] [:append 1 \"\u{212b}\"]]"
         XCTAssertEqual(try file(["0 :ok :txn \(value)"]).verdict(at: .serializable, budget: 1).word, "satisfied")
     }
@@ -67,7 +67,7 @@ final class TransactionFileTests: XCTestCase {
         XCTAssertThrowsError(try file([invoke, "0 :ok :txn [[:r 1]]"]))
     }
 
-    func testCompletionsAloneSayNothingAboutRealTime() throws {
+    func testStrictSerializabilityCheckRequiresInvocations() throws {
         let history = try file(["{:type :ok, :value [[:append :x 1]]}", "{:type :ok, :value [[:r :x []]]}"])
         XCTAssertEqual(try history.verdict(at: .serializable, budget: 1).word, "satisfied")
         XCTAssertEqual(history.warnings(at: .serializable).count, 1)
@@ -112,7 +112,7 @@ final class TransactionFileTests: XCTestCase {
         XCTAssertFalse(page.contains("<b>"))
     }
 
-    func testVerdictsOfRealHistories() throws {
+    func testRealHistoriesGetExpectedVerdicts() throws {
         var folder = URL(fileURLWithPath: #filePath).resolvingSymlinksInPath()
         for _ in 0..<5 { folder.deleteLastPathComponent() }
         folder.append(path: "shared/data/transactions")

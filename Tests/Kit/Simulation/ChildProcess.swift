@@ -1,19 +1,19 @@
 import Foundation
 import XCTest
 
-/// A test of this bundle in a process of its own, for what ends a process or differs between processes.
+/// Runs a test of this bundle in a child process, to test behavior that exits or that differs between processes.
 ///
-/// Such a test starts with `try ChildProcess.isWhereThisRuns()`, which skips it everywhere else.
+/// Such a test starts with `try ChildProcess.skipUnlessChild()`.
 enum ChildProcess {
-    private static let armed = "QUORUM_CHILD_PROCESS"
+    private static let childVariable = "QUORUM_CHILD_PROCESS"
 
-    struct Outcome {
+    struct ExitResult {
         let status: Int32
         let text: String
     }
 
-    static func isWhereThisRuns() throws {
-        guard ProcessInfo.processInfo.environment[armed] != nil else {
+    static func skipUnlessChild() throws {
+        guard ProcessInfo.processInfo.environment[childVariable] != nil else {
             throw XCTSkip("runs in a process that another test starts")
         }
     }
@@ -21,9 +21,9 @@ enum ChildProcess {
     /// - Parameters:
     ///   - test: `SomeClass/testSomething` in this target.
     ///   - environment: values to set; nil removes one.
-    static func run(_ test: String, environment changes: [String: String?] = [:]) throws -> Outcome {
+    static func run(_ test: String, environment changes: [String: String?] = [:]) throws -> ExitResult {
         var environment = ProcessInfo.processInfo.environment
-        environment[armed] = "1"
+        environment[childVariable] = "1"
         for (name, value) in changes { environment[name] = value }
         let process = Process()
         process.executableURL = URL(fileURLWithPath: CommandLine.arguments[0])
@@ -35,6 +35,6 @@ enum ChildProcess {
         try process.run()
         let data = pipe.fileHandleForReading.readDataToEndOfFile()
         process.waitUntilExit()
-        return Outcome(status: process.terminationStatus, text: String(decoding: data, as: UTF8.self))
+        return ExitResult(status: process.terminationStatus, text: String(decoding: data, as: UTF8.self))
     }
 }

@@ -2,7 +2,7 @@ import XCTest
 
 @testable import Simulation
 
-/// Runs that are told what to choose.
+/// Runs whose random choices follow a script or a plan.
 final class ChoiceBookTests: XCTestCase {
     private struct Run {
         var lines: [String] = []
@@ -10,7 +10,7 @@ final class ChoiceBookTests: XCTestCase {
         var steps = 0
     }
 
-    /// Six tasks on two machines take three turns each, and note what they draw.
+    /// Runs six tasks on two machines. Each records random numbers and yields, three times.
     private func run(_ plan: ChoicePlan) throws -> Run {
         let notes = Notes()
         let book = ChoiceBook(seed: 7, plan: plan, isKept: true)
@@ -31,7 +31,7 @@ final class ChoiceBookTests: XCTestCase {
         return Run(lines: notes.lines, script: book.script, steps: book.lastStep ?? 0)
     }
 
-    func testAScriptMakesTheSameRunAgain() throws {
+    func testRecordedScriptReplaysRun() throws {
         let first = try run(ChoicePlan())
         XCTAssertGreaterThan(first.script.oddChoices, 10)
         let again = try run(ChoicePlan(script: first.script))
@@ -39,8 +39,8 @@ final class ChoiceBookTests: XCTestCase {
         XCTAssertEqual(again.script, first.script)
     }
 
-    /// A script may say what a test does less; nothing else ever says so.
-    func testOmissions() {
+    /// Only a script can make a test omit work; a seed never does.
+    func testWorkIsOmittedOnlyWhenScripted() {
         func omissions(_ plan: ChoicePlan) -> (taken: [UInt64], book: ChoiceBook) {
             let book = ChoiceBook(seed: 7, plan: plan, isKept: true)
             return ((0..<3).map { _ in book.omission(of: "commands", atMost: 1) }, book)
@@ -55,15 +55,15 @@ final class ChoiceBookTests: XCTestCase {
         XCTAssertEqual(part.book.script["without commands"], [0, 1])
     }
 
-    /// Tasks take turns in the order in which they became ready; numbers are 0, but for those that lab code draws.
-    func testNothingOdd() throws {
+    /// Tasks run in FIFO order, and every choice is 0, except for the random numbers that lab code draws.
+    func testEmptyScriptGivesFIFOOrderAndDefaultChoices() throws {
         let lines = try run(ChoicePlan(script: ChoiceScript())).lines
         XCTAssertEqual(lines.map { $0.prefix(4) }, (0..<3).flatMap { _ in (0..<6).map { "\($0): 0" } })
         XCTAssert(lines.allSatisfy { $0.hasSuffix("false") }, "\(lines)")
         XCTAssertGreaterThan(Set(lines.map { $0.dropFirst(5) }).count, 10)
     }
 
-    func testATurnLeavesWhatWasBefore() throws {
+    func testReseedingMidRunPreservesEarlierSteps() throws {
         let first = try run(ChoicePlan())
         let other = try run(ChoicePlan(turn: ChoicePlan.Turn(step: first.steps / 2, seed: 9)))
         XCTAssertNotEqual(other.lines, first.lines)
@@ -71,8 +71,8 @@ final class ChoiceBookTests: XCTestCase {
         XCTAssertEqual(try run(ChoicePlan(turn: ChoicePlan.Turn(step: first.steps + 1, seed: 9))).lines, first.lines)
     }
 
-    /// Where a run goes another way, the timers of servers may be late, and the test's own are not.
-    func testTimersAreLate() throws {
+    /// After a run branches to another seed, servers' timers may fire late, but the test's own timers never do.
+    func testLatenessDelaysOnlyServerTimers() throws {
         func wakeUps(lateness: UInt64) throws -> [UInt64] {
             let turn = ChoicePlan.Turn(step: 4, seed: 3, lateness: lateness)
             let book = ChoiceBook(seed: 7, plan: ChoicePlan(turn: turn), isKept: false)

@@ -17,11 +17,11 @@ final class ClockTests: XCTestCase {
         }
     }
 
-    func testAFastClockGains() throws {
+    func testFastClockShortensSleep() throws {
         try assertSleep(of: .seconds(101), onClockOfRate: 1.01, takes: .seconds(100))
     }
 
-    func testASlowClockLoses() throws {
+    func testSlowClockLengthensSleep() throws {
         try assertSleep(of: .seconds(99), onClockOfRate: 0.99, takes: .seconds(100))
     }
 
@@ -35,9 +35,9 @@ final class ClockTests: XCTestCase {
         XCTAssertEqual(simulator.now.seconds, (VirtualTime.zero + expected).seconds, accuracy: 1e-6)
     }
 
-    /// Whoever sleeps until a deadline and then looks at the clock must find the deadline reached, or a loop around it
-    /// would never end.
-    func testNobodyWakesBeforeTheDeadline() {
+    /// After a task sleeps until a deadline, its clock must have reached that deadline, or a loop that waits for the
+    /// deadline would never end.
+    func testSleepNeverEndsBeforeLocalDeadline() {
         let simulator = Simulator(seed: 1)
         var generator = SeededGenerator(seed: 9)
         for number in 0..<200 {
@@ -54,7 +54,7 @@ final class ClockTests: XCTestCase {
         }
     }
 
-    func testTheEndOfTimeIsFarOnEveryClock() {
+    func testMaximumDeadlineDoesNotOverflowAtAnyClockRate() {
         let simulator = Simulator(seed: 1)
         for rate in [0.99, 1, 1.01] {
             let machine = simulator.boot(number: 0, name: "S", clockRate: rate)
@@ -63,8 +63,8 @@ final class ClockTests: XCTestCase {
         }
     }
 
-    /// Who sleeps wakes when the clock shows the deadline, however its rate changes meanwhile.
-    func testAClockChangesItsRateWhileSomebodySleeps() throws {
+    /// A task wakes when its local clock reaches the deadline, even if the clock's rate changes during the sleep.
+    func testClockRateChangeReschedulesSleep() throws {
         for (rate, expected) in [(0.5, 150), (2, 75), (1, 100)] {
             try simulate { simulator, machine in
                 let (server, notes) = (simulator.boot(number: 1, name: "S1"), Notes())

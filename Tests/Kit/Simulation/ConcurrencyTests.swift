@@ -57,7 +57,7 @@ final class ConcurrencyTests: XCTestCase {
         XCTAssertGreaterThan(orders.count, 1, "every seed gave the same order", file: file, line: line)
     }
 
-    func testUnstructuredTasks() throws {
+    func testUnstructuredTasksAreDeterministic() throws {
         try check(["a", "b", "c"]) { machine, log in
             let tasks = ["a", "b", "c"].map { name in
                 Task {
@@ -69,7 +69,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    func testDetachedTasks() throws {
+    func testDetachedTasksAreDeterministic() throws {
         try check(["a", "b", "c"]) { machine, log in
             let tasks = ["a", "b", "c"].map { name in
                 Task.detached(priority: .background) {
@@ -82,7 +82,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    func testTaskGroups() throws {
+    func testTaskGroupsAreDeterministic() throws {
         try check(["a", "b", "c", "3"]) { machine, log in
             let count = try await withThrowingTaskGroup(of: Int.self) { group in
                 for name in ["a", "b", "c"] {
@@ -98,7 +98,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    func testDiscardingTaskGroups() throws {
+    func testDiscardingTaskGroupsAreDeterministic() throws {
         try check(["a", "b", "c"]) { machine, log in
             try await withThrowingDiscardingTaskGroup { group in
                 for name in ["a", "b", "c"] {
@@ -111,7 +111,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    func testAsyncLet() throws {
+    func testAsyncLetIsDeterministic() throws {
         try check(["a", "b", "2"]) { machine, log in
             @Sendable func one(_ name: String) async throws -> Int {
                 try await machine.sleep(for: .milliseconds(1))
@@ -124,7 +124,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    func testStreams() throws {
+    func testStreamsAreDeterministic() throws {
         try check(["0", "1", "2"]) { machine, log in
             let (stream, continuation) = AsyncStream.makeStream(of: Int.self)
             let producer = Task {
@@ -139,7 +139,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    func testContinuations() throws {
+    func testContinuationsAreDeterministic() throws {
         try check(["42"]) { machine, log in
             let number = await withCheckedContinuation { continuation in
                 _ = Task {
@@ -161,7 +161,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    func testDefaultActors() throws {
+    func testDefaultActorsAreDeterministic() throws {
         try check(["3", "3", "3"]) { machine, log in
             let counter = Counter()
             try await withThrowingDiscardingTaskGroup { group in
@@ -170,7 +170,7 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    /// As lab code declares its actors: on the machine's own executor.
+    /// An actor on its machine's executor, as in lab code.
     private actor Server {
         let machine: Machine
         let log: Log
@@ -195,7 +195,7 @@ final class ConcurrencyTests: XCTestCase {
         @concurrent nonisolated func elsewhere() async { log.add("concurrent") }
     }
 
-    func testActorsOfTheMachine() throws {
+    func testActorsOnMachineExecutorAreDeterministic() throws {
         try check(["task", "helper", "concurrent"]) { machine, log in
             let server = Server(machine, log)
             try await server.serve()
@@ -203,8 +203,8 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    /// The event loop may look into an actor between two jobs.
-    func testAnActorCanBeVisitedFromTheRunsThread() throws {
+    /// The event loop can inspect an actor between two jobs.
+    func testAssumeIsolatedWorksOnSimulatorThread() throws {
         try simulate { simulator, machine in
             let server = Server(machine, Log(simulator))
             XCTAssertTrue(Self.visit(server))
@@ -215,8 +215,8 @@ final class ConcurrencyTests: XCTestCase {
         server.assumeIsolated { $0.machine.isRunning }
     }
 
-    /// Work of one machine that lands on another: whoever makes a job without an executor ready, has it.
-    func testAHandOverIsAttributedToTheReceiver() throws {
+    /// Work started with `spawn` or `perform` belongs to the target machine, even if the task has no executor.
+    func testSpawnedWorkIsAttributedToTargetMachine() throws {
         try simulate { simulator, machine in
             let log = Log(simulator)
             let other = simulator.boot(number: 1, name: "S1")
@@ -228,8 +228,8 @@ final class ConcurrencyTests: XCTestCase {
         }
     }
 
-    /// What wakes up is attributed to the sleeper's machine, not to whichever machine ran last.
-    func testATimerIsAttributedToTheSleeper() throws {
+    /// A task that wakes up belongs to the machine on which it slept, not to whichever machine ran last.
+    func testWokenTaskRunsOnItsOwnMachine() throws {
         try simulate { simulator, machine in
             let log = Log(simulator)
             for number in 1...5 {
@@ -248,7 +248,7 @@ final class ConcurrencyTests: XCTestCase {
     }
 
     /// A task that is cancelled by another machine's code still belongs to its own.
-    func testACancelledSleepIsAttributedToTheSleeper() throws {
+    func testCancelledSleepResumesOnItsOwnMachine() throws {
         try simulate { simulator, machine in
             let log = Log(simulator)
             let other = simulator.boot(number: 1, name: "S1")

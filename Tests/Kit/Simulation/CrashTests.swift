@@ -5,34 +5,34 @@ import XCTest
 final class CrashTests: XCTestCase {
     func testATaskAndItsChildrenEndAndFreeTheirMemory() throws {
         try simulate { simulator, machine in
-            let census = Census()
+            let objects = LiveObjectCounter()
             let server = simulator.boot(number: 1, name: "S1")
             server.spawn {
-                let subject = census.subject()
+                let subject = objects.subject()
                 await withDiscardingTaskGroup { group in
                     for _ in 0..<3 {
                         group.addTask {
-                            let subject = census.subject()
+                            let subject = objects.subject()
                             while !Task.isCancelled { try? await server.sleep(for: .milliseconds(10)) }
-                            subject.stay()
+                            subject.keepAlive()
                         }
                     }
                     async let child: Void = {
-                        let subject = census.subject()
+                        let subject = objects.subject()
                         for await _ in AsyncStream<Int>.makeStream().stream {}
-                        subject.stay()
+                        subject.keepAlive()
                     }()
                     await child
                 }
-                subject.stay()
+                subject.keepAlive()
             }
             try await machine.sleep(for: .seconds(1))
-            XCTAssertEqual(census.living, 5)
+            XCTAssertEqual(objects.liveCount, 5)
             server.crash()
             XCTAssertFalse(server.isRunning)
             try await machine.sleep(for: .zero)
             for _ in 0..<100 { await Task.yield() }
-            XCTAssertEqual(census.living, 0)
+            XCTAssertEqual(objects.liveCount, 0)
         }
     }
 
@@ -55,22 +55,22 @@ final class CrashTests: XCTestCase {
     }
 
     /// A task that the machine's code started on its own isn't cancelled, but its sleep ends.
-    func testAnUnstructuredTaskEndsWithItsSleep() throws {
+    func testCrashEndsSleepingUnstructuredTask() throws {
         try simulate { simulator, machine in
-            let census = Census()
+            let objects = LiveObjectCounter()
             let server = simulator.boot(number: 1, name: "S1")
             server.spawn {
                 _ = Task {
-                    let subject = census.subject()
+                    let subject = objects.subject()
                     while true { try await server.sleep(for: .milliseconds(10)) }
-                    subject.stay()
+                    subject.keepAlive()
                 }
             }
             try await machine.sleep(for: .seconds(1))
-            XCTAssertEqual(census.living, 1)
+            XCTAssertEqual(objects.liveCount, 1)
             server.crash()
             try await machine.sleep(for: .milliseconds(1))
-            XCTAssertEqual(census.living, 0)
+            XCTAssertEqual(objects.liveCount, 0)
         }
     }
 
@@ -90,7 +90,7 @@ final class CrashTests: XCTestCase {
         }
     }
 
-    func testACrashHappensOnce() throws {
+    func testCrashIsIdempotent() throws {
         let simulator = try simulate { simulator, machine in
             let server = simulator.boot(number: 1, name: "S1")
             server.crash()
@@ -100,9 +100,9 @@ final class CrashTests: XCTestCase {
         XCTAssertEqual(verbs, ["starts", "crashes"])
     }
 
-    /// What is bound to a machine ends in the order in which it came, each once; what was released is left alone.
-    func testWhatIsBoundEndsOldestFirst() throws {
-        final class Noting: BoundToMachine {
+    /// A crash notifies each bound object once, in binding order, and skips objects that were released.
+    func testCrashNotifiesBoundObjectsInBindingOrder() throws {
+        final class CrashRecorder: BoundToMachine {
             let notes: Notes
             let label: String
             init(_ notes: Notes, _ label: String) {
@@ -114,7 +114,7 @@ final class CrashTests: XCTestCase {
         try simulate { simulator, machine in
             let notes = Notes()
             let server = simulator.boot(number: 1, name: "S1")
-            let bound = ["a", "b", "c", "d", "e"].map { Noting(notes, $0) }
+            let bound = ["a", "b", "c", "d", "e"].map { CrashRecorder(notes, $0) }
             for item in bound { XCTAssertTrue(server.bind(item)) }
             for index in [0, 2, 2, 4] { server.release(bound[index]) }
             XCTAssertTrue(server.bind(bound[0]))
@@ -124,7 +124,7 @@ final class CrashTests: XCTestCase {
         }
     }
 
-    // MARK: - Tasks that go on regardless
+    // MARK: - Tasks that ignore a crash
 
     private func assertIsParked(_ body: @escaping @Sendable (Machine) async -> Void) throws {
         let steps = Notes()
@@ -157,7 +157,7 @@ final class CrashTests: XCTestCase {
         try assertIsParked { try? await $0.sleep(for: .milliseconds(10)) }
     }
 
-    /// When the run is over, every machine crashes; nothing that goes on may hold up the end.
+    /// Every machine crashes at the end of a run, and tasks that keep running must not delay the shutdown.
     func testEndlessTasksDoNotKeepTheRunFromEnding() throws {
         try simulate { simulator, machine in
             let server = simulator.boot(number: 1, name: "S1")
@@ -167,8 +167,8 @@ final class CrashTests: XCTestCase {
         }
     }
 
-    /// A task that restarts servers as long as it is let, also while the run is being wound up.
-    func testAMachineBootedAfterTheEndIsDead() throws {
+    /// A task that restarts servers may still do so while the run is shutting down.
+    func testMachineBootedDuringShutdownDoesNotRun() throws {
         let notes = Notes()
         try simulate { simulator, machine in
             machine.spawn {

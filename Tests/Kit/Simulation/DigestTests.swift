@@ -12,7 +12,7 @@ final class DigestTests: XCTestCase {
         XCTAssertEqual(digest { $0.mix("abcdefghij") }, digest { $0.mix(Array("abcdefghij".utf8)) })
     }
 
-    func testOrderCounts() {
+    func testDigestDependsOnOrder() {
         let forward = digest { (digest: inout Digest) in
             digest.mix(1)
             digest.mix(2)
@@ -24,8 +24,8 @@ final class DigestTests: XCTestCase {
         XCTAssertNotEqual(forward, backward)
     }
 
-    /// Lengths are part of it, so that zeros at the end count.
-    func testEveryByteCounts() {
+    /// The digest includes lengths, so trailing zeros change it.
+    func testDigestDependsOnEveryByte() {
         let texts: [[UInt8]] = [
             [], [0], [0, 0], Array(repeating: 0, count: 8), Array(repeating: 0, count: 9), [1, 0], [0, 1],
             [1, 2, 3, 4, 5, 6, 7, 8, 9], [9, 2, 3, 4, 5, 6, 7, 8, 1],
@@ -33,11 +33,11 @@ final class DigestTests: XCTestCase {
         XCTAssertEqual(Set(texts.map { text in digest { $0.mix(text) } }).count, texts.count)
     }
 
-    func testEveryBitOfANumberCounts() {
+    func testDigestDependsOnEveryBitOfANumber() {
         XCTAssertEqual(Set((0..<64).map { bit in digest { $0.mix(1 << UInt64(bit)) } }).count, 64)
     }
 
-    func testReadsAsSixteenDigits() {
+    func testDescriptionHasSixteenHexDigits() {
         XCTAssertEqual(Digest().description, "cbf29ce484222325")
         for number in 0..<100 as Range<UInt64> {
             XCTAssertEqual(digest { $0.mix(number) }.description.count, 16)

@@ -24,13 +24,13 @@ final class EventQueueTests: XCTestCase {
         XCTAssertNil(queue.nextTime)
     }
 
-    func testEventsOfOneTimeComeInOrderOfScheduling() {
+    func testSimultaneousEventsAreDequeuedInInsertionOrder() {
         var queue = EventQueue()
         for label in 0..<100 { queue.insert(Marker(label), at: .zero + .seconds(1)) }
         XCTAssertEqual(labels(of: &queue), Array(0..<100))
     }
 
-    /// Slots are used again; that must not show.
+    /// Reusing storage slots must not affect the order.
     func testMixedInsertionsAndRemovalsComeOutSorted() {
         var generator = SeededGenerator(seed: 7)
         var queue = EventQueue()

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Simulation
 
-/// Work that comes from a real thread ends the run, whatever it wants.
+/// Any work that arrives from another thread fails the run.
 final class ForeignThreadTests: XCTestCase {
     private func assertIsForeign(
         file: StaticString = #filePath, line: UInt = #line, _ body: @escaping @Sendable (Machine) async throws -> Void
@@ -45,13 +45,13 @@ final class ForeignThreadTests: XCTestCase {
         }
     }
 
-    func testDispatchQueueThatResumesAContinuation() throws {
+    func testDispatchQueueThatResumesAContinuationFailsRun() throws {
         try assertIsForeign { _ in
             await Self.resumption { resume in DispatchQueue.global().async { resume() } }
         }
     }
 
-    func testThreadThatFeedsAStream() throws {
+    func testThreadThatFeedsAStreamFailsRun() throws {
         try assertIsForeign { _ in
             let (stream, continuation) = AsyncStream.makeStream(of: Int.self)
             Task {
@@ -74,12 +74,12 @@ final class ForeignThreadTests: XCTestCase {
         func touch() {}
     }
 
-    func testTaskOfAnotherThreadThatCallsAnActor() throws {
+    func testActorCallFromAnotherThreadFailsRun() throws {
         try assertIsForeign { machine in
             let server = Server(machine)
             // The call never returns, because the actor's executor drops it.
             Thread.detachNewThread { _ = Task { await server.touch() } }
-            // Nothing signals its arrival, except that the run ends.
+            // The end of the run is the only sign that the call has arrived.
             for _ in 0..<6000 where !Task.isCancelled {
                 usleep(10_000)
                 await Task.yield()
@@ -87,7 +87,7 @@ final class ForeignThreadTests: XCTestCase {
         }
     }
 
-    func testTaskOfAnotherThreadThatSleeps() throws {
+    func testSleepOnAnotherThreadFailsRun() throws {
         try assertIsForeign { machine in
             Self.wait { done in
                 Thread.detachNewThread {
@@ -105,7 +105,7 @@ final class ForeignThreadTests: XCTestCase {
         }
     }
 
-    func testThreadThatCancelsASleep() throws {
+    func testThreadThatCancelsASleepFailsRun() throws {
         try assertIsForeign { machine in
             let sleeper = Task { try await machine.sleep(for: .seconds(1000)) }
             await Task.yield()
@@ -119,8 +119,8 @@ final class ForeignThreadTests: XCTestCase {
         }
     }
 
-    /// Tasks of other threads are none of the simulation's business as long as they leave it alone: XCTest has some.
-    func testOtherThreadsKeepTheirTasks() throws {
+    /// Tasks on other threads, such as XCTest's, run normally as long as they do not touch the simulation.
+    func testUnrelatedTasksRunOutsideSimulation() throws {
         try simulate { _, machine in
             Self.wait { done in
                 Thread.detachNewThread {

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Simulation
 
-/// What ends a run that went astray, and what it says.
+/// The checks that stop a misbehaving run, and their messages.
 final class GuardTests: XCTestCase {
     func testALivelockNamesTheBusyMachine() throws {
         var limits = Limits()
@@ -39,7 +39,7 @@ final class GuardTests: XCTestCase {
         XCTAssertEqual(failure.machine, 2)
     }
 
-    func testManyStepsAtManyInstantsAreNoLivelock() throws {
+    func testNoLivelockIsReportedWhileTimeAdvances() throws {
         var limits = Limits()
         limits.stepsAtOneInstant = 500
         try simulate(limits: limits) { _, machine in
@@ -50,7 +50,7 @@ final class GuardTests: XCTestCase {
         }
     }
 
-    func testTooManySteps() throws {
+    func testExceedingStepLimitFailsRun() throws {
         var limits = Limits()
         limits.steps = 1000
         let failure = try failure(limits: limits) { _, machine in
@@ -64,7 +64,7 @@ final class GuardTests: XCTestCase {
                 + "at the end. Check for messages or timers that multiply.")
     }
 
-    func testTimeLimit() throws {
+    func testExceedingTimeLimitFailsRun() throws {
         var limits = Limits()
         limits.time = .zero + .seconds(120)
         let failure = try failure(limits: limits) { _, machine in
@@ -76,13 +76,13 @@ final class GuardTests: XCTestCase {
         XCTAssertEqual(failure.message, "the test did not finish within 120 seconds of virtual time.")
     }
 
-    func testTheTimeLimitItselfIsStillInTime() throws {
+    func testRunMayEndExactlyAtTimeLimit() throws {
         var limits = Limits()
         limits.time = .zero + .seconds(120)
         try simulate(limits: limits) { _, machine in try await machine.sleep(for: .seconds(120)) }
     }
 
-    func testEverythingAsleep() throws {
+    func testDeadlockFailsRun() throws {
         let failure = try failure { _, machine in
             try await machine.sleep(for: .seconds(3))
             for await _ in AsyncStream<Int>.makeStream().stream {}
@@ -99,7 +99,7 @@ final class GuardTests: XCTestCase {
                 + "the main actor, which belongs to no node.")
     }
 
-    func testARuntimeWithoutTheHook() throws {
+    func testMissingExecutorHookFailsRun() throws {
         let simulator = Simulator(seed: 1)
         let machine = simulator.boot(number: 0, name: "S0")
         XCTAssertThrowsError(try simulator.run(on: machine, hasHook: false) { XCTFail("ran") }) { error in
@@ -110,11 +110,11 @@ final class GuardTests: XCTestCase {
                 failure?.message,
                 "this Swift runtime has no swift_task_enqueueGlobal_hook, so runs cannot be deterministic.")
         }
-        // Nothing had begun.
+        // The failed run never started, so the simulator is still usable.
         try simulator.run(on: machine) { try await machine.sleep(for: .seconds(1)) }
     }
 
-    func testANestedRun() throws {
+    func testNestedRunIsRejected() throws {
         try simulate { _, machine in
             do {
                 try simulate { _, _ in XCTFail("ran") }
@@ -130,7 +130,7 @@ final class GuardTests: XCTestCase {
         }
     }
 
-    func testARunOnAnotherThreadIsANestedRun() throws {
+    func testConcurrentRunOnAnotherThreadIsRejected() throws {
         try simulate { _, _ in
             let kind = Self.onAnotherThread { () -> SimulationFailure.Kind? in
                 do { try simulate { _, _ in } } catch { return (error as? SimulationFailure)?.kind }

@@ -10,15 +10,15 @@ final class HashingTests: XCTestCase {
     func testASetHasTheSameOrderInEveryProcess() throws {
         let orders = try (0..<2).map { _ in
             let outcome = try ChildProcess.run(
-                "HashingTests/testPrintsASet", environment: ["SWIFT_DETERMINISTIC_HASHING": nil])
+                "HashingTests/testChildProcessPrintsSetOrder", environment: ["SWIFT_DETERMINISTIC_HASHING": nil])
             return outcome.text.split(separator: "\n").first { $0.hasPrefix("<set>") }
         }
         XCTAssertEqual(orders[0], "<set> " + Self.set.joined(separator: " "))
         XCTAssertEqual(orders[0], orders[1])
     }
 
-    func testPrintsASet() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessPrintsSetOrder() throws {
+        try ChildProcess.skipUnlessChild()
         print("<set>", Self.set.joined(separator: " "))
     }
 

@@ -1,9 +1,9 @@
 import Simulation
 import XCTest
 
-/// Machines that stand still for a while.
+/// Paused machines.
 final class PauseTests: XCTestCase {
-    /// Its timers are due meanwhile, and its clock runs on.
+    /// The machine's clock keeps running, and timers that expire during the pause fire when it ends.
     func testNothingRunsDuringAPause() throws {
         try simulate { simulator, machine in
             let (server, notes) = (simulator.boot(number: 1, name: "S1"), Notes())
@@ -15,7 +15,7 @@ final class PauseTests: XCTestCase {
             }
             try await machine.sleep(for: .milliseconds(25))
             server.pause(for: .milliseconds(100))
-            // One that ends earlier changes nothing.
+            // A second, shorter pause has no effect.
             server.pause(for: .milliseconds(10))
             try await machine.sleep(for: .seconds(1))
             XCTAssertEqual(notes.lines, ["0.010000 s", "0.020000 s", "0.125000 s", "0.135000 s"])
@@ -35,22 +35,22 @@ final class PauseTests: XCTestCase {
         }
     }
 
-    /// A crash ends what stands still, too, so that it frees its memory.
-    func testACrashDuringAPause() throws {
+    /// A crash also ends paused tasks, so that their memory is freed.
+    func testCrashFreesPausedTasks() throws {
         try simulate { simulator, machine in
-            let (server, census) = (simulator.boot(number: 1, name: "S1"), Census())
+            let (server, objects) = (simulator.boot(number: 1, name: "S1"), LiveObjectCounter())
             server.spawn {
-                let subject = census.subject()
+                let subject = objects.subject()
                 try? await server.sleep(for: .milliseconds(10))
-                subject.stay()
+                subject.keepAlive()
             }
             try await machine.sleep(for: .milliseconds(5))
             server.pause(for: .seconds(100))
             try await machine.sleep(for: .milliseconds(10))
-            XCTAssertEqual(census.living, 1)
+            XCTAssertEqual(objects.liveCount, 1)
             server.crash()
             try await machine.sleep(for: .milliseconds(1))
-            XCTAssertEqual(census.living, 0)
+            XCTAssertEqual(objects.liveCount, 0)
         }
     }
 }

@@ -26,31 +26,31 @@ final class RealSleepTests: XCTestCase {
             file: file, line: line)
     }
 
-    func testTaskSleepFor() throws {
+    func testTaskSleepForDurationFailsRun() throws {
         try assertIsRefused { try await Task.sleep(for: .milliseconds(1)) }
     }
 
-    func testTaskSleepNanoseconds() throws {
+    func testTaskSleepNanosecondsFailsRun() throws {
         try assertIsRefused { try await Task.sleep(nanoseconds: 1_000_000) }
     }
 
-    func testContinuousClock() throws {
+    func testContinuousClockSleepFailsRun() throws {
         try assertIsRefused { try await ContinuousClock().sleep(for: .milliseconds(1)) }
     }
 
-    func testSuspendingClock() throws {
+    func testSuspendingClockSleepFailsRun() throws {
         try assertIsRefused { try await SuspendingClock().sleep(for: .milliseconds(1)) }
     }
 
-    func testInAnUnstructuredTask() throws {
+    func testRealSleepInUnstructuredTaskFailsRun() throws {
         try assertIsRefused { try await Task { try await Task.sleep(for: .milliseconds(1)) }.value }
     }
 
-    func testInADetachedTask() throws {
+    func testRealSleepInDetachedTaskFailsRun() throws {
         try assertIsRefused { try await Task.detached { try await Task.sleep(for: .milliseconds(1)) }.value }
     }
 
-    func testInATaskGroup() throws {
+    func testRealSleepInTaskGroupFailsRun() throws {
         try assertIsRefused {
             await withDiscardingTaskGroup { group in
                 group.addTask { try? await Task.sleep(for: .milliseconds(1)) }
@@ -62,7 +62,7 @@ final class RealSleepTests: XCTestCase {
         func doze() async throws { try await Task.sleep(for: .milliseconds(1)) }
     }
 
-    func testInADefaultActor() throws {
+    func testRealSleepInDefaultActorFailsRun() throws {
         try assertIsRefused { try await Plain().doze() }
     }
 }

@@ -5,10 +5,10 @@ import XCTest
 
 /// How runs begin and end.
 final class RunTests: XCTestCase {
-    private struct Complaint: Error, Equatable {}
+    private struct TestError: Error, Equatable {}
 
     func testARunThrowsWhatItsBodyThrows() {
-        XCTAssertThrowsError(try simulate { _, _ in throw Complaint() }) { XCTAssertTrue($0 is Complaint) }
+        XCTAssertThrowsError(try simulate { _, _ in throw TestError() }) { XCTAssertTrue($0 is TestError) }
     }
 
     func testStopEndsTheRunWithItsError() {
@@ -17,7 +17,7 @@ final class RunTests: XCTestCase {
             try simulate { simulator, machine in
                 machine.spawn {
                     try? await machine.sleep(for: .seconds(1))
-                    simulator.stop(with: Complaint())
+                    simulator.stop(with: TestError())
                     simulator.stop(with: CancellationError())
                 }
                 do {
@@ -27,12 +27,12 @@ final class RunTests: XCTestCase {
                     throw error
                 }
             }
-        ) { XCTAssertTrue($0 is Complaint, "the first error counts") }
+        ) { XCTAssertTrue($0 is TestError, "the first error counts") }
         XCTAssertEqual(notes.lines, ["1.000000 s CancellationError"])
     }
 
-    func testEverythingIsFreedAfterwards() throws {
-        let census = Census()
+    func testSimulatorAndTasksAreFreedAfterRun() throws {
+        let objects = LiveObjectCounter()
         weak var simulator: Simulator?
         weak var machine: Machine?
         try {
@@ -44,29 +44,29 @@ final class RunTests: XCTestCase {
                 let server = newSimulator.boot(number: 1, name: "S1")
                 for machine in [newMachine, server] {
                     machine.spawn {
-                        let subject = census.subject()
+                        let subject = objects.subject()
                         try? await machine.sleep(for: .seconds(1000))
-                        subject.stay()
+                        subject.keepAlive()
                     }
                     machine.perform {
                         _ = Task.detached {
-                            let subject = census.subject()
+                            let subject = objects.subject()
                             while true { try await machine.sleep(for: .seconds(1)) }
-                            subject.stay()
+                            subject.keepAlive()
                         }
                     }
                 }
                 try await newMachine.sleep(for: .seconds(2))
-                XCTAssertEqual(census.living, 4)
+                XCTAssertEqual(objects.liveCount, 4)
             }
         }()
-        XCTAssertEqual(census.living, 0)
+        XCTAssertEqual(objects.liveCount, 0)
         XCTAssertNil(simulator)
         XCTAssertNil(machine)
     }
 
-    /// A task that waits for something outside the simulation can't be ended, but holds nothing of the run.
-    func testAfterwardsLateWorkDoesNothing() throws {
+    /// A task that waits for something outside the simulation cannot be ended, but must not retain the simulator.
+    func testTaskResumedAfterRunDoesNotExecute() throws {
         let notes = Notes()
         let (stream, continuation) = AsyncStream.makeStream(of: Int.self)
         weak var simulator: Simulator?
@@ -115,11 +115,11 @@ final class RunTests: XCTestCase {
         XCTAssertEqual(try digest(), first)
     }
 
-    /// A foreign job that came too late for the run before is not held against the next.
-    func testForeignWorkOfAnEndedRunIsForgotten() throws {
+    /// Work from another thread that arrives after one run has stopped must not fail the next run.
+    func testForeignThreadWorkDoesNotFailNextRun() throws {
         XCTAssertThrowsError(
             try simulate { simulator, machine in
-                simulator.stop(with: Complaint())
+                simulator.stop(with: TestError())
                 Self.wait { done in
                     Thread.detachNewThread {
                         _ = machine.isOnRunThread()
@@ -127,7 +127,7 @@ final class RunTests: XCTestCase {
                     }
                 }
             }
-        ) { XCTAssertTrue($0 is Complaint) }
+        ) { XCTAssertTrue($0 is TestError) }
         try simulate { _, machine in try await machine.sleep(for: .seconds(1)) }
     }
 
@@ -138,13 +138,13 @@ final class RunTests: XCTestCase {
     }
 
     func testASimulatorRunsOnce() throws {
-        let outcome = try ChildProcess.run("RunTests/testRunsTwice")
+        let outcome = try ChildProcess.run("RunTests/testChildProcessRunsSimulatorTwice")
         XCTAssertNotEqual(outcome.status, 0)
         XCTAssertTrue(outcome.text.contains("a simulator runs once"), outcome.text)
     }
 
-    func testRunsTwice() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessRunsSimulatorTwice() throws {
+        try ChildProcess.skipUnlessChild()
         let simulator = Simulator(seed: 1)
         let machine = simulator.boot(number: 0, name: "S0")
         try simulator.run(on: machine) {}

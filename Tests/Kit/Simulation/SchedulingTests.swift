@@ -38,7 +38,7 @@ final class SchedulingTests: XCTestCase {
         for (name, count) in firsts { XCTAssertTrue((60...150).contains(count), "\(name) came first \(count) times") }
     }
 
-    func testEventsOfOneInstantHappenInOrderOfScheduling() throws {
+    func testSimultaneousEventsFireInSchedulingOrder() throws {
         final class Marker: Event {
             let notes: Notes
             let label: String
@@ -60,7 +60,7 @@ final class SchedulingTests: XCTestCase {
         XCTAssertEqual(notes.lines, ["c", "a", "b", "late"])
     }
 
-    func testAStepOfNoActorIsLookedAtWhenSomebodyAsks() throws {
+    func testNonActorStepCallsDidStepOnlyOnRequest() throws {
         let notes = Notes()
         try simulate { simulator, machine in
             simulator.didStep = { machine, _ in notes.add("look at \(machine.name)") }
@@ -84,13 +84,13 @@ final class SchedulingTests: XCTestCase {
     }
 
     func testEqualSeedsGiveEqualDigests() throws {
-        let digests = try (1...20).map { try lively(seed: $0) }
-        XCTAssertEqual(digests, try (1...20).map { try lively(seed: $0) })
+        let digests = try (1...20).map { try digestOfBusyRun(seed: $0) }
+        XCTAssertEqual(digests, try (1...20).map { try digestOfBusyRun(seed: $0) })
         XCTAssertEqual(Set(digests).count, 20)
     }
 
     /// A run in which machines of different speeds work, sleep and crash.
-    private func lively(seed: UInt64) throws -> Digest {
+    private func digestOfBusyRun(seed: UInt64) throws -> Digest {
         let simulator = try simulate(seed: seed) { simulator, machine in
             for number in 1...5 {
                 let other = simulator.boot(number: number, name: "S\(number)", clockRate: 1 + Double(number) / 100)

@@ -2,7 +2,7 @@ import Simulation
 import XCTest
 
 final class SeededGeneratorTests: XCTestCase {
-    /// The figures of the reference implementation, as other languages' libraries test theirs.
+    /// The expected values come from the reference implementation of SplitMix64.
     func testIsSplitMix64() {
         var generator = SeededGenerator(seed: 1_234_567)
         XCTAssertEqual(generator.next(), 6_457_827_717_110_365_317)
@@ -10,7 +10,7 @@ final class SeededGeneratorTests: XCTestCase {
         XCTAssertEqual(generator.next(), 9_817_491_932_198_370_423)
     }
 
-    func testSeedAndPurposeDecide() {
+    func testOutputDependsOnSeedAndPurpose() {
         func sample(_ seed: UInt64, _ purpose: String) -> UInt64 {
             var generator = SeededGenerator(seed: seed, purpose: purpose)
             return generator.next()
@@ -20,14 +20,14 @@ final class SeededGeneratorTests: XCTestCase {
         XCTAssertNotEqual(sample(1, "network"), sample(1, "scheduler"))
     }
 
-    func testBoundedNumbersReachEveryValueAndNoOther() {
+    func testBoundedNumbersCoverExactlyTheirRange() {
         var generator = SeededGenerator(seed: 3)
         XCTAssertEqual(Set((0..<1000).map { _ in generator.next(below: 5) }), [0, 1, 2, 3, 4])
         XCTAssertEqual(generator.next(below: 1), 0)
         XCTAssertEqual(generator.next(below: 0), 0)
     }
 
-    func testChanceIsNeverAlwaysOrAShare() {
+    func testChanceMatchesItsProbability() {
         var generator = SeededGenerator(seed: 4)
         func share(_ probability: Double) -> Double {
             Double((0..<10_000).filter { _ in generator.chance(probability) }.count) / 10_000

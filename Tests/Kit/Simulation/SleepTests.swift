@@ -16,7 +16,7 @@ final class SleepTests: XCTestCase {
         XCTAssertEqual(notes.lines, ["1.000000 s", "2.000000 s", "3.000000 s"])
     }
 
-    /// A deadline that is past is no error, but others get their turn.
+    /// Sleeping until a past deadline succeeds, and yields to other tasks.
     func testAPastDeadlineLetsOthersRun() throws {
         try simulate { simulator, machine in
             try await machine.sleep(for: .seconds(1))

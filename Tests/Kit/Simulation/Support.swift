@@ -28,28 +28,28 @@ func failure(
     throw XCTSkip("no failure to look at")
 }
 
-/// What a run left behind for the test to see; written on the run's thread only.
+/// Lines that a run records for the test to check; written on the run's thread only.
 final class Notes: @unchecked Sendable {
     private(set) var lines: [String] = []
 
     func add(_ line: String) { lines.append(line) }
 }
 
-/// Counts what is alive of the objects it made.
-final class Census: @unchecked Sendable {
-    private(set) var living = 0
+/// Creates objects, and counts how many are still allocated.
+final class LiveObjectCounter: @unchecked Sendable {
+    private(set) var liveCount = 0
 
     final class Subject: Sendable {
-        private let census: Census
+        private let objects: LiveObjectCounter
 
-        init(_ census: Census) {
-            self.census = census
-            census.living += 1
+        init(_ objects: LiveObjectCounter) {
+            self.objects = objects
+            objects.liveCount += 1
         }
 
-        deinit { census.living -= 1 }
+        deinit { objects.liveCount -= 1 }
 
-        func stay() {}
+        func keepAlive() {}
     }
 
     func subject() -> Subject { Subject(self) }

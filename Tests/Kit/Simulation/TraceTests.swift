@@ -17,7 +17,7 @@ final class TraceTests: XCTestCase {
         }
     }
 
-    func testMayKeepNothing() {
+    func testZeroCapacityKeepsDigestButNoEvents() {
         let trace = trace(capacity: 0, notes: 5)
         XCTAssertTrue(trace.events.isEmpty)
         XCTAssertEqual(trace.digest, self.trace(capacity: 10, notes: 5).digest)
@@ -53,7 +53,7 @@ final class TraceTests: XCTestCase {
         XCTAssertEqual(Set(digests).count, digests.count)
     }
 
-    /// What ends because the run is over is not part of it.
+    /// The trace omits the crashes that shut down the run.
     func testARunRecordsStartsCrashesAndTimes() throws {
         let simulator = Simulator(seed: 1)
         let machine = simulator.boot(number: 3, name: "S3")

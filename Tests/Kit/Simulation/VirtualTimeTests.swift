@@ -19,19 +19,19 @@ final class VirtualTimeTests: XCTestCase {
         XCTAssertEqual(VirtualTime.zero - time, .zero)
     }
 
-    func testStopsAtTheEndOfTime() {
+    func testAdditionSaturatesAtMaximum() {
         let end = VirtualTime(nanoseconds: .max)
         XCTAssertEqual(end + .nanoseconds(1), end)
         XCTAssertEqual(.zero + .seconds(Int64.max), end)
     }
 
-    func testReadsAsSeconds() {
+    func testDescriptionIsInSeconds() {
         XCTAssertEqual(VirtualTime.zero.description, "0.000000 s")
         XCTAssertEqual(VirtualTime(nanoseconds: 3_141_592_653).description, "3.141592 s")
         XCTAssertEqual(VirtualTime(nanoseconds: 61_000_000_042_000).description, "61000.000042 s")
     }
 
-    func testDurationsInNanoseconds() {
+    func testDurationConvertsToClampedNanoseconds() {
         XCTAssertEqual(Duration.microseconds(1500).wholeNanoseconds, 1_500_000)
         XCTAssertEqual(Duration.seconds(-1).wholeNanoseconds, 0)
         XCTAssertEqual(Duration.seconds(18).wholeNanoseconds, 18_000_000_000)

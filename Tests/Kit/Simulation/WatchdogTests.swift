@@ -6,36 +6,36 @@ import XCTest
 /// A blocked thread ends the process, so the run that blocks has a process of its own.
 final class WatchdogTests: XCTestCase {
     func testABlockedThreadEndsTheProcess() throws {
-        let outcome = try ChildProcess.run("WatchdogTests/testBlocks")
+        let outcome = try ChildProcess.run("WatchdogTests/testChildProcessBlocksOnServer")
         XCTAssertEqual(outcome.status, 70, outcome.text)
         XCTAssertTrue(outcome.text.contains("<machine 5 is blocked>"), outcome.text)
         XCTAssertFalse(outcome.text.contains("<went on>"), outcome.text)
     }
 
     func testABlockedTestNamesNoMachine() throws {
-        let outcome = try ChildProcess.run("WatchdogTests/testBlocksTheTest")
+        let outcome = try ChildProcess.run("WatchdogTests/testChildProcessBlocksInTestBody")
         XCTAssertEqual(outcome.status, 70, outcome.text)
         XCTAssertTrue(outcome.text.contains("<machine nil is blocked>"), outcome.text)
     }
 
-    func testNobodyIsBlockedBetweenRunsOrInABusyOne() throws {
-        let outcome = try ChildProcess.run("WatchdogTests/testIsSlow")
+    func testWatchdogDoesNotFireBetweenRunsOrDuringProgress() throws {
+        let outcome = try ChildProcess.run("WatchdogTests/testChildProcessFinishesSlowRun")
         XCTAssertEqual(outcome.status, 0, outcome.text)
         XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
     }
 
-    func testCallsThatReturnAreProgressButNotForEver() throws {
-        let outcome = try ChildProcess.run("WatchdogTests/testCallsOnAndOn")
+    func testReturningCallsPostponeWatchdogForLimitedTime() throws {
+        let outcome = try ChildProcess.run("WatchdogTests/testChildProcessMakesCallsForever")
         XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
         XCTAssertEqual(outcome.status, 70, outcome.text)
     }
 
     func testALoopThatMostlySleepsEndsTheProcess() throws {
-        let outcome = try ChildProcess.run("WatchdogTests/testPolls")
+        let outcome = try ChildProcess.run("WatchdogTests/testChildProcessPollsForever")
         XCTAssertEqual(outcome.status, 70, outcome.text)
     }
 
-    func testWaitingForAProcessorIsFree() {
+    func testWatchdogIgnoresTimeSpentWaitingForCPU() {
         XCTAssertEqual(Watchdog.charge(used: 0, isAsleep: false), 0)
         XCTAssertEqual(Watchdog.charge(used: 0.02, isAsleep: false), 0.02)
         XCTAssertEqual(Watchdog.charge(used: 0.02, isAsleep: nil), 0.02)
@@ -45,44 +45,44 @@ final class WatchdogTests: XCTestCase {
     }
 
     /// The step needs 0.2 s of processor time, but gets it in small slices over three seconds.
-    func testAStepOnAStalledMachineIsNotBlocked() throws {
-        let outcome = try ChildProcess.run("WatchdogTests/testIsStalled")
+    func testWatchdogDoesNotFireWhenHostStalls() throws {
+        let outcome = try ChildProcess.run("WatchdogTests/testChildProcessFinishesDespiteStopSignals")
         XCTAssertEqual(outcome.status, 0, outcome.text)
         XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
     }
 
-    func testPatienceIsTenSecondsUnlessSet() throws {
-        let outcome = try ChildProcess.run("WatchdogTests/testTellsItsPatience")
+    func testWatchdogTimeoutDefaultsToTenSeconds() throws {
+        let outcome = try ChildProcess.run("WatchdogTests/testChildProcessPrintsWatchdogTimeout")
         XCTAssertTrue(outcome.text.contains("<10, then 3>"), outcome.text)
     }
 
     // MARK: - In a process of their own
 
-    func testBlocks() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessBlocksOnServer() throws {
+        try ChildProcess.skipUnlessChild()
         try block(onMachine: 5)
     }
 
-    func testBlocksTheTest() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessBlocksInTestBody() throws {
+        try ChildProcess.skipUnlessChild()
         try block(onMachine: -1)
     }
 
-    func testTellsItsPatience() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessPrintsWatchdogTimeout() throws {
+        try ChildProcess.skipUnlessChild()
         let patience = Watchdog.patience
         Watchdog.patience = 3
         print("<\(patience), then \(Watchdog.patience)>")
     }
 
-    func testPolls() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessPollsForever() throws {
+        try ChildProcess.skipUnlessChild()
         Watchdog.patience = 1
         try simulate { _, _ in while true { usleep(200_000) } }
     }
 
-    func testIsStalled() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessFinishesDespiteStopSignals() throws {
+        try ChildProcess.skipUnlessChild()
         Watchdog.patience = 1
         let staller = Process()
         staller.executableURL = URL(fileURLWithPath: "/bin/sh")
@@ -97,8 +97,8 @@ final class WatchdogTests: XCTestCase {
         staller.waitUntilExit()
     }
 
-    func testIsSlow() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessFinishesSlowRun() throws {
+        try ChildProcess.skipUnlessChild()
         Watchdog.patience = 1
         try simulate { _, _ in }
         Thread.sleep(forTimeInterval: 2.2)
@@ -109,8 +109,8 @@ final class WatchdogTests: XCTestCase {
         print("<went on>")
     }
 
-    func testCallsOnAndOn() throws {
-        try ChildProcess.isWhereThisRuns()
+    func testChildProcessMakesCallsForever() throws {
+        try ChildProcess.skipUnlessChild()
         Watchdog.patience = 1
         try simulate { simulator, _ in
             for _ in 0..<30 {

@@ -20,7 +20,7 @@ final class CanonicalTests: XCTestCase {
         XCTAssertEqual(Set(try values.map { try encode($0) }).count, 1, line: line)
     }
 
-    func testDictionaries() throws {
+    func testEqualDictionariesEncodeIdentically() throws {
         let byName = variants((0..<40).map { ("key\($0)", $0) })
         XCTAssertGreaterThan(Set(byName.map { Array($0.keys) }).count, 1, "the variants should differ in order")
         try checkSame(byName)
@@ -29,13 +29,13 @@ final class CanonicalTests: XCTestCase {
         try checkSame(variants((0..<40).map { ([$0], Empty()) }))
     }
 
-    func testSets() throws {
+    func testEqualSetsEncodeIdentically() throws {
         let sets = variants((0..<40).map { ("element \($0)", 0) }).map { Set($0.keys) }
         XCTAssertGreaterThan(Set(sets.map(Array.init)).count, 1, "the variants should differ in order")
         try checkSame(sets)
     }
 
-    func testNested() throws {
+    func testEqualNestedCollectionsEncodeIdentically() throws {
         struct Holder: Codable, Hashable {
             var sets: [Set<Int>]
             var map: [String: [Color: Set<String>]?]
@@ -57,7 +57,7 @@ final class CanonicalTests: XCTestCase {
         XCTAssertEqual(try decode(Holder.self, try encode(holders[0])), holders[0])
     }
 
-    func testSetThroughSingleValueContainer() throws {
+    func testSetInSingleValueContainerEncodesCanonically() throws {
         struct Wrapper: Encodable {
             var set: Set<Int>
             func encode(to encoder: any Encoder) throws {
@@ -72,7 +72,7 @@ final class CanonicalTests: XCTestCase {
         XCTAssertEqual(try decode([Int].self, try encode([3, 1, 2])), [3, 1, 2])
     }
 
-    func testZerosDiffer() throws {
+    func testPositiveAndNegativeZeroEncodeDifferently() throws {
         XCTAssertNotEqual(try encode(0.0), try encode(-0.0))
     }
 }

@@ -2,7 +2,7 @@ import Foundation
 import Wire
 import XCTest
 
-/// What goes wrong is said in words that help to find it.
+/// Coding errors state the problem and its location.
 final class ErrorTests: XCTestCase {
     private struct Log: Codable {
         struct Entry: Codable {
@@ -31,7 +31,7 @@ final class ErrorTests: XCTestCase {
         XCTAssertEqual(message({ _ = try decode(type, bytes) }, line: line), expected, line: line)
     }
 
-    func testTruncated() throws {
+    func testTruncatedInputErrorNamesLocation() throws {
         let bytes = try encode(Log(log: [.init(term: 1), .init(term: 2), .init(term: 3), .init(term: 4)]))
         check(
             Log.self, Array(bytes.dropLast(9)), "expected 8 bytes for Double at log[3].term (byte 60), found 2")
@@ -41,7 +41,7 @@ final class ErrorTests: XCTestCase {
         check(Int.self, [0x13, 1], "expected 4 bytes for Int at the top level (byte 0), found 1")
     }
 
-    func testTruncatedEnumAndDictionary() throws {
+    func testTruncatedEnumAndDictionaryErrorsNameLocation() throws {
         let tree = try encode(Tree.node(left: .leaf, right: .leaf))
         check(
             Tree.self, Array(tree.dropLast(4)),
@@ -51,7 +51,7 @@ final class ErrorTests: XCTestCase {
             "expected 2 bytes for Int at b (byte 6), found 1")
     }
 
-    func testCodingPath() throws {
+    func testDecodingErrorHasCodingPath() throws {
         var bytes = try encode(Log(log: [.init(term: 1), .init(term: 2)]))
         bytes[bytes.count - 12] = 0x04
         XCTAssertThrowsError(try decode(Log.self, bytes)) { error in
@@ -62,7 +62,7 @@ final class ErrorTests: XCTestCase {
         }
     }
 
-    func testWrongType() throws {
+    func testTypeMismatchNamesBothTypes() throws {
         check(Int.self, try encode("x"), "expected Int at the top level (byte 0), found String")
         check([String].self, try encode([1]), "expected String at [0] (byte 1), found an integer")
         check([Bool].self, try encode([true, nil]), "expected Bool at [1] (byte 2), found nil")
@@ -79,7 +79,7 @@ final class ErrorTests: XCTestCase {
         check(Int.self, [0x0F], "expected Int at the top level (byte 0), found the unknown tag 15")
     }
 
-    func testMissingField() throws {
+    func testMissingFieldErrorListsPresentFields() throws {
         check(
             Log.self, try encode(["lag": [1], "lug": []]),
             "expected the field log at the top level (byte 0), "
@@ -87,11 +87,11 @@ final class ErrorTests: XCTestCase {
         check([Log].self, try encode([Empty()]), "expected the field log at [0] (byte 1), found no fields")
     }
 
-    func testTrailingBytes() throws {
+    func testTrailingBytesAreRejected() throws {
         check(Int.self, [0x81, 0x00, 0x00], "expected the end of the input at the top level (byte 1), found 2 more")
     }
 
-    func testDuplicates() {
+    func testDuplicateKeysAndSetElementsAreRejected() {
         let twice: [UInt8] = [0x41, 0x61, 0x81, 0x41, 0x61, 0x82, 0x00]
         for tag: UInt8 in [0x06, 0x08] {
             check(
@@ -176,7 +176,7 @@ final class ErrorTests: XCTestCase {
         XCTAssertThrowsError(try encode(Nest()))
     }
 
-    func testCodingPathWhileEncoding() throws {
+    func testEncodingErrorHasCodingPath() throws {
         struct Fails: Encodable {
             func encode(to encoder: any Encoder) throws {
                 var container = encoder.container(keyedBy: Name.self)

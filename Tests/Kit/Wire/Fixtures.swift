@@ -25,7 +25,7 @@ enum Color: String, Codable, Hashable, CaseIterable {
     case red, green, blue
 }
 
-/// A struct with one field of each kind, to be broken in every way.
+/// A struct with one field of each kind, for round-trip and corruption tests.
 struct Everything: Codable, Equatable {
     var flag = true
     var numbers: [Int] = [0, 127, 128, -1, .min, .max]
@@ -57,7 +57,7 @@ class Animal: Codable {
     }
 }
 
-/// A subclass that encodes its superclass's part behind its own fields.
+/// A subclass that encodes its inherited fields through `superEncoder()`.
 final class Dog: Animal {
     var tricks: [String]
 

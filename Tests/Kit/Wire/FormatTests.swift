@@ -2,13 +2,13 @@ import Foundation
 import Wire
 import XCTest
 
-/// The bytes themselves. A change here means that old bytes can no longer be read.
+/// The exact byte format. A change here means that stored data can no longer be read.
 final class FormatTests: XCTestCase {
     private func text(_ text: String) -> [UInt8] {
         [0x40 + UInt8(text.utf8.count)] + text.utf8
     }
 
-    func testScalars() throws {
+    func testScalarsEncodeToExpectedBytes() throws {
         XCTAssertEqual(try encode(0), [0x80])
         XCTAssertEqual(try encode(127), [0xFF])
         XCTAssertEqual(try encode(128), [0x10, 0x80])
@@ -25,7 +25,7 @@ final class FormatTests: XCTestCase {
         XCTAssertEqual(try encode(Data([1, 2])), [0x0B, 0x02, 1, 2])
     }
 
-    func testContainers() throws {
+    func testContainersEncodeToExpectedBytes() throws {
         XCTAssertEqual(try encode(Empty()), [0x06, 0x00])
         XCTAssertEqual(try encode(["b": 1, "a": 2]), [0x08] + text("a") + [0x82] + text("b") + [0x81, 0x00])
         XCTAssertEqual(try encode(Set([3, 1, 2])), [0x07, 0x81, 0x82, 0x83, 0x00])

@@ -2,9 +2,9 @@ import Foundation
 import Wire
 import XCTest
 
-/// Broken bytes give an error or a value, and never more. A trap would end the whole test process.
+/// Decoding corrupt bytes must throw or return a value. A trap would end the whole test process.
 final class FuzzTests: XCTestCase {
-    /// Decodes the bytes as this and that; says how often a value came out.
+    /// Decodes the bytes as many different types, and returns the number of successes.
     @discardableResult
     private func decodeAsManyTypes(_ bytes: [UInt8]) -> Int {
         func succeeds<T: Decodable>(_ type: T.Type) -> Int {
@@ -34,12 +34,12 @@ final class FuzzTests: XCTestCase {
         ]
     }
 
-    func testRandomBytes() {
+    func testRandomBytesDoNotTrap() {
         var generator = SplitMix64(state: 2)
         var values = 0
         for round in 0..<10_000 {
             let length = Int.random(in: 0...40, using: &generator)
-            // Every other round draws tags only, which get further than bytes of all kinds.
+            // Every other round uses only tag bytes, which get further into the decoder than arbitrary bytes.
             let range: ClosedRange<UInt8> = round % 2 == 0 ? 0...255 : 0...0x12
             values += decodeAsManyTypes((0..<length).map { _ in UInt8.random(in: range, using: &generator) })
         }
@@ -62,7 +62,7 @@ final class FuzzTests: XCTestCase {
         }
     }
 
-    func testEveryChangeOfOneByte() throws {
+    func testSingleByteCorruptionDoesNotTrap() throws {
         var generator = SplitMix64(state: 3)
         for bytes in try samples() {
             for offset in bytes.indices {
@@ -81,7 +81,7 @@ final class FuzzTests: XCTestCase {
         }
     }
 
-    func testManyChanges() throws {
+    func testMultiByteCorruptionDoesNotTrap() throws {
         var generator = SplitMix64(state: 4)
         let samples = try samples()
         for _ in 0..<5000 {
@@ -98,7 +98,7 @@ final class FuzzTests: XCTestCase {
         }
     }
 
-    func testWhateverDecodesEncodesTheSameWayTwice() throws {
+    func testValuesDecodedFromCorruptBytesRoundTrip() throws {
         var generator = SplitMix64(state: 5)
         let bytes = try encode(AppendEntries(term: 9, leader: 2, entries: [.init(term: 3, command: [1])], hint: 4))
         var values = 0

@@ -1,7 +1,7 @@
 import Wire
 import XCTest
 
-/// `Codable` code that does not go the way the compiler's does.
+/// Hand-written `Codable` conformances that behave differently from synthesized ones.
 final class HandWrittenTests: XCTestCase {
     /// Fills two nested containers and a superclass encoder in turns with their parent.
     private struct Interleaved: Codable, Equatable {
@@ -49,12 +49,12 @@ final class HandWrittenTests: XCTestCase {
         }
     }
 
-    func testInterleavedContainers() throws {
+    func testInterleavedContainersRoundTrip() throws {
         let bytes = try encode([Interleaved(), Interleaved()])
         XCTAssertEqual(try decode([Interleaved].self, bytes), [Interleaved(), Interleaved()])
     }
 
-    func testFieldsInAnyOrderMissingAndUnknown() throws {
+    func testDecoderAcceptsReorderedMissingAndUnknownFields() throws {
         struct Old: Codable {
             var a = 1
             var b: [Int?] = [2, nil]
@@ -74,7 +74,7 @@ final class HandWrittenTests: XCTestCase {
         XCTAssertNil(list[1].alsoAdded)
     }
 
-    func testContainsAllKeysAndNil() throws {
+    func testKeyedContainerDistinguishesNilFromAbsent() throws {
         struct Sparse: Codable {
             init() {}
             func encode(to encoder: any Encoder) throws {
@@ -104,7 +104,7 @@ final class HandWrittenTests: XCTestCase {
         _ = try decode([Sparse].self, try encode([Sparse(), Sparse()]))
     }
 
-    func testOneContainerAskedForTwice() throws {
+    func testSubclassCanShareContainerWithSuperclass() throws {
         final class Sub: Animal {
             var legs = 4
             enum CodingKeys: CodingKey { case legs }
@@ -124,14 +124,14 @@ final class HandWrittenTests: XCTestCase {
         XCTAssertEqual(copy.legs, 4)
     }
 
-    func testValueThatReadsNothing() throws {
+    func testDecoderSkipsUnreadValues() throws {
         struct Blind: Decodable {
             init(from decoder: any Decoder) throws {}
         }
         XCTAssertEqual(try decode([Blind].self, try encode([Everything(), Everything()])).count, 2)
     }
 
-    func testValueThatWritesNothing() throws {
+    func testValueThatWritesNothingRoundTrips() throws {
         struct Mute: Codable, Equatable {
             init() {}
             init(from decoder: any Decoder) throws {}
@@ -149,7 +149,7 @@ final class HandWrittenTests: XCTestCase {
         XCTAssertEqual(try decode(Pair.self, try encode(["b": 2, "a": 1])), Pair())
     }
 
-    func testFallbackAfterAnError() throws {
+    func testDecodingCanRetryWithAnotherType() throws {
         enum Either: Decodable, Equatable {
             case entries([AppendEntries])
             case other([String])

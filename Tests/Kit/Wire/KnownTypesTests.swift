@@ -1,11 +1,11 @@
 import Wire
 import XCTest
 
-/// Arrays and dictionaries that the coder writes and reads by itself, because they are what the labs send most, come
-/// out as by their own `encode(to:)` and `init(from:)`.
+/// The coder has fast paths for the arrays and dictionaries that the labs send most. These must agree with the types'
+/// own `encode(to:)` and `init(from:)`.
 final class KnownTypesTests: XCTestCase {
     /// A value that is written and read by its own `encode(to:)` and `init(from:)`, whatever its type.
-    private struct ByItself<Value: Codable & Equatable>: Codable {
+    private struct WithoutFastPath<Value: Codable & Equatable>: Codable {
         let value: Value
 
         init(_ value: Value) {
@@ -21,12 +21,12 @@ final class KnownTypesTests: XCTestCase {
         }
     }
 
-    /// Takes the value's bytes as they are, cut off, and with every byte changed to every other.
+    /// Compares both paths on the value's encoding, on every truncation of it, and on every single-byte change.
     private func check<Value: Codable & Equatable>(_ value: Value, line: UInt = #line) throws {
         let bytes = try encode(value)
-        XCTAssertEqual(try encode(ByItself(value)), bytes, line: line)
+        XCTAssertEqual(try encode(WithoutFastPath(value)), bytes, line: line)
         XCTAssertEqual(try decode(Value.self, bytes), value, line: line)
-        XCTAssertEqual(try decode(ByItself<Value>.self, bytes).value, value, line: line)
+        XCTAssertEqual(try decode(WithoutFastPath<Value>.self, bytes).value, value, line: line)
         for offset in bytes.indices {
             checkBroken(Value.self, Array(bytes[..<offset]), line)
             for byte in UInt8.min...UInt8.max {
@@ -37,24 +37,24 @@ final class KnownTypesTests: XCTestCase {
         }
     }
 
-    /// What we read, the type reads too; we may refuse more, such as a key that stands there twice.
+    /// Any input that the fast path accepts must decode equally without it. It may reject more, such as duplicate keys.
     private func checkBroken<Value: Codable & Equatable>(_ type: Value.Type, _ bytes: [UInt8], _ line: UInt) {
         guard let value = try? decode(type, bytes) else { return }
-        XCTAssertEqual(try decode(ByItself<Value>.self, bytes).value, value, "\(bytes)", line: line)
+        XCTAssertEqual(try decode(WithoutFastPath<Value>.self, bytes).value, value, "\(bytes)", line: line)
     }
 
-    func testArrays() throws {
+    func testArrayFastPathMatchesCodable() throws {
         try check([1, -2, 300, 0, 127, 128, 70_000, -70_000, 9, 10])
         try check(["", "S0", "größer", "a name of more than fifteen bytes"])
     }
 
-    func testDictionaries() throws {
+    func testDictionaryFastPathMatchesCodable() throws {
         try check(["x": "1", "ö": "", "": "größer"])
         try check([100: ["a", "b"], -1: [], 7: ["S1.0", "S1.1", "S1.2"]])
         try check([:] as [Int: [String]])
     }
 
-    func testBrokenDictionariesAreExplained() {
+    func testMalformedDictionariesGiveDescriptiveErrors() {
         func check<Value: Codable>(_ type: Value.Type, _ bytes: [UInt8], _ part: String, line: UInt = #line) {
             XCTAssertThrowsError(try decode(type, bytes), line: line) { error in
                 XCTAssert("\(error)".contains(part), "\(error)", line: line)
@@ -70,8 +70,8 @@ final class KnownTypesTests: XCTestCase {
         check([String: String].self, [0x08, 0x41, 0x61], "expected a value at a (byte 3), found the end of the input")
     }
 
-    /// They count as one of the 128 values that may lie inside one another; here each array around them counts as one,
-    /// and `Nested` and the value in it as two.
+    /// Fast-path collections count toward the limit of 128 nesting levels. Here each enclosing array takes one level,
+    /// and `Nested` with its value takes two.
     func testDepthIsBounded() throws {
         func deepest<Value: Decodable>(_ type: Value.Type, _ value: [UInt8]) -> Int? {
             (100...130).last { depth in
@@ -83,7 +83,7 @@ final class KnownTypesTests: XCTestCase {
         XCTAssertEqual(deepest([Int: [String]].self, [0x08, 0x41, 0x31, 0x07, 0x40, 0x00, 0x00]), 125)
     }
 
-    /// A value in arrays inside one another.
+    /// A value inside nested arrays.
     private indirect enum Nested<Value: Decodable>: Decodable {
         case value(Value)
         case array(Nested)

@@ -3,7 +3,7 @@ import Synchronization
 import Wire
 import XCTest
 
-/// The coder keeps memory, containers and elements from one value to the next, and nobody can tell.
+/// The coder reuses buffers, containers and encoded elements between values. This must never change a result.
 final class ReuseTests: XCTestCase {
     private struct Entry: Codable, Sendable, Equatable {
         var term: Int
@@ -22,13 +22,13 @@ final class ReuseTests: XCTestCase {
         var d = [4.0]
     }
 
-    /// Whether the bytes of a value that doesn't change are those of any other, when it comes first and again.
+    /// Checks that `encode(constant:of:)` matches plain encoding, both on the first call and when cached.
     private func check(_ value: some Codable & Sendable, line: UInt = #line) throws {
         let bytes = try encode(value)
         for _ in 0..<2 { XCTAssertEqual(try WireEncoder().encode(constant: value, of: 1), bytes, line: line) }
     }
 
-    func testElementsThatChangeFromArrayToArray() throws {
+    func testCachedEncodingReflectsChangedElements() throws {
         var generator = SplitMix64(state: 1)
         var log: [Entry] = []
         for step in 0..<3_000 {
@@ -46,7 +46,7 @@ final class ReuseTests: XCTestCase {
         }
     }
 
-    func testSavedArraysThatGrowShrinkAndChange() throws {
+    func testIncrementalArrayEncodingMatchesFullEncoding() throws {
         struct State: Codable, Sendable {
             var log: [Entry] = []
             var children: [State] = []
@@ -90,9 +90,9 @@ final class ReuseTests: XCTestCase {
         XCTAssertEqual(Counted.calls.load(ordering: .relaxed), 202)
     }
 
-    func testElementsOfAllKinds() throws {
+    func testCachedEncodingMatchesPlainEncodingForManyTypes() throws {
         let bytes: [UInt8] = [1, 2, 3]
-        // The same bits in two types with other names.
+        // Two types with the same bits but different field names.
         try check([Entry(term: 1, command: bytes)])
         try check([Other(number: 1, bytes: bytes)])
         try check([Entry(term: 1, command: Array(repeating: 7, count: 1_000))])
@@ -107,7 +107,7 @@ final class ReuseTests: XCTestCase {
         try check([[Entry(term: 2, command: bytes)], []])
     }
 
-    /// Fails in the midst of containers that were begun, and of more than there may be.
+    /// Fails while nested containers are open, either by throwing or by exceeding the depth limit.
     private struct Failing: Encodable {
         struct Problem: Error {}
         var depth: Int
@@ -123,7 +123,7 @@ final class ReuseTests: XCTestCase {
         }
     }
 
-    func testAfterAnError() throws {
+    func testEncoderIsReusableAfterError() throws {
         let value = ["a": [1, 2], "b": []]
         let bytes = try encode(value)
         for depth in [0, 1, 5, 200, 2_000] {
@@ -132,7 +132,7 @@ final class ReuseTests: XCTestCase {
         }
     }
 
-    /// A value that encodes another one by itself, in the midst of its own encoding.
+    /// A value that runs a second encoder during its own encoding.
     private struct Nesting: Encodable {
         var levels: Int
 
@@ -144,7 +144,7 @@ final class ReuseTests: XCTestCase {
         }
     }
 
-    func testEncodingWithinEncoding() throws {
+    func testEncodingIsReentrant() throws {
         struct Read: Decodable {
             var level: Int
             var inner: [UInt8]
@@ -179,15 +179,15 @@ final class ReuseTests: XCTestCase {
         }
     }
 
-    func testAnEncoderThatOutlivesItsValue() throws {
+    func testRetainedEncoderDoesNotCorruptLaterEncoding() throws {
         let keeper = Keeper()
         _ = try encode(Late(kept: Kept(keeper: keeper)))
-        // Its place is far behind the memory that is left.
+        // The retained encoder's offset is far beyond the end of the remaining buffer.
         _ = keeper.encoder?.unkeyedContainer()
         XCTAssertEqual(try decode([Int].self, encode([1, 2])), [1, 2])
     }
 
-    func testWhatIsWrittenTooLateIsPartOfNothing() throws {
+    func testWritesToFinishedEncoderAreDiscarded() throws {
         let keeper = Keeper()
         _ = try encode(Kept(keeper: keeper))
         var late = try XCTUnwrap(keeper.encoder).singleValueContainer()
@@ -196,7 +196,7 @@ final class ReuseTests: XCTestCase {
         XCTAssertEqual(try decode([Int].self, encode([1, 2])), [1, 2])
     }
 
-    private struct Told: Encodable, Sendable {
+    private struct SecretWriter: Encodable, Sendable {
         static let secret = Mutex("")
         let number: Int
 
@@ -206,34 +206,34 @@ final class ReuseTests: XCTestCase {
         }
     }
 
-    func testNobodySeesWhatAnotherHasEncoded() throws {
-        func told(_ owner: Int, _ secret: String) throws -> [String] {
-            Told.secret.withLock { $0 = secret }
-            return try decode([String].self, WireEncoder().encode(constant: [Told(number: 7)], of: owner))
+    func testEncodingCacheIsPerOwner() throws {
+        func encodedSecret(_ owner: Int, _ secret: String) throws -> [String] {
+            SecretWriter.secret.withLock { $0 = secret }
+            return try decode([String].self, WireEncoder().encode(constant: [SecretWriter(number: 7)], of: owner))
         }
-        XCTAssertEqual(try told(1, "one"), ["one"])
-        XCTAssertEqual(try told(2, "two"), ["two"])
+        XCTAssertEqual(try encodedSecret(1, "one"), ["one"])
+        XCTAssertEqual(try encodedSecret(2, "two"), ["two"])
     }
 
     // MARK: - Decoding
 
-    private struct Heard: Decodable, Sendable {
+    private struct SecretReader: Decodable, Sendable {
         let secret: String
 
-        init(from decoder: any Decoder) { secret = Told.secret.withLock { $0 } }
+        init(from decoder: any Decoder) { secret = SecretWriter.secret.withLock { $0 } }
     }
 
-    func testAMessageIsKnownAgainByItsReceiverAlone() throws {
-        func heard(_ receiver: Int, _ secret: String) throws -> String {
-            Told.secret.withLock { $0 = secret }
-            return try WireDecoder().decode(Heard.self, from: encode(1), for: receiver).secret
+    func testDecodingCacheIsPerReceiver() throws {
+        func decodedSecret(_ receiver: Int, _ secret: String) throws -> String {
+            SecretWriter.secret.withLock { $0 = secret }
+            return try WireDecoder().decode(SecretReader.self, from: encode(1), for: receiver).secret
         }
-        // More than there are places.
-        for receiver in 0..<5_000 { XCTAssertEqual(try heard(receiver, "\(receiver)"), "\(receiver)") }
-        XCTAssertEqual(try heard(4_999, "is not decoded again"), "4999")
+        // More receivers than the cache has slots.
+        for receiver in 0..<5_000 { XCTAssertEqual(try decodedSecret(receiver, "\(receiver)"), "\(receiver)") }
+        XCTAssertEqual(try decodedSecret(4_999, "is not decoded again"), "4999")
     }
 
-    func testMessagesThatDifferInOneByteOrInTheirType() throws {
+    func testDecodingCacheDistinguishesBytesAndTypes() throws {
         for term in [1, 1, 2, 1] {
             let bytes = try encode(Entry(term: term, command: [7]))
             XCTAssertEqual(try WireDecoder().decode(Entry.self, from: bytes, for: 1), Entry(term: term, command: [7]))
@@ -243,14 +243,14 @@ final class ReuseTests: XCTestCase {
 
     private final class Object: Codable, @unchecked Sendable { var number = 1 }
 
-    func testEachMessageHasObjectsOfItsOwn() throws {
+    func testDecodedMessagesShareNoClassInstances() throws {
         let bytes = try encode(["a": [Object()]])
         let first = try WireDecoder().decode([String: [Object]].self, from: bytes, for: 1)
         first["a"]?[0].number = 2
         XCTAssertEqual(try WireDecoder().decode([String: [Object]].self, from: bytes, for: 1)["a"]?[0].number, 1)
     }
 
-    /// Reads its fields only when all its like have their containers.
+    /// Keeps its container, so that its fields can be read after the whole array has been decoded.
     private struct Lazy: Decodable {
         let fields: KeyedDecodingContainer<Name>
 
@@ -265,7 +265,7 @@ final class ReuseTests: XCTestCase {
         }
     }
 
-    func testAContainerThatSomebodyKeepsIsNotGivenAgain() throws {
+    func testRetainedContainerIsNotReused() throws {
         let bytes = try encode([3, 4, 5].map { Entry(term: $0, command: []) })
         XCTAssertEqual(try decode(Terms.self, bytes).terms, [3, 4, 5])
         let late = try decode([Lazy].self, bytes)[0]
@@ -274,7 +274,7 @@ final class ReuseTests: XCTestCase {
 
     // MARK: - Threads
 
-    func testManyThreads() {
+    func testCachesAreThreadSafe() {
         let log = (0..<50).map { Entry(term: $0, command: Array("command \($0)".utf8)) }
         let bytes = try? encode(log)
         DispatchQueue.concurrentPerform(iterations: 200) { _ in

@@ -17,7 +17,7 @@ final class RoundTripTests: XCTestCase {
         }
     }
 
-    func testIntegersOfEveryWidth() throws {
+    func testIntegersOfEveryWidthRoundTrip() throws {
         try checkInteger(Int.self)
         try checkInteger(Int8.self)
         try checkInteger(Int16.self)
@@ -32,7 +32,7 @@ final class RoundTripTests: XCTestCase {
         try checkInteger(UInt128.self)
     }
 
-    func testIntegerWidthsMix() throws {
+    func testIntegersDecodeAsOtherWidths() throws {
         XCTAssertEqual(try decode(UInt8.self, try encode(Int128(200))), 200)
         XCTAssertEqual(try decode(Int128.self, try encode(Int8(-3))), -3)
     }
@@ -46,7 +46,7 @@ final class RoundTripTests: XCTestCase {
         }
     }
 
-    func testStringsAndBlocks() throws {
+    func testStringsAndByteArraysRoundTrip() throws {
         for length in [0, 1, 15, 16, 63, 64, 127, 128, 300, 20_000] {
             try check(String(repeating: "x", count: length))
             try check([String(repeating: "é", count: length)])
@@ -57,7 +57,7 @@ final class RoundTripTests: XCTestCase {
         XCTAssertEqual(try decode(Data.self, try encode([1, 2] as [UInt8])), Data([1, 2]))
     }
 
-    func testBlockReadByteByByte() throws {
+    func testByteArrayCanBeDecodedByElement() throws {
         struct ByElement: Codable, Equatable {
             var bytes: [UInt8]
             init(bytes: [UInt8]) { self.bytes = bytes }
@@ -77,14 +77,14 @@ final class RoundTripTests: XCTestCase {
         XCTAssertThrowsError(try decode([Int8].self, try encode([200] as [UInt8])))
     }
 
-    func testStructs() throws {
+    func testStructsRoundTrip() throws {
         try check(Everything())
         try check([Empty(), Empty()])
         try check(AppendEntries(term: 1, leader: 2, entries: [.init(term: 3, command: [4])], hint: nil))
         try check(AppendEntries(term: 1, leader: 2, entries: [], hint: -5))
     }
 
-    func testOptionals() throws {
+    func testOptionalsRoundTrip() throws {
         try check([1, nil, 3] as [Int?])
         try check(nil as String?)
         try check([.some(.some(.some(1))), .some(.some(nil)), .some(nil), nil] as [Int???])
@@ -100,7 +100,7 @@ final class RoundTripTests: XCTestCase {
         }
     }
 
-    func testOptionalOfValueThatEncodesAsNil() throws {
+    func testOptionalOfValueThatEncodesAsNilRoundTrips() throws {
         enum Json: Codable, Equatable {
             case null
             case number(Int)
@@ -123,12 +123,12 @@ final class RoundTripTests: XCTestCase {
         for value in [Json.null, nil, .number(1)] as [Json?] { try check(Holder(value: value)) }
     }
 
-    func testEnums() throws {
+    func testEnumsRoundTrip() throws {
         try check(Color.allCases)
         try check([Tree.leaf, .value(-1, label: ""), .node(left: .leaf, right: .node(left: .leaf, right: .leaf))])
     }
 
-    func testCollections() throws {
+    func testCollectionsRoundTrip() throws {
         try check(["": 1, "01": 2, "1": 3, "é": 4])
         try check([0: "a", -1: "b", .max: "c"])
         try check([Color.red: 1, .blue: 2])
@@ -143,7 +143,7 @@ final class RoundTripTests: XCTestCase {
         try check(Decimal(string: "12345678901234567890.5"))
     }
 
-    func testCodingKeyRepresentableKeys() throws {
+    func testCodingKeyRepresentableKeysRoundTrip() throws {
         struct ID: Hashable, Codable, CodingKeyRepresentable {
             var number: Int
             init(number: Int) { self.number = number }
@@ -157,7 +157,7 @@ final class RoundTripTests: XCTestCase {
         XCTAssertThrowsError(try decode([ID: String].self, try encode(["#x": "a"])))
     }
 
-    func testClassesWithSuperEncoder() throws {
+    func testClassesWithSuperEncoderRoundTrip() throws {
         let copy = try decode(Dog.self, try encode(Dog(name: "Rex", tricks: ["sit", "roll"])))
         XCTAssertEqual(copy.name, "Rex")
         XCTAssertEqual(copy.tricks, ["sit", "roll"])

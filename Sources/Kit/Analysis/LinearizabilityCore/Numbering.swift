@@ -1,12 +1,11 @@
-/// Numbers for values, in the order in which they are seen first.
+/// Assigns consecutive numbers to values in order of first appearance.
 ///
-/// A flat open-addressing table that keeps the hashes: states may be long texts, and a dictionary would hash them all
-/// anew whenever it grows. It is compiled with each model, see `Model.numberedStep`.
+/// This is an open-addressing table that stores its hashes: states may be long strings, which a dictionary would rehash
+/// whenever it grows. It is specialized for each model; see `Model.numberedStep`.
 @usableFromInline
 package struct Numbering<Value: Hashable> {
     @usableFromInline package var values: [Value]
-    /// For each place, the number of the value that stands there, or -1. Its hash stands beside it, so that a look
-    /// costs one miss of the cache.
+    /// For each slot, the number of its value, or -1. The hash is stored inline, so that a probe costs one cache miss.
     @usableFromInline var places: [(number: Int32, hash: UInt32)]
 
     @inlinable

@@ -1,21 +1,21 @@
-/// One partition in numbers: all that a search has to know of its operations and of the model, so that one and the same
-/// search, compiled once, is fast for every model.
+/// One partition with its operations and model states encoded as integers, so that a single non-generic search is fast
+/// for every model.
 package struct NumberedHistory {
     package let calls: [Int]
     let ends: [Int?]
-    /// All operations, as they were called.
+    /// All operations, in call order.
     let called: [Int]
-    /// Those that returned, as they did.
+    /// The operations that returned, in order of return.
     package let returned: [Int]
-    /// For each operation, the number of its input and answer: the model can't tell operations of one *effect* apart.
+    /// For each operation, the ID of its *effect*: its input and output, which are all that the model sees.
     let effectOf: [Int]
-    /// The same, if nobody had heard the answer.
+    /// For each operation, the ID of its effect if its output were unknown.
     let lostEffectOf: [Int]
     /// For each effect, whether several operations have it.
     let hasTwins: [Bool]
     let isReadOnly: [Bool]
     package var effectCount: Int { hasTwins.count }
-    /// What is known of the model.
+    /// The model's cached transition function.
     package var transitions: Transitions
 
     /// - Parameter step: the model's `numberedStep`.

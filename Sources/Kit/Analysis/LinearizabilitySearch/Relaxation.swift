@@ -1,16 +1,16 @@
-/// Which operations of a history are certain. Of the others reads say nothing, and updates may have taken effect at any
-/// time since their call, or not at all.
+/// Marks the operations of a history that are certain, meaning that their responses and return times are checked. Other
+/// reads are ignored, and other updates may take effect at any time after their call, or never.
 package struct Relaxation {
     let isCertain: [Bool]
-    /// The updates that aren't certain, as they were called.
+    /// The uncertain updates, in call order.
     let optional: [Int]
-    /// For each operation, its effect: of uncertain ones nobody knows the answer.
+    /// For each operation, its effect. The effect of an uncertain operation has no output.
     let effectOf: [Int]
-    /// For each effect, whether optional operations may have it again and again. That explains too much, but is far
-    /// easier to search: what can't be explained even so can't be explained.
+    /// For each effect, whether an optional operation may apply it repeatedly. This over-approximation is much cheaper
+    /// to search, and a history that fails under it is certainly not linearizable.
     package var isRepeatable: [Bool]
 
-    /// All that returned are certain.
+    /// Treats every operation that returned as certain.
     init(of history: NumberedHistory) {
         let isRepeatable = Array(repeating: false, count: history.effectCount)
         self.init(of: history, isCertain: history.ends.map { $0 != nil }, isRepeatable: isRepeatable)
@@ -23,7 +23,7 @@ package struct Relaxation {
         self.isRepeatable = isRepeatable
     }
 
-    /// The optional operations, of those with the same repeatable effect only the first.
+    /// The optional operations, keeping only the first for each repeatable effect.
     var candidates: [Int] {
         var isTaken = Array(repeating: false, count: isRepeatable.count)
         return optional.filter { operation in
@@ -34,9 +34,9 @@ package struct Relaxation {
         }
     }
 
-    /// The repeatable effects that happen more often in an order than there are operations for.
+    /// The repeatable effects that an order uses more often than the history's operations allow.
     package func overused(in path: [Int], of history: NumberedHistory) -> [Int] {
-        // For each effect, how many of the optional operations are spent: others before them have other effects.
+        // For each effect, the index in `optional` from which to look for its next unused operation.
         var spent = Array(repeating: 0, count: isRepeatable.count)
         var limits = Array(repeating: Int.max, count: path.count + 1)
         for place in path.indices.reversed() {
@@ -48,7 +48,7 @@ package struct Relaxation {
             guard !isCertain[path[place]], isRepeatable[effect] else { return nil }
             let next = optional[spent[effect]...].firstIndex { effectOf[$0] == effect }
             spent[effect] = (next ?? optional.count - 1) + 1
-            // It must have been called before anything that stands after it in the order returned.
+            // The operation must have been called before any later operation in the order returned.
             return next.map { history.calls[optional[$0]] <= limits[place] } ?? false ? nil : effect
         }
     }

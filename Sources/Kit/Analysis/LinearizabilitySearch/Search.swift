@@ -1,58 +1,56 @@
 /// The search for a linearization of one partition: an order of its operations that respects real time and that the
-/// model could have answered.
+/// model accepts.
 ///
-/// Wing and Gong's depth-first search with Lowe's memory of what was tried, on *window keys*: operations that returned
-/// are ranked by when they did. If `rank` is the first that isn't linearized yet, everything of lower rank is, and of
-/// the others only those that were called before it returned can be. So a configuration is that rank, one bit for each
-/// operation that was pending then, and the state: a few words, however long the history is.
+/// This is Wing and Gong's depth-first search with Lowe's memoization, using compact keys. Operations are ranked by
+/// return time. If `rank` is the lowest rank not yet linearized, an operation of higher rank can be linearized only if
+/// it was called before `rank` returned. So a configuration consists of that rank, one bit for each operation that was
+/// pending then, and the state. It takes a few words, however long the history is.
 ///
-/// Three kinds of branches are left out, because another one finds whatever they would:
-/// * a pending read that fits is linearized at once;
-/// * of pending operations with the same effect and answer only the one that must return first is tried;
-/// * of two configurations that differ only in which operations without a return took effect, one that used fewer of
-///   them can do all that the other can.
+/// Three rules prune redundant branches:
+/// * A pending read that fits the state is linearized immediately.
+/// * Among pending operations with the same effect, only the first to return is tried.
+/// * If two configurations differ only in their optional operations, one that used a subset subsumes the other.
 package struct Search {
     private let window: Window
     private let effectOf: [Int]
     /// For each effect, whether several operations have it.
     private let hasTwins: [Bool]
-    /// Whether an operation is linearized as soon as it fits; one that never returned need not be at all.
+    /// Whether an operation is linearized as soon as it fits. A read that never returned need not be linearized at all.
     private let isEager: [Bool]
-    /// For each operation, its bit: different from those of all operations that were pending at the same time; -1 if it
-    /// has none, so that it can be linearized again and again.
+    /// For each operation, its bit in the mask, which is unique among concurrent operations. It is -1 for an operation
+    /// that can be linearized repeatedly.
     private var bitOf: [Int]
-    /// How many words the bits of operations that returned take, and those of the others after them.
+    /// The number of mask words for operations that returned. The words for optional operations follow them.
     private let returnedWords: Int
     private let openWords: Int
     private var words: Int { returnedWords + openWords }
 
-    /// A configuration on the way down, and which of its candidates comes next.
+    /// A configuration on the search stack, with the index of its next candidate.
     private struct Frame {
         var rank = 0
         var state = 0
         var next = 0
-        /// Where its bits begin in `masks`.
+        /// The offset of this frame's bits in `masks`.
         var mask = 0
         /// How many operations of `path` are linearized.
         var depth = 0
     }
 
-    /// For each configuration on the way down, the bits of what is linearized.
+    /// For each frame on the stack, the bit mask of its linearized operations.
     private var masks: [UInt64]
-    /// The operations that are linearized, in that order, and what is left of those that were before.
+    /// The linearized operations, in order. Entries beyond the current depth are stale.
     private var path: [Int] = []
 
-    /// What came of it.
     package enum Result {
         case found([Int])
-        /// The longest beginning of an order, and how many operations in the order of their returns are in it.
+        /// No order exists. Holds the longest valid prefix, and the lowest rank that is missing from it.
         case none(longest: [Int], rank: Int)
-        /// A repeatable effect that changes the state each time, so that there may be no end of states.
+        /// A repeatable effect changes the state each time, so the state space may be infinite.
         case endless(effect: Int)
         case exhausted
     }
 
-    /// Every operation that returned is certain.
+    /// Creates a search in which every operation that returned must be linearized.
     package init(_ history: NumberedHistory) {
         self.init(history, Relaxation(of: history))
     }
@@ -66,7 +64,7 @@ package struct Search {
         returnedWords = (window.slots + 63) / 64
         bitOf = window.slotOf
         var openBits = 0
-        // Operations without a return have bits of their own, one each: they never make room for another.
+        // Operations without a return stay pending forever, so their bits are never reused.
         for operation in window.optional {
             bitOf[operation] = relaxation.isRepeatable[effectOf[operation]] ? -1 : returnedWords * 64 + openBits
             if bitOf[operation] >= 0 { openBits += 1 }
@@ -75,13 +73,13 @@ package struct Search {
         masks = Array(repeating: 0, count: returnedWords + openWords)
     }
 
-    /// Searches.
+    /// Runs the search.
     /// - Parameters:
-    ///   - transitions: what is known of the model, and will be afterwards.
-    ///   - steps: how often the model may be asked; what is left comes back in it.
+    ///   - transitions: the model's transition cache, which the search updates.
+    ///   - steps: the maximum number of model steps. On return, it holds the unused steps.
     package mutating func run(_ transitions: inout Transitions, steps: inout Int) -> Result {
         var seen = SeenConfigurations(returnedWords: returnedWords, openWords: openWords)
-        // The longest path so far, how far it went, and how much of it the present one still has in common.
+        // The longest path so far, its rank, and the length of its common prefix with the current path.
         var longest: [Int] = []
         var longestRank = 0
         var common = 0
@@ -113,7 +111,7 @@ package struct Search {
         return .none(longest: longest, rank: longestRank)
     }
 
-    /// The next candidate that isn't linearized and that the model could answer so, with the state after it.
+    /// Returns the next candidate that is not yet linearized and that the model accepts, with the resulting state.
     private func nextCandidate(
         of frame: inout Frame, _ transitions: inout Transitions, _ steps: inout Int
     ) -> (operation: Int, state: Int)? {
@@ -123,13 +121,13 @@ package struct Search {
             if isLinearized(operation, in: frame) || hasEarlierTwin(operation, number, frame) { continue }
             steps -= 1
             guard let state = transitions.step(frame.state, effectOf[operation]) else { continue }
-            // What may wait for ever does, unless it changes anything.
+            // Skip an optional operation that would leave the state unchanged.
             if state != frame.state || window.rankOf[operation] != .max { return (operation, state) }
         }
         return nil
     }
 
-    /// Whether an earlier candidate has the same effect and answer: it must return earlier, or was called first.
+    /// Whether an earlier candidate with the same effect is still available. That candidate is always preferred.
     private func hasEarlierTwin(_ operation: Int, _ number: Int, _ frame: Frame) -> Bool {
         guard hasTwins[effectOf[operation]] else { return false }
         for earlier in 0..<number {
@@ -139,7 +137,7 @@ package struct Search {
         return false
     }
 
-    /// Linearizes every pending read that fits, at once: it can't do any harm, and waiting can't help it.
+    /// Linearizes every pending read that fits. Reads do not change the state, so delaying them never helps.
     private mutating func takeReads(_ frame: inout Frame, _ transitions: inout Transitions, _ steps: inout Int) {
         var number = 0
         while frame.rank < window.ranked.count, number < window.pendingCount(at: frame.rank) {
@@ -154,14 +152,14 @@ package struct Search {
         }
     }
 
-    /// Puts an operation next, and moves on to the first of those that returned which isn't linearized.
+    /// Appends an operation to the path, and advances the frame to the lowest rank that is not yet linearized.
     private mutating func linearize(_ operation: Int, in frame: inout Frame) {
         if frame.depth < path.count { path[frame.depth] = operation } else { path.append(operation) }
         frame.depth += 1
         guard bitOf[operation] >= 0 else { return }
         masks[frame.mask + bitOf[operation] / 64] |= 1 << UInt64(bitOf[operation] % 64)
         while frame.rank < window.ranked.count, isLinearized(window.ranked[frame.rank], in: frame) {
-            // Its bit may be given to an operation that was called later.
+            // Clear the bit, because an operation that was called later may reuse it.
             let bit = bitOf[window.ranked[frame.rank]]
             masks[frame.mask + bit / 64] &= ~(1 << UInt64(bit % 64))
             frame.rank += 1

@@ -3,24 +3,24 @@ struct SeenConfigurations {
     private let returnedWords: Int
     private let openWords: Int
     private var table: WordTable
-    /// The sets of operations without a return that configurations were seen with, one after the other.
+    /// The sets of linearized optional operations, stored as consecutive bit masks.
     private var openSets: [UInt64] = []
-    /// For each of them, the one after it of the same configuration; -1 if there is none.
+    /// For each set, the index of the next set of the same configuration; -1 if there is none.
     private var nextSet: [Int32] = []
-    /// For each configuration of rank, state and operations that returned, its first set: none contains another.
+    /// For each row of `table`, the head of its linked list of sets. No set in a list contains another.
     private var firstSet: [Int32] = []
 
     /// - Parameters:
-    ///   - returnedWords: how many words of a mask are about operations that returned.
-    ///   - openWords: how many words after them are about the others.
+    ///   - returnedWords: the number of mask words for operations that returned.
+    ///   - openWords: the number of following words, for optional operations.
     init(returnedWords: Int, openWords: Int) {
         self.returnedWords = returnedWords
         self.openWords = openWords
         table = WordTable(stride: returnedWords + 1)
     }
 
-    /// Adds a configuration, whose mask begins somewhere in an array of masks.
-    /// - Returns: whether it can do anything that none seen before could.
+    /// Adds the configuration whose mask begins at `masks[start]`.
+    /// - Returns: false if an earlier configuration subsumes it.
     mutating func insert(rank: Int, state: Int, _ masks: [UInt64], from start: Int) -> Bool {
         let (number, isNew) = table.insert(UInt64(rank) << 32 | UInt64(state), masks, from: start)
         guard openWords > 0 else { return isNew }
@@ -34,7 +34,7 @@ struct SeenConfigurations {
         return add(new, to: number)
     }
 
-    /// Adds the set that was written last to a configuration, instead of those that contain it, unless it contains one.
+    /// Adds the newest set to a configuration and removes its supersets. Returns false if a subset is already present.
     private mutating func add(_ new: Int, to configuration: Int) -> Bool {
         var last = -1
         var set = Int(firstSet[configuration])
@@ -72,7 +72,7 @@ private struct WordTable {
     private let stride: Int
     /// All rows, in the order in which they were added.
     private var rows: [UInt64] = []
-    /// For each place, the number of the row that stands there; -1 for none.
+    /// For each slot, the index of its row; -1 if the slot is empty.
     private var places: [Int32]
     private var count: Int { rows.count / stride }
 
@@ -85,13 +85,13 @@ private struct WordTable {
     /// Adds a row, if it isn't there.
     /// - Parameters:
     ///   - head: its first word.
-    ///   - words: holds the others.
-    ///   - start: where they begin.
+    ///   - words: an array that holds the row's remaining words.
+    ///   - start: their offset in that array.
     /// - Returns: its number, and whether it is new.
     mutating func insert(_ head: UInt64, _ words: [UInt64], from start: Int) -> (number: Int, isNew: Bool) {
         let number = count
         if number * 2 >= places.count { grow() }
-        // It is written where it will stay, and taken back if it isn't new.
+        // Append the row first, and remove it again if it is a duplicate.
         rows.append(head)
         for word in start..<start + stride - 1 { rows.append(words[word]) }
         let place = place(of: number)
@@ -103,7 +103,7 @@ private struct WordTable {
         return (number, true)
     }
 
-    /// Where a row stands, or one that is equal to it, or where it would.
+    /// Returns the slot that holds an equal row, or the empty slot where the row belongs.
     private func place(of number: Int) -> Int {
         var place = Int(truncatingIfNeeded: hash(number)) & (places.count - 1)
         while places[place] >= 0, !areEqual(Int(places[place]), number) { place = (place + 1) & (places.count - 1) }
@@ -120,7 +120,7 @@ private struct WordTable {
         for number in 0..<count { places[place(of: number)] = Int32(number) }
     }
 
-    /// The finaliser of splitmix64, word by word: near numbers land far apart.
+    /// Applies the SplitMix64 finalizer to each word, so that similar rows get very different hashes.
     private func hash(_ number: Int) -> UInt64 {
         var hash: UInt64 = 0x9e37_79b9_7f4a_7c15
         for word in rows[number * stride..<(number + 1) * stride] {

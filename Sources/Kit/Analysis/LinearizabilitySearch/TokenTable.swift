@@ -1,23 +1,23 @@
-/// The texts that updates write, called tokens, and which of them a value begins with.
+/// The strings that updates write, called tokens. The table finds the token with which a value begins.
 ///
-/// A flat open-addressing table. The hash of a token grows byte by byte (Fowler, Noll and Vo), so that looking for a
-/// token of any length at the beginning of a value takes one walk.
+/// It uses open addressing. The FNV hash is computed byte by byte, so one pass over a value finds a token of any
+/// length.
 package struct TokenTable {
     private var bytes: [UInt8] = []
     /// Where each token begins in `bytes`, and where the last one ends.
     private var starts = [0]
-    /// For each place, the number of the token that stands there; -1 for none.
+    /// For each slot, the index of its token; -1 if the slot is empty.
     private var places: [Int32]
-    /// Whether there is a token of so many bytes.
+    /// For each length in bytes, whether a token has that length.
     private var hasLength = [false]
-    /// Whether values are made of several tokens one after the other.
+    /// Whether a value can be a concatenation of tokens.
     private let areJoined: Bool
 
     /// - Parameters:
     ///   - tokens: the texts that updates write.
     ///   - areJoined: whether values are made of several tokens; if not, a value is one token.
-    /// - Returns: nil if some value could be understood in two ways: two tokens are equal, or one is the beginning of
-    ///   another and values are made of several.
+    /// - Returns: nil if a value could be parsed in two ways: a token is empty or repeated, or tokens are joined and
+    ///   one is a prefix of another.
     package init?(_ tokens: [String], areJoined: Bool) {
         self.areJoined = areJoined
         var size = 1024
@@ -26,14 +26,14 @@ package struct TokenTable {
         for token in tokens {
             guard !token.isEmpty, add(token) else { return nil }
         }
-        guard !areJoined || tokens.indices.allSatisfy({ isFirst(in: tokens[$0], $0) }) else { return nil }
+        guard !areJoined || tokens.indices.allSatisfy({ hasNoShorterToken(in: tokens[$0], $0) }) else { return nil }
     }
 
-    /// The token with which a value goes on.
+    /// Finds the token that starts at an offset in a value.
     /// - Parameters:
-    ///   - offset: how many bytes of the value were understood already.
+    ///   - offset: the number of bytes already parsed.
     ///   - value: its bytes.
-    /// - Returns: the token's number and where it ends; nil if no token stands there.
+    /// - Returns: the token's index and end offset; nil if no token matches.
     package func token(at offset: Int, of value: UnsafeBufferPointer<UInt8>) -> (number: Int, end: Int)? {
         var hash = TokenTable.emptyHash
         var end = offset
@@ -63,13 +63,13 @@ package struct TokenTable {
         }
     }
 
-    /// Whether a token begins with itself only.
-    private func isFirst(in token: String, _ number: Int) -> Bool {
+    /// Whether no other token is a prefix of this one.
+    private func hasNoShorterToken(in token: String, _ number: Int) -> Bool {
         var token = token
         return token.withUTF8 { self.token(at: 0, of: $0)?.number == number }
     }
 
-    /// Where a token stands, or would.
+    /// Returns the slot that holds a token, or the empty slot where it belongs.
     private func place(of text: UnsafeBufferPointer<UInt8>, _ hash: UInt64) -> Int {
         var place = Int(truncatingIfNeeded: hash ^ hash >> 32) & (places.count - 1)
         while places[place] >= 0 {

@@ -1,15 +1,14 @@
-/// What is known of a model: each state that was met has a number, the first one 0, and its latest answers are kept.
+/// A model's transition function on numbered states, with a cache of recent results. The initial state is 0.
 package struct Transitions {
     private struct Answer {
         var state: Int32 = -1
         var effect: Int32 = -1
-        /// The state after it; -1 if there is none.
+        /// The next state; -1 if the model rejects the effect.
         var next: Int32 = -1
     }
 
-    /// Each has a place, by state and effect; of those with the same place the last is known. A model with few states
-    /// is seldom asked. One with ever new states is hardly ever asked the same again, and a table of all its
-    /// answers took a fifth of the time, for it fits no cache.
+    /// A direct-mapped cache, indexed by state and effect. Models with few states nearly always hit it. Models with
+    /// many states rarely repeat a query, and a complete table cost a fifth of the run time in CPU cache misses.
     private var answers = Array(repeating: Answer(), count: 1 << 10)
     private let ask: (_ state: Int, _ effect: Int) -> Int?
 

@@ -1,16 +1,16 @@
-/// Which operations can be next while a history is walked through in the order of its returns.
+/// For each return in a history, the operations that can be linearized next.
 struct Window {
     /// The operations that must have taken effect, in the order of their returns.
     let ranked: [Int]
-    /// For each operation, its place there; the largest number if it isn't.
+    /// For each operation, its index in `ranked`; `Int.max` if it has none.
     private(set) var rankOf: [Int]
-    /// For each of them, a number that no other has that was pending at the same time, and how many there are.
+    /// For each ranked operation, a slot number that is unique among concurrent operations.
     private(set) var slotOf: [Int]
     private(set) var slots = 0
-    /// The operations that may take effect at any time after their call, as they were called.
+    /// The operations that may take effect at any time after their call, in call order.
     let optional: [Int]
-    /// For each rank, what was pending when it returned, itself included, the most urgent first: its part of this
-    /// begins there.
+    /// The operations pending at each rank's return, including that operation, in order of return. The lists are
+    /// concatenated, and each begins at `starts[rank]`.
     private var pending: [Int] = []
     private var starts = [0]
     /// For each rank, how many of the optional operations had been called when it returned.
@@ -29,7 +29,7 @@ struct Window {
         var freeSlots: [Int] = []
         for operation in ranked {
             let end = history.ends[operation]!
-            // Spans are closed: at equal times calls come before returns.
+            // Intervals are closed: at equal times, calls come before returns.
             while nextCall < called.count, history.calls[called[nextCall]] <= end {
                 let new = called[nextCall]
                 nextCall += 1
@@ -45,21 +45,20 @@ struct Window {
             pending += open
             starts.append(pending.count)
             optionalCounts.append(optionalCount)
-            // Of those that are open it is the first to return.
+            // `open` is sorted by rank, so this operation is its first element.
             open.removeFirst()
             freeSlots.append(slotOf[operation])
         }
     }
 
-    /// The operations that can come before a rank returns, the most urgent first, and those that may wait for ever
-    /// last.
-    /// - Returns: one of them; nil if there are no more.
+    /// Indexes the operations that can be linearized at a rank: pending ones in order of return, then optional ones.
+    /// - Returns: nil if `number` is past the last candidate.
     func candidate(_ number: Int, at rank: Int) -> Int? {
         let pendingCount = starts[rank + 1] - starts[rank]
         if number < pendingCount { return pending[starts[rank] + number] }
         return number - pendingCount < optionalCounts[rank] ? optional[number - pendingCount] : nil
     }
 
-    /// How many of the candidates at a rank must come at some time.
+    /// The number of candidates at a rank that are not optional.
     func pendingCount(at rank: Int) -> Int { starts[rank + 1] - starts[rank] }
 }

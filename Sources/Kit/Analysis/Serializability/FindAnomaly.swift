@@ -2,7 +2,7 @@
 package enum IsolationCheckError: Error, Equatable {
     /// The transactions at these indices append the same value to a key, so a read cannot show which one it saw.
     case repeatedAppend(key: String, value: String, first: Int, second: Int)
-    /// The budget ran out. That takes snapshot isolation, and committed appends to one key that nobody read.
+    /// The budget ran out. This happens only under snapshot isolation, with unread committed appends to one key.
     case undecided
 }
 

@@ -7,6 +7,6 @@ package enum IsolationLevel: String, CaseIterable, Sendable {
     case snapshotIsolation = "snapshot-isolation"
     /// The committed transactions appear to run one at a time.
     case serializable
-    /// In that order, a transaction comes after all that ended before it began.
+    /// Serializable, in an order where each transaction follows all that ended before it began.
     case strictSerializable = "strict-serializable"
 }

@@ -12,15 +12,15 @@ package struct RecordedTransaction: Equatable, Sendable {
     package enum Outcome: Sendable {
         case committed
         case aborted
-        /// It may take effect at any time after its start, or never.
+        /// The transaction may take effect at any time after its start, or never.
         case unknown
     }
 
-    /// What explanations call it, such as `T7`.
+    /// The name used in explanations, such as `T7`.
     package var name: String
-    /// Who ran it, such as `C2`. It is only shown, and may be empty.
+    /// The client that ran the transaction, such as `C2`. It is only for display, and may be empty.
     package var client: String
-    /// In the order in which they ran. Only the reads of a committed transaction are checked.
+    /// The operations in execution order. Only the reads of a committed transaction are checked.
     package var operations: [Operation]
     package var outcome: Outcome
     /// In any unit. A committed transaction precedes another in real time if its `end` is less than that one's `start`.

@@ -3,9 +3,9 @@ import Serializability
 
 /// A history of Jepsen's or Maelstrom's list-append workload. The order of its events is their time.
 package struct TransactionFile: JepsenEventReader {
-    /// They are named T1, T2 and so on, in the order of their invocations.
+    /// The transactions, named T1, T2 and so on in order of invocation.
     package private(set) var transactions: [RecordedTransaction] = []
-    /// The line on which each begins.
+    /// The line on which each transaction begins.
     package private(set) var lines: [Int] = []
     package private(set) var skipped: ParsedHistory.Skipped = ParsedHistory.Skipped()
 

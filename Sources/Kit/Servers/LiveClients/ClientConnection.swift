@@ -22,7 +22,7 @@ package final class ClientConnection {
         _ = try Self.exchange(on: [self], until: deadline)
     }
 
-    /// The same for several connections.
+    /// Sends the output of several connections, and waits until any of them has more input.
     /// - Returns: the indexes of those that have more input.
     static func exchange(on connections: [ClientConnection], until deadline: UInt64) throws -> [Int] {
         while true {
@@ -36,7 +36,7 @@ package final class ClientConnection {
         }
     }
 
-    /// - Returns: what to wait for next.
+    /// - Returns: the events to poll for next.
     private func write() throws -> pollfd {
         guard output.write(to: socket) else { throw closed }
         return pollfd(fd: socket.descriptor, events: Int16(POLLIN | (output.isEmpty ? 0 : POLLOUT)), revents: 0)

@@ -1,12 +1,12 @@
 import LiveSupport
 
-/// A protocol through which a load reaches a store. Each client has at most one request open.
+/// Sends a benchmark's requests to a store. Each client has at most one outstanding request.
 package protocol LoadDriver: AnyObject {
     init(to address: Address, clients: Int) throws
     /// - Parameter value: nil to read the key.
     func start(client: Int, key: String, value: String?)
     /// Waits for answers.
-    /// - Returns: the clients that have one.
+    /// - Returns: the clients that have received an answer.
     /// - Throws: if a request fails, or the deadline passes.
     func finished(by deadline: UInt64) throws -> [Int]
 }
@@ -40,7 +40,7 @@ package struct ClientLoop {
         (self.clients, self.keys, self.readPercent) = (clients, keys, readPercent)
     }
 
-    /// Starts requests until there have been that many, or the time is over.
+    /// Issues requests until the count or the duration is reached.
     package func run(
         _ type: any LoadDriver.Type, at address: Address, requests: Int = .max, for duration: Duration = .seconds(3600)
     ) throws -> Result {

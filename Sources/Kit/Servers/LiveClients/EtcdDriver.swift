@@ -17,7 +17,7 @@ package final class EtcdDriver: LoadDriver {
         connection = try ClientConnection(to: address, timeout: .seconds(5))
         connection.output.append(Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8))
         send(.settings, [])
-        // Room for nearly 2 GB of answers.
+        // Open the flow-control window for nearly 2 GB of responses.
         send(.windowUpdate, [0x7F, 0, 0, 0])
     }
 
@@ -58,7 +58,7 @@ package final class EtcdDriver: LoadDriver {
 
     private var failed: LiveError { LiveError("etcd refused a request.") }
 
-    /// A text of under 128 bytes after its length, which HPACK and Protocol Buffers write alike.
+    /// Length-prefixes a string of under 128 bytes. HPACK and Protocol Buffers both use this encoding.
     private static func counted(_ text: String) -> [UInt8] { [UInt8(text.utf8.count)] + text.utf8 }
 
     private func send(_ type: FrameType, _ payload: [UInt8], flags: Int = 0, stream: Int = 0) {

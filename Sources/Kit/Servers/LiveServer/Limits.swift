@@ -5,7 +5,7 @@ enum Limits {
     static let argumentCount: Int = 16
     /// The bytes of one command, with its framing. A longer pipeline waits in the kernel.
     static let commandSize: Int = 1 << 20
-    /// The same before `AUTH`, and the size of a peer's frame before its handshake is over.
+    /// The maximum size of a command before `AUTH`, and of a peer's frame during the handshake.
     static let unauthenticatedSize: Int = 4 << 10
     /// The bytes of one message between servers. A snapshot is one message.
     static let frameSize: Int = 256 << 20

@@ -10,7 +10,7 @@ final class Listener: EventSource {
     private let budget: BufferBudget = BufferBudget(limit: Limits.clientBuffers)
     /// Connections that hold one of the slots for clients.
     private var clients: Int = 0
-    /// Connections that came when those slots were taken, oldest first. Only peers get further.
+    /// Connections accepted while all client slots were taken, oldest first. They are refused unless they are peers.
     private var spares: [Connection] = []
     private var isPaused: Bool = false
 

@@ -14,7 +14,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
     private var memory: Storage = Storage()
     private let isVerbose: Bool
     private let isGateway: Bool
-    /// Until then, all calls of a gateway's clerk fail.
+    /// The time until which all calls of a gateway's clerk fail.
     private var cutOffUntil: UInt64 = 0
 
     init(settings: ServerSettings, loop: EventLoop, transport: Transport, disk: GroupCommit?) {

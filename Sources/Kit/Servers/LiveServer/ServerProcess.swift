@@ -78,7 +78,7 @@ extension Service {
             let settings = try? ServerSettings(encoded: String(cString: text))
         else { Console.stop("this program is started by labs serve. Run labs help serve.") }
         if let supervisor = settings.supervisor, quorum_end_with_parent(supervisor) != 0 { exit(0) }
-        // Both then show up as failed writes.
+        // With these signals ignored, a broken pipe or an oversized file causes a write error.
         signal(SIGPIPE, SIG_IGN)
         signal(SIGXFSZ, SIG_IGN)
         do {

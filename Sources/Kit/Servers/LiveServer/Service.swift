@@ -46,7 +46,7 @@ package struct Service {
         }
     }
 
-    /// A clerk's operations. It is given one at a time.
+    /// A clerk's operations, which are called one at a time.
     package struct Client: Sendable {
         package typealias Read = @Sendable (_ key: String) async throws -> String
         package typealias Write = @Sendable (_ key: String, _ value: String) async throws -> Void

@@ -7,7 +7,7 @@ package struct ByteQueue {
 
     package var bytes: ArraySlice<UInt8> { storage[start...] }
     package var count: Int { storage.count - start }
-    /// The bytes of memory that it takes.
+    /// The allocated memory, in bytes.
     package var capacity: Int { storage.capacity }
     package var isEmpty: Bool { count == 0 }
 

@@ -1,6 +1,6 @@
 import Glibc
 
-/// Why a real server or one of its clients cannot go on, in a sentence for the user.
+/// An error of a real server or client, described in a sentence for the user.
 package struct LiveError: Error, CustomStringConvertible {
     package let description: String
 

@@ -9,8 +9,8 @@ import Simulation
 /// func testAThirdServerJoins() {
 ///     members(MemberServer.self, servers: 3, first: .majority([0, 1]), points: 5) { cluster in
 ///         let leader = try await cluster.settle()
-///         try await cluster.commit(Membership(voters: .majority([0, 1]), learners: [2]), at: leader)
-///         try await cluster.commit(Membership(voters: .majority([0, 1, 2])), at: leader)
+///         try await cluster.commit(Membership(voters: .majority([0, 1]), learners: [2]))
+///         try await cluster.commit(Membership(voters: .majority([0, 1, 2])))
 ///         cluster.servers.crash(leader)
 ///         try await cluster.write()
 ///     }

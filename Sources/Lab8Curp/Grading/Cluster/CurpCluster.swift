@@ -12,7 +12,7 @@ import Simulation
 ///     curp(CurpServer.self, Clerk.self, points: 5) { cluster in
 ///         let client = cluster.makeClient()
 ///         _ = try await cluster.settle(client)
-///         try await cluster.expect(roundTrips: 1) { try await client.put("x", "1") }
+///         try await cluster.expect(roundTrips: 1, since: "nothing conflicts") { try await client.put("x", "1") }
 ///     }
 /// }
 /// ```

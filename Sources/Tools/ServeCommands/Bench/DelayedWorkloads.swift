@@ -6,7 +6,7 @@ import LiveClients
 struct DelayedWorkloads {
     private static let workloads: [(name: String, readPercent: Int)] = [("A", 50), ("B", 95), ("C", 100)]
 
-    /// The simulator's seconds for 1,000 requests, which are milliseconds for one, by the name of the figure.
+    /// The simulator's predictions by metric name, in seconds per 1,000 requests (milliseconds per request).
     let prediction: [String: Double]
 
     /// Reads the file that `labs bench --lab LAB --json` writes.

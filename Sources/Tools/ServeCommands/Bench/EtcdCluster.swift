@@ -24,7 +24,7 @@ final class EtcdCluster: BenchedCluster {
         }
     }
 
-    /// Runs something with a new cluster, and leaves nothing behind.
+    /// Runs `body` with a new cluster, then stops the cluster and deletes its data.
     static func temporary<Result>(_ body: (EtcdCluster) throws -> Result) throws -> Result {
         try ClusterDirectory.temporary { path in
             let cluster = try EtcdCluster(in: path)

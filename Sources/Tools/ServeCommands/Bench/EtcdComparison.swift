@@ -2,7 +2,7 @@ import Foundation
 import LiveClients
 import LiveSupport
 
-/// The solution beside etcd. The two clusters take turns under each load, so that both meet the same noise.
+/// Benchmarks the solution against etcd. The clusters alternate under each load, so that noise affects both equally.
 struct EtcdComparison {
     private struct Scenario {
         let lab: BenchedLab

@@ -14,7 +14,7 @@ struct LivePlan: Decodable {
     /// A way to serve the lab under YCSB's workloads.
     struct Store: Decodable {
         let options: [String: String]?
-        /// Its name in the simulator's figures, if it has one there.
+        /// The store's name in the simulator's benchmark, if it has one.
         let simulated: String?
     }
 

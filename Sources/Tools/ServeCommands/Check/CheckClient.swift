@@ -8,7 +8,7 @@ final class CheckClient {
     private let timeout: Duration
     private let origin: UInt64
     private let step: Int
-    /// Its number in the history, which changes when an operation stays open.
+    /// The client's ID in the history. It changes after a write with an unknown outcome.
     private var number: Int
     private var connection: RedisClient?
     private var writes: Int = 0
@@ -21,7 +21,7 @@ final class CheckClient {
         (self.number, step, self.addresses, self.timeout, self.origin) = (number, count, addresses, timeout, origin)
     }
 
-    /// The keys in use so far. Two are added each second, which keeps values short and leaves old keys to be lost.
+    /// The keys in use so far. Two are added each second, which keeps values short and lets old keys reveal data loss.
     var keys: Range<Int> { 0..<4 + 2 * Int((uptime() - origin) / 1_000_000_000) }
 
     func performRandomOperation() {
@@ -77,7 +77,7 @@ final class CheckClient {
         lines.append(#"{"client":\#(number),"op":"\#(operation)","key":"k\#(key)",\#(fields)}"#)
     }
 
-    /// Only a wrong answer holds anything that JSON must escape.
+    /// Escapes a value for JSON. Only an incorrect reply can contain characters that need escaping.
     private static func escaped(_ value: String) -> String {
         var value = value
         let isPlain = value.withUTF8 { bytes in

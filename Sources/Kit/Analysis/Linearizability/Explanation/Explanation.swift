@@ -37,7 +37,7 @@ public struct Explanation<Object: Model>: Sendable {
     /// The verdict and its reasons, in a few lines of prose.
     public var words: String {
         switch verdict {
-        case .linearizable(let orders): praise(orders)
+        case .linearizable(let orders): describeSuccess(orders)
         case .notLinearizable(let evidence): contradiction(evidence) + wordsOfRefusedPut + "\n" + deadEnd(evidence)
         case .undecided:
             "The checker used up its budget of steps before it found or ruled out a valid order. "
@@ -45,7 +45,7 @@ public struct Explanation<Object: Model>: Sendable {
         }
     }
 
-    private func praise(_ orders: [String: [Int]]) -> String {
+    private func describeSuccess(_ orders: [String: [Int]]) -> String {
         let placed = orders.values.map(\.count).reduce(0, +)
         let left = history.count - placed
         let operations = placed == 1 ? "1 operation has" : "\(placed) operations have"
@@ -55,13 +55,13 @@ public struct Explanation<Object: Model>: Sendable {
         return "\(operations) an order that explains every answer.\(open)"
     }
 
-    // MARK: - Words for operations
+    // MARK: - Describing operations
 
     /// For example `client 3's get(x) → "ab"`.
-    func name(_ place: Int) -> String { "client \(history[place].client)'s \(what(place))" }
+    func name(_ place: Int) -> String { "client \(history[place].client)'s \(describeOperation(place))" }
 
     /// For example `get(x) → "ab"`.
-    func what(_ place: Int, limit: Int = 72) -> String {
+    func describeOperation(_ place: Int, limit: Int = 72) -> String {
         printable(shortened(model.describe(history[place].input, history[place].output), to: limit))
     }
 
@@ -71,7 +71,7 @@ public struct Explanation<Object: Model>: Sendable {
     func isReadOnly(_ place: Int) -> Bool { model.isReadOnly(history[place].input, history[place].output) }
 }
 
-/// The reasons of a history that is not linearizable.
+/// Explanations of a history that is not linearizable.
 extension Explanation {
     /// A put that was reported as refused, and the get of the core that found its value.
     package var refusedPut: (put: Int, get: Int)? {
@@ -89,7 +89,7 @@ extension Explanation {
             + "\(at(end(put))). A refused put must have no effect; one that may have taken effect must return maybe."
     }
 
-    /// Why the core can't be explained: what its last operation to return should have taken into account.
+    /// Explains why the core is not linearizable, starting from its last operation to return.
     private func contradiction(_ evidence: Evidence) -> String {
         let last = evidence.core.max { (end($0), $0) < (end($1), $1) } ?? evidence.stuck
         let others = evidence.core.filter { $0 != last }.sorted { (end($0), $0) < (end($1), $1) }
@@ -117,7 +117,7 @@ extension Explanation {
         return "it must see everything that had finished before it began\(seen)."
     }
 
-    /// Operations that overlap, so that no single one came too late.
+    /// Explains a core in which some operations overlap the last one.
     private func contradiction(_ last: Int, _ others: [Int]) -> String {
         let overlapping = others.filter { end($0) >= history[last].call }
         let earlier = others.filter { end($0) < history[last].call }
@@ -129,7 +129,7 @@ extension Explanation {
             + ", but no order of them explains all their answers.\(before)"
     }
 
-    /// An answer that is wrong whatever else happened.
+    /// Explains a response that no order of the other operations can produce.
     private func impossibleAnswer(_ last: Int, in partition: String) -> String {
         let end = end(last)
         if let cause = laterCause(of: last, in: partition) {
@@ -142,8 +142,7 @@ extension Explanation {
             + "answer."
     }
 
-    /// The update that would explain the operation, had it only been called in time: the first such that all before it
-    /// don't.
+    /// Returns the first later update that would explain the operation if it had been called in time.
     private func laterCause(of last: Int, in partition: String) -> Int? {
         let updates = history.indices.filter { place in
             model.partition(of: history[place].input) == partition && !isReadOnly(place) && place != last
@@ -151,7 +150,7 @@ extension Explanation {
         let limit = end(last)
         let later = updates.filter { history[$0].call > limit }
         func isExplained(by count: Int) -> Bool {
-            // A client that never returns may ask nothing else, so each update has one of its own.
+            // A client can have only one open operation, so each update gets its own client.
             let possible = updates.filter { history[$0].call <= limit } + later.prefix(count)
             let relaxed = possible.enumerated().map { client, place in
                 Entry(client: client, input: history[place].input, output: nil, call: limit, end: nil)
@@ -170,7 +169,7 @@ extension Explanation {
         return low == 0 ? nil : later[low - 1]
     }
 
-    /// Where the longest beginning of an order ends, and what doesn't fit there.
+    /// Describes the end of the longest valid prefix, and the operation that cannot follow it.
     private func deadEnd(_ evidence: Evidence) -> String {
         let stuck = history[evidence.stuck]
         var state = model.initialState
@@ -203,7 +202,7 @@ private func list(_ words: [String]) -> String {
     return words.dropLast().joined(separator: ", ") + " and " + words[words.count - 1]
 }
 
-/// Keys are the clients': one with a new line or a terminal's command in it must not break the picture.
+/// Escapes control characters, so that a newline or escape sequence in a client's key cannot corrupt the output.
 package func printable(_ text: String) -> String {
     text.unicodeScalars.reduce(into: "") { result, scalar in
         let isControl = scalar.properties.generalCategory == .control

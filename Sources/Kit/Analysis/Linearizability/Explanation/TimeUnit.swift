@@ -25,10 +25,10 @@ public struct TimeUnit: Sendable, Equatable {
     /// Formats a time, for example as `line 12` or `1.25 s`.
     public func describe(_ time: Int) -> String { prefix + number(time) + suffix }
 
-    /// Only the number.
+    /// Formats a time without the prefix and suffix.
     func number(_ time: Int) -> String {
         if size == 1 { return "\(time)" }
-        // A Double keeps 15 digits; longer times get their decimal point without one.
+        // A Double keeps only 15 digits, so longer times are formatted with integer arithmetic.
         let zeros = String(size).dropFirst()
         let isDecimal = String(size).first == "1" && zeros.allSatisfy { $0 == "0" }
         guard isDecimal, time.magnitude >= 1_000_000_000_000_000 else { return "\(Double(time) / Double(size))" }

@@ -1,4 +1,4 @@
-/// The core in a terminal.
+/// Text output for a terminal.
 extension Explanation {
     /// Draws the core of a violation as text, with one row for each client, a numbered box for each operation, and a
     /// legend. The drawing is to scale, except that distinct times are kept a few columns apart to show their order.
@@ -11,7 +11,7 @@ extension Explanation {
     /// - Returns: the lines; empty if there is no evidence.
     public func timeline(columns: Int = 100) -> String {
         guard case .notLinearizable(let evidence) = verdict else { return "" }
-        // A single operation shows nothing without the ones that the words cite.
+        // A single operation is not informative, so also draw the operations that the explanation cites.
         let previous = model.direct != nil && evidence.core.count == 1 ? evidence.longestPrefix.last : nil
         let cited = [previous, refusedPut?.put].compactMap(\.self)
         let places = Set(evidence.core + cited).sorted { (history[$0].call, $0) < (history[$1].call, $1) }
@@ -34,7 +34,7 @@ extension Explanation {
         for (number, place) in places.enumerated() {
             let (client, end) = (history[place].client, history[place].end)
             let span = scale.column(history[place].call)...(end.map(scale.column) ?? scale.width - 1)
-            // What a client did is on one row, unless there are more events than columns.
+            // A client's operations share one row, unless there are more events than columns.
             let free = rows.firstIndex { $0.client == client && $0.isFree(span) }
             if free == nil { rows.append(TextRow(client: client, width: scale.width)) }
             rows[free ?? rows.count - 1].draw(span, label: "\(number + 1)", isOpen: end == nil)
@@ -95,15 +95,15 @@ private struct TextRow {
     }
 }
 
-/// The columns of times.
+/// Maps times to columns.
 private struct TextScale {
     let width: Int
     private var columns: [Int: Int] = [:]
 
     /// - Parameters:
-    ///   - times: all that must have a column.
+    ///   - times: the times that need a column.
     ///   - width: how many columns there are.
-    ///   - gap: how far apart different times must be, if there are columns enough.
+    ///   - gap: the minimum distance between distinct times, if there are enough columns.
     init(_ times: [Int], width: Int, gap: Int) {
         self.width = width
         let times = Set(times).sorted()

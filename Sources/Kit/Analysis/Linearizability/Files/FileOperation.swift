@@ -38,10 +38,10 @@ struct FileOperation {
     var client: Int
     let function: Function
     var key: Datum?
-    /// What is written; `[old new]` for a compare-and-set, and `[value version]` for a versioned put.
+    /// The written value: `[old new]` for a compare-and-set, and `[value version]` for a versioned put.
     var argument: Datum
-    /// What a read found, whether a compare-and-set matched, or the outcome of a versioned put. It is true for any
-    /// other update, and nil if the operation never returned.
+    /// The value read, whether a compare-and-set matched, or the outcome of a versioned put. It is true for any other
+    /// update, and nil if the operation never returned.
     var result: Datum?
     var call: Int
     var end: Int?
@@ -49,7 +49,7 @@ struct FileOperation {
     func error(_ reason: String) -> HistoryFileError { HistoryFileError(line: line, reason: reason) }
 }
 
-/// The operations of a file, and what its reader learned besides.
+/// The operations of a file, with their model, their time unit and the reader's warnings.
 struct FileOperations {
     private(set) var model: HistoryModel?
     var operations: [FileOperation] = []
@@ -60,7 +60,7 @@ struct FileOperations {
 
     init(_ options: ReadingOptions) { self.options = options }
 
-    /// - Throws: `HistoryFileError` if the operation belongs to another model, or is one too many.
+    /// - Throws: `HistoryFileError` if the operation belongs to another model, or exceeds the limit on operations.
     mutating func append(_ operation: FileOperation) throws(HistoryFileError) {
         let found = operation.function.model
         if let model, model != found {

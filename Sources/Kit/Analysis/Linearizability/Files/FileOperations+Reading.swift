@@ -1,5 +1,5 @@
 extension FileOperations {
-    /// Reads a file with the reader that its content calls for.
+    /// Detects a file's format and reads the file.
     init(reading content: [UInt8], _ options: ReadingOptions) throws(HistoryFileError) {
         if let reason = options.limits.objection(toFileOf: content.count) {
             throw HistoryFileError(line: 1, reason: reason)

@@ -1,4 +1,4 @@
-/// How much the readers accept. Each limit is far above real histories; beyond it, reading stops with an error.
+/// Size limits for history files. Each is far above real histories; beyond it, reading stops with an error.
 public struct HistoryLimits: Sendable {
     /// The size of a file, in bytes.
     public var fileBytes: Int = 1 << 30

@@ -63,7 +63,7 @@ public enum HistoryLines {
             object["client"] = .int(operation.client)
             object["call"] = .int(operation.call)
             if let end = operation.end { object["end"] = .int(end) }
-            // Strings and whole numbers can always be written.
+            // Encoding strings and integers cannot fail.
             return String(decoding: try! encoder.encode(object), as: UTF8.self) + "\n"
         }.joined()
     }

@@ -1,9 +1,9 @@
 /// Reads the objects of `HistoryLines`, each of which is a whole operation with its own times.
 struct OperationLines {
     private var file: FileOperations
-    /// The times of the operations that have a fractional one, by index.
+    /// The exact times of each operation that has a fractional time, by index.
     private var fractions: [Int: (call: DecimalNumber, end: DecimalNumber?)] = [:]
-    /// The first few fields that mean nothing here.
+    /// The names of the first few unrecognized fields.
     private var ignored: [String] = []
 
     init(_ options: ReadingOptions) { file = FileOperations(options) }
@@ -75,7 +75,7 @@ struct OperationLines {
 
     private static let range: ClosedRange<DecimalNumber> = DecimalNumber(.min)...DecimalNumber(.max)
 
-    /// How the names begin that other tools give to the time of a return.
+    /// Prefixes of the field names that other tools use for the return time.
     private static let endNames: [String] = ["end", "return", "finish", "complet", "stop"]
 
     private mutating func noteIgnoredFields(

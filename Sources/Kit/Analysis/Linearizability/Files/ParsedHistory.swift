@@ -16,7 +16,7 @@ public struct ParsedHistory: Sendable {
         case keyValue([ClientOperation<KeyValueModel.Input, KeyValueModel.Output>])
     }
 
-    /// What a file holds besides the operations of clients.
+    /// Counts of the entries in a file that are not client operations.
     public struct Skipped: Sendable, Equatable, Encodable {
         /// Events of the nemesis, Jepsen's process that injects faults.
         public package(set) var nemesisOperations: Int = 0
@@ -30,9 +30,9 @@ public struct ParsedHistory: Sendable {
     public let content: Content
     /// The history's model, or nil if the history is empty.
     public let model: FileModel?
-    /// What the times of the operations mean.
+    /// The unit of the operations' times.
     public let times: TimeUnit
-    /// What was skipped.
+    /// Counts of the skipped entries.
     public let skipped: Skipped
     /// Warnings about how the file was interpreted, one sentence each.
     public let warnings: [String]

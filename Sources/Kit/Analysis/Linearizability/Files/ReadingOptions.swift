@@ -1,6 +1,6 @@
 /// Settings that cannot be inferred from a history file.
 public struct ReadingOptions: Sendable {
-    /// What a Jepsen value of the form `[a b]` means.
+    /// The meaning of a Jepsen value of the form `[a b]`.
     public enum Keys: String, CaseIterable, Sendable {
         /// It is `[key value]`, as written by `jepsen.independent`.
         case independent
@@ -8,7 +8,7 @@ public struct ReadingOptions: Sendable {
         case single
     }
 
-    /// What a successful read of nil says about a register.
+    /// The meaning of a successful read of nil.
     public enum NilReads: String, CaseIterable, Sendable {
         /// The register held nil.
         case value
@@ -28,7 +28,7 @@ public struct ReadingOptions: Sendable {
     public var nilReads: NilReads = .value
     /// The limits on the input.
     public var limits: HistoryLimits = HistoryLimits()
-    /// What every register holds before its first write.
+    /// The value of every register before its first write.
     private(set) var initialValue: Datum = .null
 
     /// - Parameter model: the expected model, or nil to infer it from the contents.

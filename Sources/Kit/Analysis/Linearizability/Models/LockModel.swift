@@ -88,11 +88,11 @@ extension LockModel: DirectModel {
 
 /// The acquires, or the releases, that are not in the order yet.
 private struct Waiting {
-    /// Those that are still to be called, the earliest last.
+    /// The operations not yet called, the earliest last.
     private var uncalled: [(call: Int, end: Int?, place: Int)]
-    /// Those that have been called and will return, the first to return last.
+    /// The called operations that will return, the first to return last.
     private var pending: [(end: Int, place: Int)] = []
-    /// Those that have been called and never return.
+    /// The called operations that never return.
     private var open: [Int] = []
 
     init(_ operations: [ClientOperation<LockModel.Input, LockModel.Output>], isAcquire: Bool) {

@@ -88,7 +88,7 @@ private struct Versions {
         }
     }
 
-    /// What the history says about one version.
+    /// The constraints that the history puts on one version.
     private struct Facts {
         /// The value that a get found.
         var value: ByteString?

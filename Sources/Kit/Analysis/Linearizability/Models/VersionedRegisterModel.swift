@@ -19,7 +19,7 @@ public struct VersionedRegisterModel: Model {
 
     /// A response.
     public enum Output: Hashable, Sendable {
-        /// What `get` found.
+        /// The value and version that `get` found.
         case value(String, version: Int)
         /// The key does not exist. A put gets this response only if its version is not 0.
         case noKey
@@ -98,6 +98,6 @@ public struct VersionedRegisterModel: Model {
         state.version == 0 ? "no key" : "\(quoted(state.value.text)), version \(state.version)"
     }
 
-    /// Short, so that the version stays visible.
+    /// Quotes and shortens a value, so that the version stays visible.
     private func quoted(_ value: String) -> String { shortened(value.debugDescription, to: 30) }
 }

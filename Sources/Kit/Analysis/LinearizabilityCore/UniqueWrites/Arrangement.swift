@@ -1,22 +1,22 @@
-/// The only order in which the operations on a text need to be tried.
+/// The only order of the operations on a string that needs to be checked.
 ///
-/// All that is known of an epoch forms a block in which only reads of the same value may change places, and updates
-/// that nobody saw are blocks of their own. So only the order of the blocks is open. Let `first` be the earliest return
-/// in a block and `last` the latest call: block A must come before B if A.first < B.last. With blocks sorted by first +
-/// last, an operation x of A that stands before y of B, but was called after y had returned, shows that the blocks need
-/// each other first: B.first ≤ y.end < x.call ≤ A.last and A.first + A.last ≤ B.first + B.last give A.first < B.last.
-/// So one sweep over that order decides; these are the zones of Gibbons and Korach ("Testing Shared Memories", 1997).
+/// The operations of an epoch form a block, in which only reads of the same value can be reordered. Each unobserved
+/// update is a block of its own. So only the order of the blocks is open. Let `first` be the earliest return in a block
+/// and `last` the latest call: block A must precede B if A.first < B.last. Sort the blocks by first + last. If an
+/// operation x of A now precedes y of B but was called after y returned, then each block must precede the other:
+/// B.first ≤ y.end < x.call ≤ A.last and A.first + A.last ≤ B.first + B.last give A.first < B.last. So one pass over
+/// that order decides. These are the zones of Gibbons and Korach ("Testing Shared Memories", 1997).
 struct Arrangement {
-    /// The operations in that order.
+    /// The operations in the candidate order.
     let order: [Int]
-    /// Operations that can't be explained by themselves; empty if the order respects real time.
+    /// Operations that are not linearizable together; empty if the order respects real time.
     let suspects: [Int]
 
     /// - Parameters:
     ///   - history: the operations.
-    ///   - epochs: what its reads say.
-    ///   - certain: how many operations, in the order of their returns, are certain; of the later reads nothing is
-    ///     known, and later updates may have taken effect at any time since their call, or not at all.
+    ///   - epochs: the order of updates that the reads imply.
+    ///   - certain: how many operations, in order of return, are checked. Later reads are ignored, and later updates
+    ///     may take effect at any time after their call, or never.
     init(_ history: TextHistory, _ epochs: Epochs, certain: Int) {
         var blocks = Blocks(history, epochs, certain: certain)
         order = blocks.sort()
@@ -30,7 +30,7 @@ private struct Blocks {
     private let certain: Int
     /// For each epoch, the greatest position of a read in it; -1 if there is none.
     private var lastReads: [Int]
-    /// For each operation, its block; -1 for what is left out. Epochs are the first blocks.
+    /// For each operation, its block; -1 if the operation is omitted. Epochs are the first blocks.
     private var blockOf: [Int]
     private var first: [Int]
     private var last: [Int]
@@ -66,12 +66,12 @@ private struct Blocks {
         if isCertain, let end = history.ends[place] { first[block] = min(first[block], end) }
     }
 
-    /// All operations, block by block, and by their positions within.
+    /// Sorts the operations by block, and then by position within the block.
     mutating func sort() -> [Int] {
         // Nothing comes before the first epoch; the sums of the others may be too large for an Int.
         let sums = first.indices.map { Int128(first[$0]) + Int128(last[$0]) }
         let sorted = [0] + first.indices.dropFirst().sorted { (sums[$0], $0) < (sums[$1], $1) }
-        // A counting sort: a row for each position of each block, and those who were called first come first in it.
+        // A counting sort with one row for each position of each block. Operations in a row stay in call order.
         var firstRows = Array(repeating: 0, count: first.count)
         var rows = 0
         for block in sorted {
@@ -95,7 +95,7 @@ private struct Blocks {
         return order
     }
 
-    /// If an operation stands before one that had returned when it was called: both, and what says that they must.
+    /// Finds two operations that are ordered against real time, and the operations that force that order.
     func suspects(in order: [Int]) -> [Int] {
         var (earliest, earliestEnd) = (-1, Int.max)
         for place in order.reversed() {

@@ -1,16 +1,16 @@
-/// What the reads of a text say about the order of its updates.
+/// The order of the updates to a string, as implied by its reads.
 ///
-/// A write begins an *epoch*; so does the beginning, with nothing. Each value that was read is that of a write, or
-/// nothing, and then of appends: the longest value of an epoch says which of them belong to it and in which order, and
-/// all others must be beginnings of it. That is Gibbons and Korach's clusters of a write and its reads ("Testing Shared
-/// Memories", 1997), with appends.
+/// Each write begins an *epoch*, as does the initial empty string. A read returns the first value of an epoch followed
+/// by appends. The longest read of an epoch determines its appends and their order, and all its other reads must be
+/// prefixes of that one. This extends Gibbons and Korach's clusters of a write and its reads ("Testing Shared
+/// Memories", 1997) to appends.
 struct Epochs {
-    /// Reads that contradict each other, or one that contradicts itself: found at the first return where that shows.
+    /// Contradictory reads, or one impossible read, with the rank of the first return that reveals the problem.
     private(set) var clash: (rank: Int, reads: [Int])?
-    /// For each operation, its epoch; -1 for updates that nobody saw. The first epoch is number 0.
+    /// For each operation, its epoch; -1 for unobserved updates. The first epoch is number 0.
     private(set) var epochOf: [Int]
-    /// For each operation that has an epoch, its position there: 2 for the first update and 3 for reads of no more than
-    /// it, 4 for the second, and so on. Operations of the same position may be in any order.
+    /// Each operation's position in its epoch: 2n for the nth update, and 2n + 1 for reads that saw exactly n updates.
+    /// Operations with the same position may be in any order.
     private(set) var positionOf: [Int]
     var count: Int { epochs.count }
 
@@ -20,12 +20,12 @@ struct Epochs {
     private struct Epoch {
         /// The longest value that was read.
         var value: String
-        /// By which operation; nil if nobody read more than what began the epoch.
+        /// The read that returned `value`; nil if no read saw an append of this epoch.
         var longestRead: Int?
         /// How many bytes the value had after each update.
         var ends: [Int] = []
 
-        /// How many updates make so many bytes of the value; nil if it would be a part of one.
+        /// The number of updates that make up the first `length` bytes; nil if that prefix ends inside an update.
         func updates(within length: Int) -> Int? {
             guard length > 0 else { return 0 }
             var (low, high) = (0, ends.count)
@@ -70,7 +70,7 @@ struct Epochs {
         return nil
     }
 
-    /// The epoch that a value belongs to, which is new if nobody has read it yet; nil if nobody wrote its beginning.
+    /// Returns the epoch of a value, creating it if necessary; nil if the value starts with no known token.
     private mutating func epoch(of value: String) -> Int? {
         if value.isEmpty { return 0 }
         var value = value
@@ -84,7 +84,7 @@ struct Epochs {
         return epochOf[update]
     }
 
-    /// Takes what a value has more than the longest yet as appends of the epoch.
+    /// Parses the part of a value beyond the epoch's longest read as further appends.
     private mutating func extend(_ number: Int, to value: String, by read: Int) -> [Int]? {
         var text = value
         let reads = text.withUTF8 { bytes -> [Int]? in

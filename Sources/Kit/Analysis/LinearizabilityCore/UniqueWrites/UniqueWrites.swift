@@ -1,9 +1,9 @@
 import LinearizabilitySearch
 
-/// Looks for an order in which the operations on a text may have taken effect, if each write has a token of its own: in
-/// O(n log n) and the bytes read.
+/// Looks for a linearization of the operations on a string, where each update writes a unique token. It takes O(n log
+/// n) time, plus time linear in the bytes read.
 /// - Returns: the outcome, which is never `exhausted`.
-func linearize(_ history: TextHistory) -> Outcome {
+func linearize(_ history: TextHistory) -> LinearizationResult {
     let epochs = Epochs(history)
     let certain = epochs.clash?.rank ?? history.ranked.count
     let arrangement = Arrangement(history, epochs, certain: certain)
@@ -12,15 +12,14 @@ func linearize(_ history: TextHistory) -> Outcome {
     return .none(refutation(history, longest: arrangement.order, stuck: clash.rank, suspects: clash.reads))
 }
 
-/// What is wrong at the first return after which there is no such order.
-/// - Parameter suspects: operations that can't be explained by themselves, so nothing is once all of them have
-///   returned.
-private func firstRefutation(_ history: TextHistory, _ epochs: Epochs, _ suspects: [Int]) -> Outcome {
+/// Finds the first return at which the history stops being linearizable, and the evidence for it.
+/// - Parameter suspects: operations that are not linearizable together. Their last return bounds the search.
+private func firstRefutation(_ history: TextHistory, _ epochs: Epochs, _ suspects: [Int]) -> LinearizationResult {
     func returns(of suspects: [Int]) -> Int { suspects.map { history.rankOf[$0] }.max()! + 1 }
     var suspects = suspects
     var longest: [Int] = []
     var (explained, unexplained) = (0, returns(of: suspects))
-    // It is most often that return, or one shortly before: the steps back from it grow, until halving takes over.
+    // The answer is usually at or just before that bound, so step back exponentially and then bisect.
     var step = 1
     while unexplained - explained > 1 {
         let count = max(unexplained - step, (explained + unexplained) / 2)
@@ -37,27 +36,26 @@ private func firstRefutation(_ history: TextHistory, _ epochs: Epochs, _ suspect
 }
 
 private func refutation(_ history: TextHistory, longest: [Int], stuck: Int, suspects: [Int]) -> Refutation {
-    // If the client's first write of nothing is not certain, it may have been made later, and hide what is wrong.
+    // Keep the initial empty writes. If they were optional, they could take effect later and hide the violation.
     let contradiction = Contradiction(suspects: suspects + history.emptyWrites, context: history.updates(in: suspects))
     return Refutation(longest: longest, stuck: history.ranked[stuck], contradiction: contradiction)
 }
 
-/// The operations on one text, each of whose updates writes a token of its own.
+/// The operations on one string, where each update writes a unique token.
 struct TextHistory {
-    /// What each operation does.
     private(set) var operations: [TextOperation]
     let calls: [Int]
     let ends: [Int?]
-    /// The operations that returned, in that order.
+    /// The operations that returned, in order of return.
     let ranked: [Int]
-    /// For each operation, its place in `ranked`; the largest number if it never returned.
+    /// For each operation, its index in `ranked`; `Int.max` if it never returned.
     let rankOf: [Int]
-    /// All operations, as they were called.
+    /// All operations, in call order.
     let called: [Int]
     let tokens: TokenTable
-    /// The updates: the first writes the first token, and so on.
+    /// For each token, the update that writes it.
     let updates: [Int]
-    /// Writes of nothing that count as reads of nothing.
+    /// Initial writes of the empty string, which are treated as reads of the empty string.
     let emptyWrites: [Int]
 
     /// - Returns: nil if a token isn't unique, or a value could be made of tokens in two ways.
@@ -89,7 +87,7 @@ struct TextHistory {
         self.rankOf = rankOf
     }
 
-    /// All updates that had a part in the values that some reads found, as far as these can be understood.
+    /// The updates whose tokens appear in the results of these reads, as far as the results can be parsed.
     func updates(in reads: [Int]) -> [Int] {
         reads.flatMap { place -> [Int] in
             guard case .read(var text) = operations[place] else { return [] }
@@ -105,7 +103,7 @@ struct TextHistory {
         }
     }
 
-    /// Writes of nothing that returned before anything else was written: a client's way to begin a key.
+    /// Writes of the empty string that returned before any other update was called. Clients initialize keys this way.
     private static func firstEmptyWrites(_ operations: [TextOperation], calls: [Int], ends: [Int?]) -> [Int] {
         var firstCall = Int.max
         for (place, operation) in operations.enumerated() {

@@ -1,5 +1,5 @@
 extension Explainer {
-    /// A proof with more cases shows only so many.
+    /// The maximum number of cases that a proof shows.
     private static let shownCases: Int = 8
 
     func explain(cycle: [Dependency]) -> Anomaly {

@@ -24,7 +24,7 @@ struct Explainer {
         return "[" + items.map { $0.map { list[$0] } ?? "…" }.joined(separator: ", ") + "]"
     }
 
-    /// The indices to show of so many items, with nil for each gap.
+    /// The indices to show out of `count` items, with nil for each gap.
     private func abridged(_ count: Int, keeping kept: [Int]) -> [Int?] {
         func isShown(_ index: Int) -> Bool { count <= 8 || kept.contains(index) }
         return (0..<count).filter { isShown($0) || $0 == 0 || isShown($0 - 1) }.map { isShown($0) ? $0 : nil }

@@ -10,7 +10,7 @@ package struct Figure: Sendable {
 
     package let rows: [Row]
 
-    /// In ASCII, like all that tests print.
+    /// The figure drawn in ASCII, like all test output.
     var text: String {
         guard rows.contains(where: { $0.arrow != nil }) else {
             return rows.map { "\($0.title): \($0.operations)" }.joined(separator: "\n")

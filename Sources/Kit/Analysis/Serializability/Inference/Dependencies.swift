@@ -5,7 +5,7 @@
 /// extra nodes keep the number of edges linear.
 struct Dependencies {
     let observations: Observations
-    /// The transactions that took effect, by their ends, with those that have none last.
+    /// The transactions that took effect, sorted by end time. Those without an end come last.
     private let byEnd: [Int]
     private let ends: [Int]
     private var ranks: [Int]

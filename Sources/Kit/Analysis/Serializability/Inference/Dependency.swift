@@ -4,7 +4,7 @@ enum Dependency: Hashable {
     case writeWrite(Int, Int)
     /// The append is shown by the read.
     case writeRead(Int, Int)
-    /// The read does not show the append. Without an append, it stands for all that nobody read.
+    /// The read does not show the append. A nil append represents all unread appends to the key.
     case readWrite(Int, Int?)
     /// The transaction at this index ended before the other began.
     case realTime(Int)

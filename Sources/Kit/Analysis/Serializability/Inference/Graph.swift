@@ -75,7 +75,7 @@ struct Graph {
         // For each node, the latest search that reached it, and its distance and first edge on the way to that root.
         var marks = Array(repeating: (root: -1, distance: 0, edge: -1), count: nodeCount)
         for root in 0..<nodeCount where effort > 0 && best?.count != 2 {
-            // Breadth first, through higher nodes only: a cycle with a lower one has had its turn.
+            // Search breadth first through higher nodes only, because cycles through lower nodes were already tried.
             var frontier = [root]
             var distance = 0
             while !frontier.isEmpty, distance < best?.count ?? .max,

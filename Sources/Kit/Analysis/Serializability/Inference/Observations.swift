@@ -37,7 +37,7 @@ struct Observations {
         case duplicate(Read, append: Int)
         case aborted(Read, append: Int)
         case intermediate(Read, append: Int, next: Int)
-        /// It shows an append without the one that the same transaction made before.
+        /// The read shows an append without the same transaction's previous append.
         case reordered(Read, append: Int, previous: Int)
         case missesOwn(Read, append: Int)
         case future(Read, append: Int)

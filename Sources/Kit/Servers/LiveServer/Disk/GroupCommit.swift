@@ -32,7 +32,7 @@ final class GroupCommit {
         if isDirty { held.append(action) } else { action() }
     }
 
-    /// - Throws: if the saves may not be durable. What is held back then never leaves.
+    /// - Throws: if the saves may not be durable. The held messages are then never sent.
     func commit() throws {
         var failure: (any Error)?
         let blocks = storage.blocks.map { $0.bytes { failure = $0 } }

@@ -83,7 +83,7 @@ final class Journal {
     private func append(_ payload: [ArraySlice<UInt8>]) throws {
         let pieces = Record.framing(payload, at: size)
         let count = pieces.reduce(0) { $0 + $1.count }
-        // A small record takes one system call, and a large one takes no copy.
+        // Join a small record to write it in one system call. Write a large one in pieces, to avoid a copy.
         try (count <= 1 << 20 ? [pieces.reduce(into: [UInt8](), +=)[...]] : pieces).forEach(files.append)
         size += count
     }

@@ -3,7 +3,7 @@ import LiveSupport
 
 /// A TCP connection on the event loop, with a buffer in each direction.
 final class Connection: EventSource {
-    /// Nil once it is closed.
+    /// Nil once the connection is closed.
     private(set) var socket: Socket?
     private unowned let loop: EventLoop
     var input: ByteQueue = ByteQueue()
@@ -39,8 +39,8 @@ final class Connection: EventSource {
     /// Closes the connection once its output is written.
     func finish() { isClosing = true }
 
-    /// The same while the other side may still be sending. Closing with unread input would reset the connection, and
-    /// the other side might never see the error that explains why.
+    /// Like `finish()`, but first drains the input. Closing with unread input would reset the connection, and the other
+    /// side might never see the error that explains why.
     func finishAfterDraining() {
         (isClosing, isDraining) = (true, !hasEnded)
         loop.after(.seconds(1), close)

@@ -2,7 +2,7 @@ import Glibc
 
 /// The serial executor of a server process. The event loop runs its jobs on the thread that created it.
 final class Executor: SerialExecutor, @unchecked Sendable {
-    // @unchecked: other threads are turned away before they touch anything.
+    // @unchecked: `checkIsolated()` stops the process before another thread can access any state.
 
     typealias Body = @Sendable (isolated any Actor) async -> Void
 

@@ -13,7 +13,7 @@ final class LeaderGrace {
     private let loop: EventLoop
     private let disk: GroupCommit
     var isFollower: Bool = false
-    /// The connection on which another server has last sent something. For a follower, that is its leader.
+    /// The connection that most recently carried a server's request. For a follower, it leads to the leader.
     weak var leader: Connection?
     private var silentFrom: UInt64 = 0
 

@@ -1,6 +1,6 @@
 import LiveSupport
 
-/// The way to one other server: a channel that is reopened whenever it breaks, and the calls that wait on it.
+/// The link to one other server: a channel that is reopened whenever it breaks, and its pending calls.
 final class PeerLink {
     private static let connectTime: Duration = .seconds(2)
     /// Well below any election time-out, so that a restarted server is reached before it starts an election.
@@ -41,7 +41,7 @@ final class PeerLink {
         }
     }
 
-    /// The caller no longer waits.
+    /// Discards a call whose caller has stopped waiting.
     func forget(_ id: Int) {
         calls[id] = nil
         if large?.id == id { large = nil }

@@ -20,7 +20,7 @@ final class StallWatch: @unchecked Sendable {
     private var nextPoll: UInt64 = .max
     /// How many polls have found the leader ahead since this server last made progress.
     private var pollsBehind: Int = 0
-    /// A running server loses no entries, so the watch then ends.
+    /// Monitoring ends once the follower has caught up, because a running server loses no entries.
     private var hasCaughtUp: Bool = false
 
     init(settings: ServerSettings, loop: EventLoop, transport: Transport) {

@@ -18,12 +18,12 @@ final class Transport: @unchecked Sendable {
     let grace: LeaderGrace
     /// Counts the requests of other servers, without those of clerks.
     var serverRequests: Int = 0
-    /// Delays the replies to those requests.
+    /// An extra delay for replies to other servers.
     var extraReplyDelay: Duration = .zero
     private let settings: ServerSettings
     private let loop: EventLoop
     private let disk: GroupCommit
-    /// Nil for this server.
+    /// The link to each server, by ID; nil for this server.
     private let links: [PeerLink?]
     private var incoming: [Int: Connection] = [:]
     private var callCount: Int = 0

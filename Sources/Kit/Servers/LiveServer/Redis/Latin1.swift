@@ -8,7 +8,7 @@ extension String {
             isASCII ? String(decoding: bytes, as: UTF8.self) : String(decoding: bytes.map(UInt16.init), as: UTF16.self)
     }
 
-    /// A character that no client can have written comes out as UTF-8.
+    /// The string as Latin-1 bytes. Other characters, which no client can have written, are encoded as UTF-8.
     var latin1: [UInt8] {
         let bytes = Array(utf8)
         if bytes.reduce(0, |) < 0x80 { return bytes }

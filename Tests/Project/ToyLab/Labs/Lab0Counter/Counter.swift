@@ -1,6 +1,6 @@
 import LabKit
 
-/// Your server that counts.
+/// Your counter server.
 public actor Counter: CounterServer {
     /// The machine it runs on.
     public nonisolated let node: Node
@@ -11,12 +11,12 @@ public actor Counter: CounterServer {
         node.log("begin here (Lab 0A): count, and remember it on node.disk")
     }
 
-    /// The server's life.
+    /// Runs the server.
     public func run() async throws {}
 
-    /// Counts one more.
+    /// Adds one to the count.
     public func increment() {}
 
-    /// How much was counted.
+    /// Returns the current count.
     public func count() -> Int { 0 }
 }

@@ -1,7 +1,7 @@
 import CPages
 import Foundation
 
-/// The history in a browser.
+/// HTML output.
 extension Explanation {
     /// Returns a self-contained HTML page with a zoomable timeline, one row for each client, and filters for keys and
     /// clients. The page opens on the core of a violation, or on the start of a linearizable history.
@@ -10,7 +10,7 @@ extension Explanation {
     public func page(title: String) -> String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        // Text and whole numbers can always be written. In a page '<' could end the script.
+        // Encoding strings and integers cannot fail. '<' is escaped because it could close the script element.
         let data = String(decoding: try! encoder.encode(PageData(self)), as: UTF8.self)
             .replacingOccurrences(of: "<", with: "\\u003c")
         let paragraphs = words.split(separator: "\n").map { "<p>\(escapedHTML(String($0)))</p>" }.joined(
@@ -98,17 +98,17 @@ private struct PageData: Encodable {
 
     let keys: [String]
     let operations: [Row]
-    /// Orders that explain a partition, or the beginning of one.
+    /// A valid order for each partition, or the longest valid prefix of the failing one.
     let orders: [[Int]]
     let after: [After]
     let core: [Int]
     let stuck: Int?
-    /// The number of the key that can't be explained.
+    /// The index of the key that is not linearizable.
     let failing: Int?
     let marks: [Mark]
     let unit: [String]
     let unitSize: Int
-    /// What was subtracted from every time, as text, if the times are too large for JavaScript's numbers.
+    /// The offset subtracted from every time, as text, if the times are too large for JavaScript's numbers.
     let origin: String?
 
     init<Object: Model>(_ explanation: Explanation<Object>) {
@@ -123,7 +123,7 @@ private struct PageData: Encodable {
             Row(
                 client: history[place].client, call: history[place].call - origin,
                 end: history[place].end.map { $0 - origin }, key: numbers[partitions[place]]!,
-                text: explanation.what(place, limit: 2000))
+                text: explanation.describeOperation(place, limit: 2000))
         }
         switch explanation.verdict {
         case .linearizable(let found):
@@ -139,7 +139,7 @@ private struct PageData: Encodable {
             var state = model.initialState
             return order.enumerated().compactMap { number, place -> After? in
                 state = model.step(state, history[place].input, history[place].output) ?? state
-                // States can be long, and only the last ones tell what went wrong.
+                // States can be long, and only the last ones help to explain a violation.
                 guard number >= order.count - 100 else { return nil }
                 return After(place: place, text: shortened(model.describe(state: state), to: 500))
             }

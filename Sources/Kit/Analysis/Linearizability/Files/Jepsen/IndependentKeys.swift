@@ -1,8 +1,8 @@
 /// Takes the keys out of the values, if the history's values are Jepsen's `[key value]` tuples.
 /// - Parameters:
 ///   - operations: the history; operations with a key of their own are left as they are.
-///   - choice: what `[a b]` means; nil if the operations must show it.
-/// - Throws: `HistoryFileError` if they do not, or if they contradict the choice.
+///   - choice: the meaning of `[a b]`; nil to infer it from the operations.
+/// - Throws: `HistoryFileError` if the operations are ambiguous or contradict the choice.
 func separateKeys(_ operations: inout [FileOperation], as choice: ReadingOptions.Keys?) throws(HistoryFileError) {
     let keys = if let choice { choice } else { try inferKeys(operations) }
     guard keys == .independent else { return }

@@ -34,7 +34,7 @@ package struct JepsenEvent {
         (self.line, self.process, self.kind, self.function) = (line, number, kind, function)
     }
 
-    /// The process of an event that names none.
+    /// The process ID for an event without a `:process`.
     package static let unnamedProcess: Int = .min
 
     /// - Parameters:

@@ -1,15 +1,15 @@
 /// Pairs the invocations of a Jepsen history with their completions. The order of the events is their time.
 struct JepsenHistory: JepsenEventReader {
     private struct Process {
-        /// The operation that it has invoked and not completed.
+        /// The index of the process's pending operation.
         var open: Int?
-        /// If it has lost track of an operation: how many processes had done so before.
+        /// The sequence number of the process's latest crash (an `:info` completion), counted over all processes.
         var crash: Int?
     }
 
     private var file: FileOperations
     private var processes: [Int: Process] = [:]
-    /// For each operation, what Jepsen says of it, and the `crash` of its process when it was invoked.
+    /// For each operation, whether it failed, and the `crash` of its process when it was invoked.
     private var outcomes: [(hasFailed: Bool, crash: Int?)] = []
     private var crashes: Int = 0
     /// The line of each event.
@@ -102,7 +102,7 @@ struct JepsenHistory: JepsenEventReader {
         try separateKeys(&file.operations, as: file.options.keys)
         // An operation of unknown outcome stays open for ever, so its process continues as a client with a new number.
         let newNumbers = Array((0...).lazy.filter { [processes] in processes[$0] == nil }.prefix(crashes))
-        // Lines are the best times for people, but a whole history may be on one line.
+        // Line numbers are the most readable timestamps, but a whole history may be on one line.
         let hasOwnLines = zip(lines, lines.dropFirst()).allSatisfy { $0 < $1 }
         file.times = hasOwnLines ? .lines : TimeUnit(prefix: "event ")
         var kept = 0

@@ -1,6 +1,6 @@
 /// Compares the order of a file's events with their `:time`.
 package struct JepsenTimes {
-    /// About the first operation that the file puts after one that it overlaps or precedes in time.
+    /// A warning about the first invocation whose time is earlier than that of a completion before it in the file.
     package private(set) var warning: String?
     private var latestCompletion: (time: Int, line: Int)?
 

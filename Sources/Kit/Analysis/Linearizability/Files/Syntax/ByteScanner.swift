@@ -12,7 +12,7 @@ struct ByteScanner {
     ///   - bytes: the whole text.
     ///   - range: the part to scan; all of it by default.
     ///   - line: the line on which that part begins.
-    ///   - limits: how much is accepted.
+    ///   - limits: the size limits.
     init(_ bytes: [UInt8], range: Range<Int>? = nil, line: Int = 1, limits: HistoryLimits = HistoryLimits()) {
         self.bytes = bytes
         self.line = line

@@ -3,11 +3,11 @@ package enum Datum: Sendable {
     case null
     case bool(Bool)
     case integer(Int)
-    /// Any other number, in its one spelling: a decimal, a ratio, an infinity, or an integer that does not fit.
+    /// Any other number, in canonical form: a decimal, a ratio, an infinity, or an integer that does not fit.
     case number(String)
     case string(String)
     case character(Unicode.Scalar)
-    /// Without its colon.
+    /// A keyword's name, without its colon.
     case keyword(String)
     case symbol(String)
     /// A list or a vector, which EDN treats as equal.

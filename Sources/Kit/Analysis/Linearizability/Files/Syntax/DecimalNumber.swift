@@ -44,7 +44,7 @@ struct DecimalNumber: Comparable, Sendable {
         return Int(sign + String(decoding: digits, as: UTF8.self) + zeros(exponent + places))
     }
 
-    /// The one spelling of this value. It always has a point or an exponent.
+    /// The canonical spelling of this value. It always has a point or an exponent.
     var text: String {
         let digits = String(decoding: digits, as: UTF8.self)
         if abs(order) > 40 { return "\(sign)\(digits)e\(exponent)" }

@@ -103,7 +103,7 @@ struct EDNParser {
         return HistoryFileError(line: line, reason: "a bracket is never closed; add the missing '\(closer)'\(place).")
     }
 
-    /// What follows a `#`.
+    /// Reads the element that follows a `#`.
     private mutating func dispatch(depth: Int) throws(HistoryFileError) -> Datum {
         if scanner.take("{") { return .set(try elements(until: "}", depth: depth)) }
         if scanner.take("#") { return .number("##" + (try name("Inf, -Inf or NaN"))) }

@@ -26,7 +26,7 @@ struct JSONParser {
             guard scanner.current == .ascii("{") else { throw scanner.unexpected("'{'") }
             object = try value(depth: 0)
         } catch {
-            // A line that was cut short is noticed on the next one, but it is the first that needs fixing.
+            // A truncated line is detected only on the next line, so report the line on which the object began.
             let place = error.line == line || isAtEnd() ? "" : "on line \(error.line), "
             throw HistoryFileError(line: line, reason: "this is not a complete JSON object: \(place)\(error.reason)")
         }

@@ -1,4 +1,4 @@
-/// The notation of a file, which its first bytes show.
+/// The notation of a file, detected from its first bytes.
 enum Notation {
     case edn
     case json
@@ -7,7 +7,7 @@ enum Notation {
 
     init(_ bytes: [UInt8]) {
         var parser = EDNParser(ByteScanner(bytes))
-        // A log may begin with a bracket too, so it takes a brace, or nothing but brackets, to rule one out.
+        // A log may also begin with a bracket, so a file is EDN or JSON only if a map, or nothing, follows.
         repeat {
             guard (try? parser.skipTrivia()) != nil else { break }
         } while "[]()".unicodeScalars.contains { parser.scanner.take($0) }

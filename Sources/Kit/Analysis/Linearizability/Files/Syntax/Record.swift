@@ -1,6 +1,6 @@
 /// The named fields of one map or object in a file.
 struct Record {
-    /// The line on which it begins.
+    /// The line on which the record begins.
     let line: Int
     let entries: [(key: Datum, value: Datum)]
 

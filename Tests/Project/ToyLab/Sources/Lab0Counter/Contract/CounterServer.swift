@@ -1,11 +1,11 @@
-/// What Lab 0 asks of a server that counts.
+/// The interface of Lab 0's counter server.
 public protocol CounterServer: LabActor {
-    /// Creates a server, new or restarted; what it had saved is on `node.disk`.
+    /// Creates a server, new or restarted. Its saved state is on `node.disk`.
     init(node: Node)
 
-    /// Counts one more. When it returns, no crash may take that back.
+    /// Adds one to the count. The new count must be durable when this returns.
     func increment()
 
-    /// How much was counted.
+    /// Returns the current count.
     func count() -> Int
 }

@@ -1,7 +1,7 @@
 @_exported import Harness
 import LabKit
 
-/// A server that counts, and what is known of its count.
+/// A counter server under test, with its expected count.
 public final class CounterCluster<Server: CounterServer>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -21,14 +21,14 @@ public final class CounterCluster<Server: CounterServer>: @unchecked Sendable {
         servers.start(0)
     }
 
-    /// Has the server count one more.
+    /// Increments the server's count and checks it.
     public func increment() throws {
         servers.look(at: 0) { $0.increment() }
         counted += 1
         try check()
     }
 
-    /// The server must know all that was counted.
+    /// Checks that the server's count equals the number of increments.
     public func check() throws {
         try rule.check(servers.look(at: 0) { $0.count() } ?? 0, counted: counted, by: servers.numbers[0])
     }
@@ -61,7 +61,7 @@ extension CounterCluster: Cluster {
 }
 
 extension LabTestCase {
-    /// Runs a scenario against a new server that counts.
+    /// Runs a scenario against a new counter server.
     public func counter<Server: CounterServer>(
         _ server: Server.Type, points: Int, file: StaticString = #filePath, line: UInt = #line,
         _ body: @escaping @Sendable (CounterCluster<Server>) async throws -> Void

@@ -1,6 +1,6 @@
 import Harness
 
-/// The count is never less than what was counted.
+/// The count always equals the number of increments.
 struct NothingIsTakenBack {
     func check(_ count: Int, counted: Int, by machine: Int) throws {
         guard count != counted else { return }
@@ -12,6 +12,6 @@ struct NothingIsTakenBack {
 }
 
 extension LabFailure.Kind {
-    /// A count is not what was counted.
+    /// The count differs from the number of increments.
     public static let miscounted = Self(rawValue: "miscounted", severity: .safety)
 }

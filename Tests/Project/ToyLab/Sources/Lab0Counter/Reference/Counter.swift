@@ -1,6 +1,6 @@
 import LabKit
 
-/// Counts, and has the count on its disk before anybody hears of it.
+/// A counter that saves each increment to disk before it returns.
 public actor Counter: CounterServer {
     /// The machine it runs on.
     public nonisolated let node: Node
@@ -12,7 +12,7 @@ public actor Counter: CounterServer {
         value = node.disk.load(Int.self) ?? 0
     }
 
-    /// The server's life: it only answers.
+    /// Does nothing, because the server has no background work.
     public func run() async throws {}
 
     /// Counts one more.

@@ -1,4 +1,4 @@
 import Lab0Counter
 
-/// What graders know of a solution.
+/// The solution's type, as the graders see it.
 public typealias Counter = Lab0Counter.Counter

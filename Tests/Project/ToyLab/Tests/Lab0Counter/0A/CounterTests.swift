@@ -3,7 +3,7 @@ import Lab0CounterSolution
 
 /// Lab 0A: a server that counts.
 final class CounterTests: LabTestCase {
-    /// The server crashes now and then, and goes on where it was.
+    /// The server crashes repeatedly, and must recover its count each time.
     func testCrashes() {
         counter(Counter.self, points: 10) { cluster in
             for _ in 0..<20 {

@@ -40,8 +40,8 @@ private func benchmarks(of number: String?) throws -> [any Benchmark.Type] {
     throw CommandError("\(number) has no benchmark. Choose one of these labs: \(names).", status: 2)
 }
 
-/// All tests, one seed each, in the built bundle: the wall time of the processes, one after the other for each lab and
-/// then for all labs at once, as the soak runs them.
+/// Measures the wall time of all tests with one seed each: first lab by lab in one process, then all labs in parallel,
+/// as a soak test runs them.
 private func suite(of bundle: String) throws -> [Figure] {
     let numbers = Set(try CourseLab.all().filter { !$0.isOnTrack }.map(\.number)).sorted()
     let labs = try numbers.map { lab in

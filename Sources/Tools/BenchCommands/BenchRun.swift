@@ -28,7 +28,7 @@ struct BenchRun {
     }
 }
 
-/// The run of median wall time of five, after one to warm up.
+/// Runs once to warm up and then five times, and returns the run with the median wall time.
 func medianRun(_ run: (Int) -> BenchRun) -> BenchRun {
     _ = run(0)
     return (1...5).map(run).sorted { $0.wall < $1.wall }[2]

@@ -20,9 +20,9 @@ func floorFigures() throws -> [Figure] {
 
 // MARK: - Swift alone
 
-/// The least that runs tasks on one thread: no clock, no choices, no machines.
+/// A minimal single-threaded executor, without a clock, scheduling choices or machines.
 private final class BareExecutor: TaskExecutor, @unchecked Sendable {
-    // @unchecked: only the thread that calls `run` has its tasks.
+    // @unchecked: used only on the thread that calls `run`.
 
     private var jobs: [UnownedJob] = []
 
@@ -47,7 +47,7 @@ private func resumeBare(_ count: Int) throws {
     }
 }
 
-/// The caller has a task, which can be cancelled while it waits, and so has the handler: the kit promises both.
+/// The minimum that the kit guarantees for an RPC: a cancellable task for the caller, and a task for the handler.
 private func callBare(_ count: Int) throws {
     let executor = BareExecutor()
     for _ in 0..<count {
@@ -85,7 +85,7 @@ private func callOverNetwork(_ count: Int) throws {
     }
 }
 
-/// AppendEntries as Figure 2 of the Raft paper has it.
+/// AppendEntries, as in Figure 2 of the Raft paper.
 private struct Heartbeat: Codable {
     struct Entry: Codable {
         var term: Int

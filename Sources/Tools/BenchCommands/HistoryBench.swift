@@ -1,9 +1,9 @@
 import Foundation
 import Linearizability
 
-/// How long the linearizability checker takes: for real histories, where they are at hand, and for made ones.
+/// Times the linearizability checker on real histories, if available, and on synthetic ones.
 func histories() throws -> [Figure] {
-    try realHistories() + madeHistories()
+    try realHistories() + syntheticHistories()
 }
 
 /// The files of `../shared/data`, or of the folder that QUORUM_HISTORIES names; nothing if there is no such folder.
@@ -33,11 +33,11 @@ private func files(in folder: String) throws -> [(name: String, text: String)] {
     }
 }
 
-private func madeHistories() throws -> [Figure] {
-    let few = MadeHistory(clients: 5, operations: 100_000)
-    let many = MadeHistory(clients: 100, operations: 1_000_000)
-    let mixed = MadeHistory(clients: 100, operations: 100_000)
-    let log = MadeHistory(clients: 10, operations: 20_000)
+private func syntheticHistories() throws -> [Figure] {
+    let few = SyntheticHistory(clients: 5, operations: 100_000)
+    let many = SyntheticHistory(clients: 100, operations: 1_000_000)
+    let mixed = SyntheticHistory(clients: 100, operations: 100_000)
+    let log = SyntheticHistory(clients: 10, operations: 20_000)
     return [
         try checking("5 values, 5 clients, 100,000 operations", few.register(values: 5), CompareAndSetRegister()),
         try checking("unique values, 1,000,000 operations", many.register(values: .max), CompareAndSetRegister()),
@@ -46,7 +46,7 @@ private func madeHistories() throws -> [Figure] {
         try checking("append and get, 10 clients, 20,000 operations", log.texts(puts: 0, gets: 50), KeyValueModel()),
         try checking(
             "compare-and-set, 20 clients, 1,000 operations",
-            MadeHistory(clients: 20, operations: 1000).compareAndSets(values: 5), CompareAndSetRegister()),
+            SyntheticHistory(clients: 20, operations: 1000).compareAndSets(values: 5), CompareAndSetRegister()),
     ]
 }
 

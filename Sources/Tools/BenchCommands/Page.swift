@@ -1,10 +1,10 @@
-/// A page of figures that needs nothing else.
+/// A self-contained HTML page of benchmark results.
 struct Page {
     let title: String
-    /// One below the other, as HTML.
+    /// The HTML of each section, in order.
     let sections: [String]
 
-    /// All of it.
+    /// The complete HTML document.
     var text: String {
         """
         <!DOCTYPE html>

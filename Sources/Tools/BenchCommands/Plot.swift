@@ -7,7 +7,7 @@ struct Curve {
     let values: [Double?]
 }
 
-/// Curves over whole numbers: a drawing, and the numbers below it.
+/// A line chart over integer x values, with a table of its data.
 struct Plot {
     let title: String
     let xName: String
@@ -20,7 +20,7 @@ struct Plot {
     private static let colours = ["#c0392b", "#2471a3", "#1e8449"]
     private static let (width, height, margin) = (640.0, 400.0, 60.0)
 
-    /// The end of the scale: four steps of a round number.
+    /// The maximum of the y axis: four times a round tick interval.
     private var top: Double {
         let step = min(limit, (curves.flatMap(\.values).compactMap(\.self).max() ?? 1) * 1.1) / 4
         let power = pow(10, log10(step).rounded(.down))
@@ -35,7 +35,7 @@ struct Plot {
         Self.height - Self.margin - (Self.height - 2 * Self.margin) * min(1, value / top)
     }
 
-    /// Its part of a page.
+    /// The chart and its table, as HTML.
     var section: String {
         """
         <h2>\(title)</h2>

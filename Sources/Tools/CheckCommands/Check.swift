@@ -15,7 +15,7 @@ package func check(_ arguments: inout Arguments) throws -> Int32 {
     return [2, 1, 4].first { status in results.contains { $0.status == status } } ?? 0
 }
 
-/// Checks one file for the sake of its page, and prints nothing.
+/// Checks one file only to write its HTML page, and prints nothing.
 package func checkSilently(_ file: String, _ arguments: inout Arguments) throws {
     _ = CheckedFile(file, try CheckOptions(&arguments))
 }
@@ -26,7 +26,7 @@ struct CheckOptions {
 
     let files: [String]
     let reading: ReadingOptions
-    /// If there is one, the files hold transactions.
+    /// If set, the files hold transactions, which are checked against this level.
     let isolation: IsolationLevel?
     let format: Format
     let budget: Int
@@ -74,7 +74,8 @@ struct CheckOptions {
         return reading
     }
 
-    /// One file's page is OUT itself, unless that is a folder; in a folder a page is called after its file.
+    /// The path of each file's page: `out` for a single file, or `out/FILE.html` if `out` is a folder or there are
+    /// several files.
     private static func pages(at out: String, for files: [String]) throws -> [String: URL] {
         let root = URL(fileURLWithPath: out)
         let isFolder = files.count > 1 || out.hasSuffix("/") || root.isDirectory

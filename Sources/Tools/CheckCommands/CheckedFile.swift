@@ -202,7 +202,7 @@ struct CheckedFile: Encodable {
         case .json:
             let encoder = JSONEncoder()
             encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-            // Text and finite numbers can always be written.
+            // Encoding strings and finite numbers cannot fail.
             Swift.print(String(decoding: try! encoder.encode(self), as: UTF8.self))
         case .text where status == 2:
             let place = line.map { "\(file):\($0)" } ?? file

@@ -1,6 +1,6 @@
 @_exported import CommandSupport
 
-/// The bodies of the commands in this module, by name. Only `make install` runs the last, so it is not declared.
+/// The bodies of the commands in this module, by name. `copy-kit` is not declared, because only `make install` runs it.
 package let courseCommands: [String: Command.Body] = [
     "init": Command.succeeding(initialise), "release": Command.succeeding(release),
     "copy-kit": Command.succeeding(copyKit),

@@ -45,7 +45,7 @@ func initialise(_ arguments: inout Arguments) throws {
 }
 
 extension Course {
-    /// A sentence for each part that puzzles wait for.
+    /// A note for each part that must be released before some of the puzzles can be.
     func puzzleNotes(in catalogue: TestCatalogue) throws -> [String] {
         var waiting: [String: [String]] = [:]
         for puzzle in puzzles.isEmpty ? [] : try Puzzle.all() where puzzles[puzzle.number] != nil {

@@ -86,7 +86,7 @@ extension Tool {
         return "\(build.products)/labs-\(rawValue)"
     }
 
-    /// Everything that a tool is made of. Comparing it takes milliseconds; asking SwiftPM takes seconds.
+    /// The concatenated sources of the tools. Comparing them takes milliseconds; asking SwiftPM takes seconds.
     private static func sources(of kit: String) -> Data {
         let files = FileManager.default
         let paths = (["Sources/Kit"] + KitSearch.toolFolders).flatMap { folder in

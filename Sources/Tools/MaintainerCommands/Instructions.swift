@@ -1,8 +1,7 @@
 import Foundation
 
-/// `labs instructions`: how many instructions fixed runs take, compared with those on file. Seconds depend on the
-/// machine and on its neighbours; the same binary with the same seed takes the same instructions anywhere, give or take
-/// one in a thousand.
+/// `labs instructions`: compares the instruction counts of fixed runs with the recorded ones. Unlike running time, the
+/// count for a given binary and seed does not depend on the machine or its load, to within 0.1 %.
 func instructions(_ arguments: inout Arguments) throws {
     guard let bundle = try arguments.option("--graders") else {
         throw CommandError("--graders BUNDLE is missing. Run labs help instructions.", status: 2)
@@ -56,7 +55,7 @@ private struct InstructionCounts {
     func write() throws { try writeJSON(millions, to: file.relativePath) }
 }
 
-/// Runs tests under valgrind, which counts.
+/// Counts a test's instructions with valgrind.
 private struct InstructionCounter {
     /// The bundle without its debug information, which valgrind can't read.
     private let stripped: String
@@ -73,8 +72,8 @@ private struct InstructionCounter {
 
     /// The millions of instructions that the second seed of a test takes.
     ///
-    /// The first one pays for what a process does once: Swift searches all conformances of the bundle for each that it
-    /// needs, and the simulation all symbols for static variables. That grows with every test of any lab.
+    /// The first seed includes one-time costs: Swift scans the bundle's protocol conformances, and the simulator scans
+    /// its symbols for static variables. These costs grow with every test of any lab.
     func millions(of test: String) throws -> Double {
         try millions(of: test, seeds: 2) - millions(of: test, seeds: 1)
     }

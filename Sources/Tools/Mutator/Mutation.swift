@@ -1,6 +1,6 @@
 /// A replacement of one piece of text.
 struct Edit {
-    /// Where, in bytes from the beginning of the file.
+    /// Byte offsets from the start of the file.
     let range: Range<Int>
     let text: String
 
@@ -42,7 +42,7 @@ struct Source {
 
     var count: Int { bytes.count }
 
-    /// The text of a part, with some pieces replaced.
+    /// The text of a range, with the edits applied.
     func text(_ range: Range<Int>, with edits: [Edit] = []) -> String {
         var result: [UInt8] = []
         var place = range.lowerBound
@@ -62,7 +62,7 @@ struct Source {
     /// The line number of an offset, counted from 1.
     func line(at place: Int) -> Int { 1 + bytes[..<place].count { $0 == Self.newline } }
 
-    /// The lines in which these edits are, before and after them, each as one line of text.
+    /// The affected lines before and after the edits, each version joined into one line.
     func lines(around edits: [Edit]) -> (original: String, mutated: String) {
         let first = edits.map(\.range.lowerBound).min() ?? 0
         let last = edits.map(\.range.upperBound).max() ?? 0
@@ -77,7 +77,7 @@ struct Source {
         return folded(String(lines.first ?? "")) + (lines.count > 1 ? " ..." : "")
     }
 
-    /// A text in one line.
+    /// Joins text into one line, without comment lines or repeated spaces.
     static func folded(_ text: String) -> String {
         text.split(separator: "\n")
             .filter { !$0.drop(while: \.isWhitespace).hasPrefix("//") }

@@ -1,7 +1,7 @@
 import SwiftSyntax
 
-/// Finds what the usual operators change in one region. Where two operators would come to the same, one of them is left
-/// out: a negated comparison is another comparison, and an `if` that is removed is one whose condition is false.
+/// Applies the standard mutation operators to one region. It skips redundant mutations: negating a comparison equals
+/// another comparison, and removing an `if` equals making its condition false.
 final class MutationFinder: SyntaxVisitor {
     private(set) var mutations: [Mutation] = []
     private let region: Region
@@ -58,7 +58,7 @@ final class MutationFinder: SyntaxVisitor {
 
     override func visit(_ node: IntegerLiteralExprSyntax) -> SyntaxVisitorContinueKind {
         guard let value = Int(node.literal.text.filter { $0 != "_" }) else { return .skipChildren }
-        // One more or less is a mistake where one counts, and nothing where one measures.
+        // Small literals are usually counts, where an off-by-one error matters. Larger ones are doubled and halved.
         let isCount = value < 10
         for other in isCount ? [value + 1, value - 1] : [2 * value, value / 2] {
             add(isCount ? "off by one" : "constant", node, "\(other)")
@@ -92,7 +92,7 @@ final class MutationFinder: SyntaxVisitor {
         return .visitChildren
     }
 
-    /// An index that is one off, unless it is a number by itself, or no number.
+    /// Adds off-by-one mutations of an index, unless it is a literal or clearly not a number.
     private func shift(_ index: ExprSyntax) {
         guard !index.is(IntegerLiteralExprSyntax.self), !index.is(StringLiteralExprSyntax.self),
             !index.is(ClosureExprSyntax.self), index.as(InfixOperatorExprSyntax.self)?.symbol.hasPrefix("..") != true,
@@ -175,27 +175,29 @@ final class MutationFinder: SyntaxVisitor {
     }
 
     private func canBeRemoved(_ node: CodeBlockItemSyntax) -> Bool {
-        guard !isOnlyOneOfIts(node), !isLogging(node), node.id != region.impliedReturn?.id, !isLastOfValue(node) else {
+        guard !isOnlyStatement(node), !isLogging(node), node.id != region.impliedReturn?.id, !endsNonVoidBody(node)
+        else {
             return false
         }
         if let statement = node.item.as(ExpressionStmtSyntax.self) {
-            // Without `else` it is the same as with a condition that is false.
+            // Removing an `if` without `else` duplicates the mutation that makes its condition false.
             if let condition = statement.expression.as(IfExprSyntax.self) { return condition.elseBody != nil }
             return true
         }
         if let guarding = node.item.as(GuardStmtSyntax.self) {
-            // One condition alone becomes `true`; and names can't be left out.
+            // A single condition is already mutated to `true`, and a guard that binds names cannot be removed.
             return guarding.conditions.count > 1 && !guarding.conditions.contains(where: \.bindsNames)
         }
         if node.item.is(ForStmtSyntax.self) || node.item.is(DeferStmtSyntax.self) { return true }
         if node.item.is(ThrowStmtSyntax.self) || node.item.is(BreakStmtSyntax.self) { return true }
         if node.item.is(ContinueStmtSyntax.self) { return true }
         guard let expression = node.item.as(ExprSyntax.self) else { return false }
-        return !setsWhatMustBeSet(expression)
+        return !initializesProperty(expression)
     }
 
-    /// The only statement of an `if` or a loop, without which that does nothing; or of a closure, which may be a value.
-    private func isOnlyOneOfIts(_ node: CodeBlockItemSyntax) -> Bool {
+    /// Whether this is the only statement of an `if`, loop or `defer`, so that removing it duplicates another mutation,
+    /// or of a closure, which may return its value.
+    private func isOnlyStatement(_ node: CodeBlockItemSyntax) -> Bool {
         guard let list = node.parent?.as(CodeBlockItemListSyntax.self), list.count == 1 else { return false }
         if list.parent?.is(ClosureExprSyntax.self) == true { return true }
         guard let owner = list.parent?.as(CodeBlockSyntax.self)?.parent else { return false }
@@ -206,13 +208,13 @@ final class MutationFinder: SyntaxVisitor {
     /// Log messages do not affect behaviour.
     private func isLogging(_ node: CodeBlockItemSyntax) -> Bool { node.trimmedDescription.hasPrefix("node.log(") }
 
-    /// Without it a function that returns something would end without doing so.
-    private func isLastOfValue(_ node: CodeBlockItemSyntax) -> Bool {
+    /// Whether this is the last statement of a function that must return a value.
+    private func endsNonVoidBody(_ node: CodeBlockItemSyntax) -> Bool {
         guard case .body(let statements, let type) = region.shape else { return true }
         return type != nil && type != "Void" && statements.last?.id == node.id
     }
 
-    private func setsWhatMustBeSet(_ expression: ExprSyntax) -> Bool {
+    private func initializesProperty(_ expression: ExprSyntax) -> Bool {
         guard region.isInitializer, let assignment = expression.as(InfixOperatorExprSyntax.self) else { return false }
         let target =
             assignment.leftOperand.as(DeclReferenceExprSyntax.self)?.baseName.text

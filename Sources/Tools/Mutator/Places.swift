@@ -6,7 +6,7 @@ extension SyntaxProtocol {
     var start: Int { positionAfterSkippingLeadingTrivia.utf8Offset }
     var end: Int { endPositionBeforeTrailingTrivia.utf8Offset }
 
-    /// The innermost ancestor that satisfies `wanted`, up to a limit.
+    /// The innermost ancestor of the given type.
     func enclosing<Wanted: SyntaxProtocol>(_ type: Wanted.Type) -> Wanted? {
         var node = parent
         while let here = node {
@@ -16,7 +16,7 @@ extension SyntaxProtocol {
         return nil
     }
 
-    /// Whether something of this type is in it, other than in a closure or in a declaration inside.
+    /// Whether the node has a descendant of this type, outside nested closures and type declarations.
     func hasOwn<Wanted: SyntaxProtocol>(_ type: Wanted.Type) -> Bool {
         children(viewMode: .sourceAccurate).contains { child in
             if child.is(Wanted.self) { return true }
@@ -27,7 +27,7 @@ extension SyntaxProtocol {
 }
 
 extension ClosureExprSyntax {
-    /// Whether it may suspend: it does already.
+    /// Whether the closure already contains an `await`, and so may suspend.
     var isAsync: Bool { statements.hasOwn(AwaitExprSyntax.self) || statements.contains { $0.isForAwait } }
 }
 
@@ -40,7 +40,7 @@ extension InfixOperatorExprSyntax {
 }
 
 extension ConditionElementSyntax {
-    /// Whether it declares something that is used later, so that it can't be left out.
+    /// Whether the condition binds a name, and so cannot be removed.
     var bindsNames: Bool {
         switch condition {
         case .optionalBinding: true

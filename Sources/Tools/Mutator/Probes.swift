@@ -1,8 +1,8 @@
 import SwiftSyntax
 
 extension Region {
-    /// The position for a probe, which records that a mutation was reached: before the innermost statement
-    /// around it that may have a neighbour. A run that never gets there is the same with the mutant and without.
+    /// The offset for a probe, which records that a mutation was reached. It precedes the innermost enclosing statement
+    /// that is not an implicit value. The mutant cannot affect a run that never reaches the probe.
     /// - Returns: nil if the region has no statements.
     func probe(for mutation: Mutation) -> Int? {
         guard case .body(let statements, _) = shape else { return nil }
@@ -16,7 +16,7 @@ extension Region {
 }
 
 extension CodeBlockItemSyntax {
-    /// Whether it may have to stay alone, as the value of a closure or of a branch does.
+    /// Whether this may be the implicit value of a closure or branch, and so must remain its only statement.
     fileprivate var mayBeValue: Bool {
         guard let list = parent?.as(CodeBlockItemListSyntax.self), list.count == 1 else { return false }
         guard let owner = list.parent?.as(CodeBlockSyntax.self)?.parent else { return true }

@@ -1,11 +1,10 @@
 import SwiftSyntax
 
-/// A part of a file that is there several times in the mutated copy, once for each mutant: the body of a function, or
-/// an expression outside of all bodies, such as the first value of a property.
+/// A part of a file that the mutated copy repeats for each mutant: a function body, or an expression outside any body,
+/// such as a property's initial value.
 struct Region {
     enum Shape {
-        /// Statements. The body of a function that needs no `return` gets one, as there will be more than one
-        /// statement.
+        /// A function body. An implicit `return` is made explicit, because the mutated body has several statements.
         case body(CodeBlockItemListSyntax, returns: String?)
         case value(ExprSyntax)
     }
@@ -40,15 +39,14 @@ struct Region {
 struct TypeInfo {
     var name = ""
     var isActor = false
-    /// Whether there is a `node`, and so a clock to sleep by.
+    /// Whether the type has a `node`, whose clock a mutant can use to sleep.
     var hasNode: Bool { properties.contains("node") }
     /// Properties that an initializer must set.
     var unset: Set<String> = []
-    /// All properties.
     var properties: Set<String> = []
     /// Stored properties that may change.
     var variables: Set<String> = []
-    /// The methods that neither suspend nor have to stay as they are.
+    /// The actor's synchronous methods that can be given an async copy.
     var methods: [FunctionDeclSyntax] = []
 
     init() {}
@@ -80,7 +78,7 @@ struct TypeInfo {
 extension FunctionDeclSyntax {
     var isAsync: Bool { signature.effectSpecifiers?.asyncSpecifier != nil }
 
-    /// A protocol may ask for a public method, and then it must stay as it is.
+    /// A public method may satisfy a protocol requirement, so it must stay synchronous.
     fileprivate var canBecomeAsync: Bool {
         body != nil && !isAsync
             && !modifiers.contains { ["public", "static", "nonisolated", "package"].contains($0.name.text) }
@@ -178,13 +176,13 @@ final class RegionFinder: SyntaxVisitor {
 }
 
 extension FunctionDeclSyntax {
-    /// `sendEntries(to:)`.
+    /// The name with its argument labels, such as `sendEntries(to:)`.
     var title: String {
         let labels = signature.parameterClause.parameters.map { $0.firstName.text + ":" }
         return "\(name.text)(\(labels.joined()))"
     }
 
-    /// The same, with the names of unlabelled parameters, which distinguish overloads: `append(command:)`.
+    /// Like `title`, with the names of unlabelled parameters, which distinguish overloads: `append(command:)`.
     fileprivate var fullTitle: String {
         let names = signature.parameterClause.parameters.map {
             ($0.firstName.text == "_" ? $0.secondName ?? $0.firstName : $0.firstName).text + ":"

@@ -1,23 +1,22 @@
 import SwiftSyntax
 
-/// The mistake that this course is about: something else runs between two statements of an actor's method.
+/// Generates actor reentrancy bugs, in which another task runs between two statements of an actor's method.
 ///
-/// `await` is allowed only in async functions. So each synchronous method of an actor that no protocol requires
-/// gets an async twin in the mutated copy. Its async callers call the twin while such a
-/// mutant is active. All else is untouched, and without an active mutant nothing ever suspends that doesn't in the
-/// original.
+/// `await` is allowed only in async functions. So each synchronous method of an actor that no protocol requires gets an
+/// async twin in the mutated copy. Its async callers call the twin while such a mutant is active. Without an active
+/// mutant, the code suspends only where the original does.
 struct Suspensions {
     let actor: TypeInfo
 
     static func twin(_ name: String) -> String { name + "__suspending" }
 
-    /// How a mutant suspends: for two milliseconds, in which messages arrive and no time-out passes. That is what a
-    /// student's `await` of another server costs. An actor without a clock yields to the tasks that are due now.
+    /// The statement that suspends a mutant. Two milliseconds are about one RPC: long enough for messages to arrive,
+    /// but too short for a timeout. An actor without a clock yields instead.
     private var pause: String {
         actor.hasNode ? "try? await node.clock.sleep(for: .milliseconds(2))" : "await Task.yield()"
     }
 
-    // MARK: - Where
+    // MARK: - Suspension points
 
     /// The mutations that suspend between two statements.
     /// - Parameter isDirect: whether the code can suspend in place, or only in the method's twin.
@@ -39,8 +38,7 @@ struct Suspensions {
         return result
     }
 
-    /// Whether a statement leaves a function with what is decided by then: a suspension before it delays that, and no
-    /// more.
+    /// Whether a statement only exits, without reading the actor's state. Suspending before it would merely delay it.
     private func onlyEnds(_ item: CodeBlockItemSyntax) -> Bool {
         if item.item.is(BreakStmtSyntax.self) || item.item.is(ContinueStmtSyntax.self) { return true }
         guard let end = item.item.as(ReturnStmtSyntax.self) else { return false }
@@ -51,7 +49,7 @@ struct Suspensions {
                 || value.is(IntegerLiteralExprSyntax.self))
     }
 
-    /// Whether the region is a method with a twin.
+    /// Whether the region is a method that has an async copy, its twin.
     func isTwin(_ region: Region) -> Bool {
         !region.isAsync && method(of: region) != nil
     }
@@ -87,7 +85,7 @@ struct Suspensions {
             expression = declaration.bindings.first?.initializer?.value
         }
         if let assignment = expression?.as(InfixOperatorExprSyntax.self) {
-            // All of it replaced: that is a suspension before the statement.
+            // A plain assignment to the whole property is covered by suspending before the statement.
             guard
                 !assignment.leftOperand.is(DeclReferenceExprSyntax.self)
                     || assignment.operator.is(BinaryOperatorExprSyntax.self)
@@ -148,7 +146,7 @@ struct Suspensions {
 }
 
 extension SyntaxProtocol {
-    /// The closure around it inside a body, if any.
+    /// The closure that encloses this node within the body, if any.
     fileprivate func closure(in statements: CodeBlockItemListSyntax) -> ClosureExprSyntax? {
         enclosing(ClosureExprSyntax.self).flatMap { $0.start >= statements.start ? $0 : nil }
     }
@@ -159,7 +157,7 @@ extension SyntaxProtocol {
         enclosing(type).map { $0.start >= statements.start } ?? false
     }
 
-    /// Whether an `await` to its left covers it already.
+    /// Whether an enclosing `await` already covers this node.
     fileprivate func isAwaited(in statements: CodeBlockItemListSyntax) -> Bool {
         guard let awaiting = enclosing(AwaitExprSyntax.self), awaiting.start >= statements.start else { return false }
         return (closure(in: statements)?.start ?? 0) <= awaiting.start
@@ -209,7 +207,7 @@ private final class Calls: SyntaxVisitor {
     }
 }
 
-/// Where a name is used.
+/// Finds the references to a name.
 private final class Names: SyntaxVisitor {
     private var uses: [DeclReferenceExprSyntax] = []
     private let name: String

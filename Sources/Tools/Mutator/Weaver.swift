@@ -2,9 +2,9 @@ import SwiftOperators
 import SwiftParser
 import SwiftSyntax
 
-/// A file with its mutants, and how to write them all into one copy of it: mutant schemata. In the copy each function
-/// holds its body once for each mutant and chooses by a number, so that all mutants are compiled at once; and each is
-/// compiled as ordinary code, so that a mutant that does not compile affects no other.
+/// Writes all mutants of a file into one copy of it (mutant schemata). Each function has a body for each mutant,
+/// selected by number at run time, so one build covers them all. The bodies are separate, so a mutant that does not
+/// compile affects no other.
 struct Weaver {
     private struct Numbered {
         let id: Int
@@ -14,16 +14,16 @@ struct Weaver {
 
     let source: Source
     private let regions: [(region: Region, mutations: [Numbered])]
-    /// The mutants that can be asked for.
+    /// All mutants of the file.
     let mutants: [Mutant]
-    /// Those that are left out.
+    /// The IDs of the mutants to omit.
     private var dropped: Set<Int> = []
 
     /// - Parameter first: the number of the first mutant.
     init(_ source: Source, first: Int) {
         self.source = source
         let file = Parser.parse(source: source.text(0..<source.count))
-        // Operators have a precedence that the parser doesn't know.
+        // The parser ignores operator precedence, so apply it now.
         let folded = OperatorTable.standardOperators.foldAll(file) { _ in }.as(SourceFileSyntax.self) ?? file
         var (id, mutants): (Int, [Mutant]) = (first, [])
         regions = RegionFinder.regions(of: folded).map { region in
@@ -49,7 +49,7 @@ struct Weaver {
             original: mutation.original ?? lines.original, mutated: mutation.mutated ?? lines.mutated)
     }
 
-    /// The copy with all mutants but some.
+    /// The mutated copy, with all mutants except `dropped`.
     mutating func text(without dropped: Set<Int>) -> String {
         self.dropped = dropped
         let edits = regions.flatMap { region, _ in [Edit](woven(region)) }
@@ -114,8 +114,8 @@ struct Weaver {
             + "// @mutant \(cases.flatMap(\.ids).map { "\($0)" }.joined(separator: ","))\n"
     }
 
-    /// A mutant's body with an end of its own. If it doesn't return or initialise what it must, the compiler says so
-    /// there, and not at the function's end, where all mutants of the function would be blamed.
+    /// Gives a mutant's body its own exit. The compiler then reports a missing return or initialisation there, instead
+    /// of at the function's end, where all of the function's mutants would be blamed.
     private static func closed(_ body: String, _ region: Region) -> String {
         if case .body(_, "Void") = region.shape { return "\(body)\nreturn\n" }
         return "guard activeMutant == 0 else {\n\(body)\n}\nfatalError()\n"
@@ -123,7 +123,7 @@ struct Weaver {
 
     // MARK: - Twins
 
-    /// The twin of a method, which may suspend, behind the method.
+    /// Inserts a method's twin, its async copy, after the method.
     private func twin(of region: Region, _ suspensions: Suspensions) -> [Edit] {
         guard let method = suspensions.method(of: region), let body = method.body,
             case .body(let statements, _) = region.shape, isNeeded(method.name.text, region.type)
@@ -145,7 +145,7 @@ struct Weaver {
         ]
     }
 
-    /// The calls of twins that there are.
+    /// The calls in a region to methods for which a twin is generated.
     private func calls(in region: Region, isTwin: Bool = false) -> [(callee: String, edits: [Edit])] {
         Suspensions(actor: region.type).calls(in: region, isTwin: isTwin).filter { isNeeded($0.callee, region.type) }
     }

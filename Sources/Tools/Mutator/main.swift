@@ -24,8 +24,8 @@ let activeMutant = """
     /// The number of the mutant that is active in this process; 0 for none.
     let activeMutant = getenv("LAB_MUTANT").flatMap { Int(String(cString: $0)) } ?? 0
 
-    /// Where the file LAB_REACHED is in memory, which has a byte for each mutant; 0 if there is none. A number, since a
-    /// constant of another type would be made anew for each server.
+    /// The address of the memory-mapped file LAB_REACHED, which has a byte for each mutant; 0 if there is none. It is
+    /// an Int because the simulator would initialise a constant of another type again for each server.
     private let marks: Int = {
         guard let file = getenv("LAB_REACHED").map({ open($0, O_RDWR) }) else { return 0 }
         return Int(bitPattern: mmap(nil, Int(lseek(file, 0, SEEK_END)), PROT_WRITE, MAP_SHARED, file, 0))

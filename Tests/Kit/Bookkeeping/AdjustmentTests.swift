@@ -18,7 +18,7 @@ final class AdjustmentTests: ClassTestCase {
         Dictionary(uniqueKeysWithValues: times.map { ("Lab2A_\($0)_attempt_2027-02-\($1)_a.zip", "30") })
     }
 
-    func testTimesAsSystemsWriteThem() {
+    func testTimestampParsesCourseSystemFormats() {
         let forms = [
             "2027-02-08 21:15:40", "2027-02-08T21:15", "Monday, 8 February 2027, 9:15 PM", "Feb 8, 2027 915 PM",
             "Monday, February 8, 2027, 9:15\u{202f}PM", "8.2.2027 21:15", "8-Feb-2027 21:15",
@@ -38,7 +38,7 @@ final class AdjustmentTests: ClassTestCase {
         assertProblem("ends before the deadline") { try grade(attempts(["jo": "08-12-00-00"])) }
     }
 
-    func testTheLatePolicy() throws {
+    func testLatePolicyAppliesPenaltyGraceAndLimit() throws {
         try useRoster(users)
         try useCourse(course)
         try grade(attempts(["jo": "08-23-59-40", "al": "09-00-00-00", "ed": "10-00-10-00"]))
@@ -51,7 +51,7 @@ final class AdjustmentTests: ClassTestCase {
         assertSaid("30 of 30, adjusted to 27 -> 30 of 30 (the deadline or the late policy changed)")
     }
 
-    func testMoodlesTimesAreInItsWorksheet() throws {
+    func testMoodleSubmissionTimesAreReadFromWorksheet() throws {
         try useRoster(moodle(times: ["Tuesday, 9 February 2027, 9:15 PM", "-", "-"]))
         try useCourse(course)
         try grade(["Jo Doe_7_assignsubmission_file/a.zip": "30"])
@@ -69,7 +69,7 @@ final class AdjustmentTests: ClassTestCase {
         }
     }
 
-    func testAMissingTimeIsNotGuessed() throws {
+    func testUnknownSubmissionTimeGetsNoLatePenalty() throws {
         try useRoster(canvas())
         try useCourse(course)
         try grade(["doejo_LATE_12_1_a.zip": "30", "roeal_13_2_a.zip": "30"])
@@ -111,7 +111,7 @@ final class AdjustmentTests: ClassTestCase {
         assertSaid("Moodle cannot import that")
     }
 
-    func testATeamDoesNotSeeOneMembersReason() throws {
+    func testTeamReportHidesIndividualAdjustmentReason() throws {
         try useRoster("Name,Team\nJo,red\nAl,red\n")
         try adjust("red,Lab2A,points,-40,copied", "Jo,Lab2A,excused,,surgery")
         try grade(["red/a": "22"])
@@ -120,7 +120,7 @@ final class AdjustmentTests: ClassTestCase {
         XCTAssert(sheet.contains("copied") && !sheet.contains("surgery"), sheet)
     }
 
-    func testANamedFileStillAppliesWhenTheOptionIsForgotten() throws {
+    func testStoredAdjustmentsFileAppliesWhenOptionIsOmitted() throws {
         try put("term.csv", "Student;Lab;Type;Value;Reason\nal;Lab2A;points;-2;style\nal;Lab2;points;1;whole lab")
         options.adjustments = "\(folder)/term.csv"
         try grade(["al/a": "22"])

@@ -35,7 +35,7 @@ final class ClassListTests: FolderTestCase {
         XCTAssertEqual(entries["doejo_LATE_12"]?.author.isLate, true)
     }
 
-    func testBlackboardAttemptsAndReceipts() throws {
+    func testBlackboardFilesAreGroupedByAttemptWithoutReceipts() throws {
         let (first, second) = ("Lab_2_j_doe_attempt_2026-01-02-03-04-05", "Lab_2_al_attempt_2026-01-02-03-04-05")
         for name in [first + ".txt", first + "_Raft.swift", first + "_Log.swift", second + ".txt"] { try put(name) }
         let entries = try entries()
@@ -45,7 +45,7 @@ final class ClassListTests: FolderTestCase {
         XCTAssertEqual(try ClassList(folder).skipped.count, 2)
     }
 
-    func testMoodleFoldersAndFlatFiles() throws {
+    func testMoodleFoldersAndFlatFilesAreBothRead() throws {
         try put(".work/Lab2Raft/Raft.swift")
         try put("Jo Doe_7_assignsubmission_onlinetext_/onlinetext.html")
         try shell(
@@ -88,7 +88,7 @@ final class ClassListTests: FolderTestCase {
         XCTAssertEqual(shards, [["a", "d"], ["b", "e"], ["c"]])
     }
 
-    func testFoldersThatCannotBeUsed() throws {
+    func testInvalidClassFoldersAreRejected() throws {
         try put("all.zip")
         try put("long/\(String(repeating: "a", count: 251))")
         try put("outer/assignment_1_export/submission_metadata.yml")

@@ -37,7 +37,7 @@ final class ClassPageTests: ClassTestCase {
 
     private func page(_ summary: ClassSummary) -> String { ClassPage.html(title: "Class", assignments: [summary]) }
 
-    func testFiguresCountEachGradedSubmissionOnce() {
+    func testStatisticsCountEachGradedSubmissionOnce() {
         var (refused, interrupted) = (sheet("eve", []), sheet("fay", ["2A.9"]))
         (refused.obstacle, interrupted.isComplete) = (.refused(["No."]), false)
         let summary = summary([
@@ -60,7 +60,7 @@ final class ClassPageTests: ClassTestCase {
         XCTAssertEqual([(9, 10), (8, 10), (5, 5), (4, 4)].map(isFlagged), [true, false, true, false])
     }
 
-    func testOnlyKnownAndEqualSourcesAreIdentical() {
+    func testIdenticalSubmissionsRequireEqualSourceDigests() {
         var sheets = ["a", "b", "c", "d", "e"].map { sheet($0, [nil, nil, nil]) }
         let mixed = summary(sheets, sources: ["a": "1", "c": "1"], old: ["d": "1", "e": "2"])
         XCTAssertEqual(mixed.identical, [[0, 2]])
@@ -88,14 +88,14 @@ final class ClassPageTests: ClassTestCase {
         XCTAssertFalse(html.contains("gone_99") || html.contains("graded alike"))
     }
 
-    func testAFolderOfAReleasedVersionIsShown() throws {
+    func testClassPageRendersLegacyFolder() throws {
         let stored = URL(fileURLWithPath: "../../Project/Compatibility/Grades", relativeTo: URL(filePath: #filePath))
         let html = ClassPage.html(title: "Class", of: try current(in: stored.standardizedFileURL.path))
         let texts = ["1 of 2 submissions graded", "profile strict 1", "<b>noLeader</b>", "carol: 0 of "]
         XCTAssertEqual(texts.filter { !html.contains($0) }, [])
     }
 
-    func testStudentsTextStaysText() {
+    func testStudentTextIsHTMLEscaped() {
         let text = "</pre><x-tag a=\"b\">&amp;<\u{338}x-tag \u{202e}"
         var broken = sheet(text + "2", [])
         (broken.obstacle, broken.intakeNotes) = (.doesNotBuild(text, errors: [text, text]), [text])
@@ -112,14 +112,14 @@ final class ClassPageTests: ClassTestCase {
         XCTAssert(html.contains("Call <code>a&lt;b</code>."))
     }
 
-    func testAClassWithoutAGradeHasNoFigures() {
+    func testUngradedClassShowsNoStatistics() {
         var refused = sheet("eve", [])
         refused.obstacle = .refused(["No."])
         let html = page(summary([refused]))
         XCTAssert(html.contains("0 of 1 submission graded") && !html.contains("median"))
     }
 
-    func testTheExportForJPlagHasAFolderForEachSubmissionAndTheSkeletonApart() throws {
+    func testJPlagExportSeparatesSubmissionsAndSkeleton() throws {
         wanted = ["Lab2Raft", "Lab3KVRaft"]
         for path in ["Labs/Lab3KVRaft/Clerk", "ann/x/Labs/Lab3KVRaft/Clerk", "ann/x/Labs/Lab2Raft/Raft", "bob/Raft"] {
             try put(path + ".swift", "// \(path)\n")

@@ -15,7 +15,7 @@ class ClassTestCase: FolderTestCase {
     var (isForced, showsReplay, format) = (false, false, SheetFormat.text)
     /// The submissions whose tests ran in the last call of `grade`.
     private(set) var ran: [String] = []
-    /// What the last command printed.
+    /// The output of the last command.
     var output: [String] = []
 
     lazy var grades: String = "\(folder)/Grades"
@@ -32,7 +32,7 @@ class ClassTestCase: FolderTestCase {
     }
 
     /// Replaces the class folder.
-    /// - Parameter files: what each holds: `30`, `22` or `0` for the points that it earns, or `refused`.
+    /// - Parameter files: the contents of each file: `30`, `22` or `0` for the points that it earns, or `refused`.
     func download(_ files: [String: String]) throws {
         try? FileManager.default.removeItem(atPath: "\(folder)/Class")
         for (name, text) in files { try put("Class/\(name)", text) }
@@ -61,7 +61,7 @@ class ClassTestCase: FolderTestCase {
         output = try ClassGrades(records, about: [assignment], options: options).publish()
     }
 
-    /// What `--dry-run` shows.
+    /// Simulates `--dry-run`.
     func preview(_ files: [String: String]? = nil) throws {
         if let files { try download(files) }
         let (assignment, records) = (Assignment(parts: [part]), try GradesFolder(grades))
@@ -117,7 +117,7 @@ class ClassTestCase: FolderTestCase {
         try text(path).replacing("\u{feff}", with: "").components(separatedBy: "\r\n").dropLast()
     }
 
-    /// What `labs report` shows.
+    /// The grades that `labs report` would show.
     func current(in path: String? = nil) throws -> ClassGrades {
         try ClassGrades(
             GradesFolder(path ?? grades), about: [], options: ClassOptions(course: options.course, names: options.names)
@@ -130,7 +130,7 @@ class ClassTestCase: FolderTestCase {
         return listed.reduce(into: [:]) { $0[$1.student] = $1.value }
     }
 
-    /// Each student's result, by how the student's name begins.
+    /// Each student's result, keyed by the first word of the name.
     func results() throws -> [String: String] {
         let records = try current().all.first { $0.assignment.key == part }?.records ?? []
         let pairs = records.flatMap { $0.sheet.outcomes ?? [] }.map {

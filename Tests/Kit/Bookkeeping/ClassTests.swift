@@ -12,7 +12,7 @@ final class ClassTests: ClassTestCase {
         (FileManager.default.subpaths(atPath: "\(folder)/\(path)") ?? []).sorted()
     }
 
-    func testTheTable() {
+    func testScoreTableShowsRefusedAndIncompleteSubmissions() {
         let exam = Exam(tests: [Exam.Test(name: "Lab2ATests.T/test", points: 5)])
         var evil = ScoreSheet("=cmd|'/c calc'!A1", exam: exam, seeds: 1, notes: [])
         (evil.obstacle, evil.isComplete) = (.refused(["\"a\", b"]), true)
@@ -29,7 +29,7 @@ final class ClassTests: ClassTestCase {
         XCTAssert(table.text.contains("0      0  incomplete"), table.text)
     }
 
-    func testTheTableNamesACap() {
+    func testScoreTableReportsSafetyCap() {
         let tests = [Exam.Test(name: "Lab2ATests.T/a", points: 95), Exam.Test(name: "Lab2ATests.T/b", points: 5)]
         var sheet = ScoreSheet("al", exam: Exam(tests: tests), seeds: 1, notes: [])
         let failure = Ledger.Failure(kind: "twoLeaders", message: "", question: nil, section: nil, severity: .safety)
@@ -40,7 +40,7 @@ final class ClassTests: ClassTestCase {
         XCTAssert(csv.hasSuffix("not 95.\",\(sheet.profileLabel),safety,graded,\r\n"), csv)
     }
 
-    func testEachHasOneReportInTheFormatThatWasAskedForLast() throws {
+    func testChangingFormatReplacesOldReports() throws {
         try grade(two)
         format = .junit
         try grade()
@@ -87,7 +87,7 @@ final class ClassTests: ClassTestCase {
         assertSaid("changed: Lab2A of al: 22 of 30 -> 0 of 30")
     }
 
-    func testAChangeOfPointsRunsNothing() throws {
+    func testChangingPointsRescoresWithoutRerunningTests() throws {
         try grade(two)
         points = [10, 10]
         try grade()
@@ -101,7 +101,7 @@ final class ClassTests: ClassTestCase {
         assertSaid("because a test was added")
     }
 
-    func testAnotherPartInTheSameFolderKeepsBoth() throws {
+    func testGradingSecondPartKeepsGradesOfFirst() throws {
         try useRoster("Username\nal\njo\n")
         try grade(two)
         part = "Lab2B"
@@ -119,7 +119,7 @@ final class ClassTests: ClassTestCase {
         XCTAssertEqual(ran, [])
     }
 
-    func testTwoWeeksOfCanvasDoNotMix() throws {
+    func testCanvasAssignmentsGetSeparateGradebookColumns() throws {
         try useRoster(canvas())
         try grade(["doejo_12_1_a.zip": "22"])
         part = "Lab2B"
@@ -147,7 +147,7 @@ final class ClassTests: ClassTestCase {
         }
     }
 
-    func testTheLaterOfTwoRecordsIsMerged() throws {
+    func testMergeKeepsNewerRecord() throws {
         try grade(["al/a": "22"], to: "\(folder)/First")
         try grade(["al/a": "30"], to: "\(folder)/Second")
         for (name, order) in ["A": ["First", "Second"], "B": ["Second", "First"]] {
@@ -161,7 +161,7 @@ final class ClassTests: ClassTestCase {
         assertSaid("mixed: the submissions were not graded alike; they differ in the seeds")
     }
 
-    func testAnEditedTableIsKeptAndNamed() throws {
+    func testHandEditedScoreTableIsArchivedAndReported() throws {
         try grade(two)
         let edited = try text("Grades/scores.csv").replacing("al,22,22", with: "al,22,25")
         try put("Grades/scores.csv", edited)
@@ -170,7 +170,7 @@ final class ClassTests: ClassTestCase {
         XCTAssertEqual(try text("Grades/history/scores.1.csv"), edited)
     }
 
-    func testAFolderOfAnEarlierVersionOpensWhole() throws {
+    func testLegacyFolderOpensWithoutDataLoss() throws {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Grades").standardized.path
         try FileManager.default.copyItem(atPath: stored, toPath: grades)
         try merge([grades], to: "\(folder)/Merged")

@@ -5,13 +5,13 @@ import XCTest
 @testable import Bookkeeping
 @testable import Grading
 
-/// A grade follows from what is on file, and from nothing else.
+/// Grades depend only on the stored inputs.
 final class FactsTests: ClassTestCase {
     private let course = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\n[Lab2B]\ndeadline = 2027-03-08\n"
     private let header = "student,assignment,kind,value,reason\n"
     private let two = ["al/a": "22", "jo/a": "30"]
 
-    func testALaterLabLeavesTheEarlierOneAlone() throws {
+    func testGradingLaterLabDoesNotChangeEarlierGrades() throws {
         try useCourse(course)
         options.sharesWithTeams = true
         try useRoster("Username,Team,submission_timestamp\nal,red,2027-02-09 10:00\ned,red,\njo,blue,2027-02-01 10:00")
@@ -35,7 +35,7 @@ final class FactsTests: ClassTestCase {
         assertSaid("kept: the work of jo has not changed since 2027-02-01 10:00")
     }
 
-    func testATeamKeepsItsTimeHoweverTheRosterChanges() throws {
+    func testTeamSubmissionTimeSurvivesRosterChanges() throws {
         try useCourse(course)
         func useTeam(_ members: [String], at time: String) throws {
             let rows = members.map { "\($0),lab-red,2027-\(time) 10:00\n" }.joined()
@@ -50,13 +50,13 @@ final class FactsTests: ClassTestCase {
         }
     }
 
-    func testHiddenTestsOfNoPartAreNoOtherAssignment() {
+    func testHiddenTestOfUnknownPartDoesNotChangeAssignment() {
         let tests = [Exam.Test(name: "Lab2ATests.T/testA", points: 1)]
         let extra = Exam.Test(name: "Lab2XExtra.T/testB", points: 1, isHidden: true)
         XCTAssertEqual(Assignment(of: tests + [extra], named: ["Lab2"]), Assignment(of: tests, named: ["Lab2"]))
     }
 
-    func testEveryCommandFollowsAChangeOfPoints() throws {
+    func testChangedPointsApplyToPreviewReportAndMerge() throws {
         try useCourse("seeds = 1")
         try useRoster("Username\nal\njo\n")
         try grade(two)
@@ -75,7 +75,7 @@ final class FactsTests: ClassTestCase {
         assertSaid("no course file here has Lab2A", "no earlier grade of Lab2A changed")
     }
 
-    func testAHiddenTestThatIsNotAtHandKeepsItsPoints() throws {
+    func testMissingHiddenTestKeepsStoredPoints() throws {
         try useCourse("seeds = 1")
         options.course.testPoints["Lab2A/testSecret"] = 3
         try grade(two)
@@ -83,7 +83,7 @@ final class FactsTests: ClassTestCase {
         XCTAssertEqual(try values(of: "Lab2A"), ["al": "22 of 25", "jo": "25 of 25"])
     }
 
-    func testTheFolderMovesAloneOrWithItsAdjustments() throws {
+    func testAdjustmentsFileIsFoundAfterFolderMoves() throws {
         try put("a/term.csv", header + "al,Lab2A,points,-2,style")
         options.adjustments = "\(folder)/a/term.csv"
         try grade(two, to: "\(folder)/a/Grades")
@@ -98,7 +98,7 @@ final class FactsTests: ClassTestCase {
         XCTAssert(try current().noteLines.contains { $0.hasPrefix("missing: ") })
     }
 
-    func testAdjustmentsThatApplyToNothingAreNamed() throws {
+    func testUnusedAdjustmentsAreReported() throws {
         options.names += ["Lab1", "MIT1"]
         options.course.labs = ["MIT1", "Lab2"]
         try useRoster("Username,Notes\nal,\njo,\n,a stray note\n")
@@ -118,7 +118,7 @@ final class FactsTests: ClassTestCase {
         assertProblem("\"joe\" is not on the roster") { try grade() }
     }
 
-    func testHiddenTestsOfNoPartAreNamed() throws {
+    func testUngradedHiddenTestsAreReported() throws {
         for (name, test) in ["Lab2AExam": "Used", "Lab2BExam": "Other", "Midterm": "Loose"] {
             try put("kit/Tests/Hidden/\(name)/T.swift", "class T {\n    func test\(test)() {}\n}")
         }
@@ -155,7 +155,7 @@ final class FactsTests: ClassTestCase {
         XCTAssertEqual(try results(), ["al": "7", "jo": "15"])
     }
 
-    func testAnotherLabsFeedbackIsKept() throws {
+    func testFeedbackOfPreviousLabIsArchived() throws {
         options.writesFeedbackArchive = true
         try grade(["doejo_12_1_a.zip": "22"])
         let first = try XCTUnwrap(FileManager.default.contents(atPath: "\(grades)/feedback.zip"))
@@ -166,14 +166,14 @@ final class FactsTests: ClassTestCase {
     }
 
     /// A dry run without --to has no folder.
-    func testAFileIsFoundWithoutAFolder() throws {
+    func testStoredPathResolvesWithoutGradesFolder() throws {
         XCTAssertEqual(
             try StoredPath("term.csv", from: "").resolved(from: ""),
             "\(FileManager.default.currentDirectoryPath)/term.csv")
     }
 
     /// The release that wrote this folder stored results, but no roster.
-    func testGradesWithoutTheirFactsStayAsTheyAre() throws {
+    func testLegacyGradesWithoutRosterStayUnchanged() throws {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Term").standardized.path
         try FileManager.default.copyItem(atPath: "\(stored)/Grades", toPath: grades)
         let expected = [
@@ -192,7 +192,7 @@ final class FactsTests: ClassTestCase {
         XCTAssertEqual(
             try lines("Grades/gradebook.csv").map { $0.split(separator: ",").last }, ["MIT1", "100", "80", "95"])
         XCTAssertEqual(try values(of: "MIT1"), expected)
-        // With the files of that time, the same grades follow.
+        // The original input files give the same grades.
         try put("kit/Tests/MIT1MapReduce/1/T.swift")
         try put("kit/Tests/MIT2KVServer/2A/T.swift")
         options.course = try Course(ofKit: "\(folder)/kit", override: "\(stored)/course.ini")

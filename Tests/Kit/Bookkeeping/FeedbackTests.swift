@@ -4,7 +4,7 @@ import XCTest
 @testable import Bookkeeping
 @testable import Grading
 
-/// What students get back.
+/// The reports and feedback archives that students receive.
 final class FeedbackTests: ClassTestCase {
     private func archive() throws -> [String: Data] {
         try require("unzip")
@@ -31,7 +31,7 @@ final class FeedbackTests: ClassTestCase {
         }
     }
 
-    func testCanvasGetsTheNamesOfItsDownload() throws {
+    func testCanvasFeedbackUsesDownloadedFileNames() throws {
         (options.writesFeedbackArchive, format) = (true, .json)
         try grade(["müllerzoë_LATE_12_1_a.zip": "22", "roeal_13_2_Raft.swift": "0"])
         let files = try archive()
@@ -40,7 +40,7 @@ final class FeedbackTests: ClassTestCase {
         XCTAssertFalse(try text("out/roeal_13_2_Raft.swift.txt").contains("In Exam"))
     }
 
-    func testCanvasGetsNoSheetUnderAnotherStudentsNumber() throws {
+    func testCanvasFeedbackNeverGoesToWrongStudent() throws {
         options.writesFeedbackArchive = true
         try useRoster("Name,Canvas ID,Team\nJo Doe,12,Red\nAl Roe,13,Red\nEd Poe,14,none\nCy Loe,15,none\n")
         try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\nAl Roe,Lab2A,points,1,illness")

@@ -14,7 +14,7 @@ final class GradebookTests: ClassTestCase {
         return try lines("Grades/gradebook.csv")
     }
 
-    func testCanvas() throws {
+    func testCanvasExportScalesGradesAndOmitsUngradedStudents() throws {
         let files = ["doejo_12_1_a.zip": "22", "roeal_13_2_a.zip": "refused"]
         XCTAssertEqual(
             try export(canvas().replacing("30.00", with: "100.00"), files),
@@ -48,7 +48,7 @@ final class GradebookTests: ClassTestCase {
             [header, "Doe,jo,44"])
     }
 
-    func testBrightspace() throws {
+    func testBrightspaceExportKeepsEndOfLineColumnLast() throws {
         let title = "Lab 2A Points Grade <Numeric MaxPoints:100 Weight:10>"
         XCTAssertEqual(
             try export("Username,\(title),Quiz Points Grade,End-of-Line Indicator\n#jo,,4,#\n", ["jo/a": "22"]),
@@ -58,7 +58,7 @@ final class GradebookTests: ClassTestCase {
             ["Username,Lab2A Points Grade,End-of-Line Indicator", "#jo,22,#"])
     }
 
-    func testCellsThatSomebodyElseFilledStay() throws {
+    func testManuallyEnteredGradesAreKeptByDefault() throws {
         let roster = canvas(["EX", "26.00", "30.00"])
         XCTAssertEqual(try export(roster, all).dropFirst(2), ["\"Poe, Ed\",14,s15,epoe,A,30"])
         assertSaid("kept: Doe, Jo (12) has EX", "kept: Roe, Al (13) has 26", "to enter 22, pass --overwrite")
@@ -67,7 +67,7 @@ final class GradebookTests: ClassTestCase {
         assertSaid("kept: Doe, Jo (12) has EX", "replaced: Roe, Al (13): 26 will become 22")
     }
 
-    func testAGradeThatLabsWroteIsReplaced() throws {
+    func testPreviouslyExportedGradeIsReplaced() throws {
         _ = try export(canvas(), ["roeal_13_2_a.zip": "22"])
         let better = ["roeal_13_5_a.zip": "30"]
         for _ in 1...2 {
@@ -81,7 +81,7 @@ final class GradebookTests: ClassTestCase {
         assertSaid("stale: Roe, Al (13) has 30")
     }
 
-    func testRostersAsSpreadsheetsSaveThem() throws {
+    func testRosterAcceptsSpreadsheetCSVDialects() throws {
         let forms = [
             "Name;Student ID\r\n\"Doe, Jo\";7\r\n", "Class list, autumn\n\nName\tStudent ID\n\nDoe, Jo\t7\n\t\n",
             "sep=;\nName;Student ID;;\nDoe, Jo;7;;\n;;;", " Name , Student ID\r \"Doe, Jo\" , 7\r",
@@ -91,7 +91,7 @@ final class GradebookTests: ClassTestCase {
         }
     }
 
-    func testRostersThatAreRefused() throws {
+    func testMalformedRostersAreRejected() throws {
         let expected = [
             "Jo,7\nAl,8": "has no header", "Name,ID\n": "no students", "Name,ID\nDoe, Jo,7": ":2: the row has more",
             "Name,ID\n\n\"Jo,7\nAl,8": ":3: a quotation mark", "Name,ID\nJo,1.23E+08": "has rounded the ID",
@@ -110,7 +110,7 @@ final class GradebookTests: ClassTestCase {
         }
     }
 
-    func testTextStaysText() {
+    func testCSVFormulasAndXMLMarkupAreEscaped() {
         for text in ["a\"\u{301},=1+1,b", "a,\u{301}b", "a\r\nb", "=\u{301}1", "a;=1+1", "a;\"=1+1", "@a\n+1"] {
             let csv = String(String.UnicodeScalarView(CSV.text(of: [[text, "end"]]).unicodeScalars.dropLast(2)))
             XCTAssertEqual(CSV.rows(of: csv, separator: ",").map(\.cells.count), [2], csv)

@@ -23,7 +23,7 @@ final class HiddenTestWarningTests: XCTestCase {
 
     private func headlines(_ sheets: ScoreSheet...) -> [String] { HiddenTestWarning.all(in: sheets).map(\.headline) }
 
-    func testAFailureOfTheReferenceIsMarkedUntilTheTestIsOff() {
+    func testHiddenTestThatFailsReferenceIsFlaggedUntilDisabled() {
         var sheet: ScoreSheet = sheet(failingWith: "noLeader")
         XCTAssertEqual(headlines(sheet), [])
         sheet.referenceCheck?.failures = results(failingWith: "noLeader")

@@ -4,7 +4,7 @@ import XCTest
 @testable import Bookkeeping
 @testable import Grading
 
-/// What the export makes of Swift that JPlag's grammar rejects.
+/// How the export rewrites Swift syntax that JPlag's grammar rejects.
 final class JPlagTests: FolderTestCase {
     private func rewritten(_ source: String) -> String {
         String(decoding: JPlagSource.rewrite(Data(source.utf8)), as: UTF8.self)
@@ -25,7 +25,7 @@ final class JPlagTests: FolderTestCase {
         XCTAssertEqual(written, ["class Raft {}\n", "class Raft { func run() {} }\n"])
     }
 
-    func testConcurrencyAndEffectsAreLeftOut() {
+    func testRewriteRemovesConcurrencyAndEffectKeywords() {
         check([
             "public actor Raft: RaftPeer {}": "public class Raft: RaftPeer {}",
             "nonisolated func f() async throws(Failure) -> Int": "func f() -> Int",
@@ -38,7 +38,7 @@ final class JPlagTests: FolderTestCase {
         ])
     }
 
-    func testNewerDeclarationsBecomeOlderOnes() {
+    func testDeclarationsAreRewrittenToOlderSyntax() {
         check([
             "package func f(_ x: sending some P) -> (any Q)?": "func f(_ x: P) -> (Q)?",
             "package(set) var x = 0": "internal(set) var x = 0",
@@ -49,7 +49,7 @@ final class JPlagTests: FolderTestCase {
         ])
     }
 
-    func testNewerStatementsAndExpressionsBecomeOlderOnes() {
+    func testStatementsAndExpressionsAreRewrittenToOlderSyntax() {
         check([
             "if let a, var b { }": "if let a = a, var b = b { }",
             "guard let self else { }": "guard let self = self else { }",
@@ -62,7 +62,7 @@ final class JPlagTests: FolderTestCase {
         ])
     }
 
-    func testNamesThatLookLikeKeywordsAndOlderSwiftStay() {
+    func testRewriteKeepsKeywordLikeIdentifiersAndOlderSyntax() {
         let source = """
             for actor in actors { actor.run(some, any: package, await: x.async) }
             var some = all & mask
@@ -74,7 +74,7 @@ final class JPlagTests: FolderTestCase {
         XCTAssertEqual(rewritten(source), source)
     }
 
-    func testCommentsAndStringsAreNotCode() {
+    func testRewriteIgnoresKeywordsInCommentsAndStrings() {
         let source = "// actor A \"\n/* await /* try */ actor B */ f(\"actor C // await\", \"/*\")\n"
         XCTAssertEqual(rewritten(source + "actor D {}"), source + "class D {}")
         check([
@@ -85,7 +85,7 @@ final class JPlagTests: FolderTestCase {
         ])
     }
 
-    func testEveryLineKeepsItsNumber() {
+    func testRewritePreservesLineNumbers() {
         check([
             "@available(\n*, message: \"\"\"\n\"\"\")\nfunc f()": "\n\n\nfunc f()",
             "#if compiler(>=6.0)\nf()\n#else\ng()\n#endif\n": "\nf()\n\ng()\n\n",
@@ -93,7 +93,7 @@ final class JPlagTests: FolderTestCase {
         ])
     }
 
-    func testOddInputKeepsItsLines() {
+    func testRewritePreservesLineCountOfMalformedInput() {
         check(["f(\"open\nactor A {}": "f(\"open\"\nclass A {}", "/* actor A": "/* actor A", "": ""])
         XCTAssertEqual(JPlagSource.rewrite(Data([0xFF] + " try x".utf8)), Data("\u{FFFD} x".utf8))
         for piece in ["\"\\(", "#", "{[", ")", "@a(", "\\", "\"\"\"", "try ", "if let ", "extension [", "#if "] {

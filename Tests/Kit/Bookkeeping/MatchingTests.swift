@@ -21,7 +21,7 @@ final class MatchingTests: ClassTestCase {
         if let text { assertSaid(text, line: line) }
     }
 
-    func testCanvas() throws {
+    func testCanvasMatchRequiresConsistentIDAndName() throws {
         let files = ["doejo_12_1_a.zip": "30", "roeal_LATE_13_2_a.zip": "22", "poeed_99_3_a.zip": "30"]
         try check(canvas(), files, gives: ["Doe": "30", "Roe": "22"], saying: "late: Roe, Al (13)")
         assertSaid("not on the roster: \"poeed_99_3_a\"")
@@ -31,21 +31,21 @@ final class MatchingTests: ClassTestCase {
         try check(canvas(), ["anon_aB3_1_a.zip": "30"], gives: [:], saying: "anonymous grading")
     }
 
-    func testAnotherRostersIDIsNotCanvass() throws {
+    func testPlainRosterIDIsNotTreatedAsCanvasID() throws {
         let files = ["doejo_13_1_a.zip": "30", "roeal_12_2_a.zip": "22"]
         try check(plain, files, gives: ["Jo": "30", "Al": "22"], saying: "matched by name only")
         try check("ID\n12\n13\n", files, gives: [:], saying: "Canvas ID")
         try check(plain, ["doejo_5_1_a.zip": "30", "doejo_6_2_a.zip": "30"], gives: [:], saying: "several accounts")
     }
 
-    func testCanvasGroups() throws {
+    func testCanvasGroupsMatchByTeamColumn() throws {
         try check(canvas(), ["team1_12_1_a.zip": "30"], gives: [:], saying: "add a column Team")
         let teams = "Student,ID,Section,Team\n\"Doe, Jo\",12,A,Team 1\n\"Roe, Al\",13,A,Team 1\n\"Poe, Ed\",14,A,Two\n"
         try check(teams, ["team1_12_1_a.zip": "22"], gives: ["Doe": "22", "Roe": "22"])
         try check(teams, ["team1_14_1_a.zip": "22"], gives: [:], saying: "who is not in the team")
     }
 
-    func testMoodle() throws {
+    func testMoodleMatchesParticipantsAndGroups() throws {
         let groups = ["Red_9_assignsubmission_file/a.zip": "22", "Blue_7_assignsubmission_file/a.zip": "30"]
         try check(moodle(teams: ["Red", "Red", "Blue"]), groups, gives: ["Jo": "22", "Al": "22", "Ed": "30"])
         try check(moodle(), groups, gives: [:], saying: "conflict:")
@@ -76,7 +76,7 @@ final class MatchingTests: ClassTestCase {
         try check(twins, ["Lab 2_a_doe\(attempt)_a.zip": "30"], gives: [:], saying: "ambiguous:")
     }
 
-    func testBlackboardsAttemptsAndGroups() throws {
+    func testBlackboardUsesLastAttemptAndMatchesGroups() throws {
         let files = ["Lab 2A_doe\(attempt)_a.zip": "22", "Lab 2A_doe_attempt_2027-02-01-00-00-00_a.zip": "30"]
         try check(blackboard, files, gives: ["Jo": "22"], saying: "the last attempt counts")
         let group = ["Lab 2A_Team 1\(attempt)_a.zip": "30"]
@@ -84,7 +84,7 @@ final class MatchingTests: ClassTestCase {
         try check("Name,Username,Team\nJo,doe,Team 1\nAl,roe,Team 1\n", group, gives: ["Jo": "30", "Al": "30"])
     }
 
-    func testBrightspace() throws {
+    func testBrightspaceMatchesByNameAndUsesLastAttempt() throws {
         let roster = "OrgDefinedId,Last Name,First Name,End-of-Line Indicator\n#012,Doe,Jo,#\n#013,Roe-Poe,Al,#\n"
         let files = [
             "1-9 - Jo Doe - Feb 8, 2027 915 PM - a.zip": "22", "1-9 - Jo Doe - Feb 8, 2027 1105 AM - a.zip": "30",
@@ -103,7 +103,7 @@ final class MatchingTests: ClassTestCase {
         try check(plain, files, gives: ["Jo": "22"], saying: "not on the roster: \"al@other.edu")
     }
 
-    func testGitHubClassroom() throws {
+    func testGitHubClassroomMatchesByUserTeamOrRepository() throws {
         let roster = "identifier,github_username,name,group_name\na,codes,Jo,\nb,al-r,Al,\nc,ed,Ed,Red Team\n"
         let files = ["raft-1-al-r/a": "22", "raft-1-x-codes/a": "30", "raft-1-red-team/a": "0"]
         try check(roster, files, gives: ["Al": "22", "Ed": "0"], saying: "not on the roster: \"raft-1-x-codes\"")
@@ -113,7 +113,7 @@ final class MatchingTests: ClassTestCase {
         try check(export, ["raft-blue/a": "22"], gives: ["jo": "22", "al": "22"])
     }
 
-    func testGradescope() throws {
+    func testGradescopeMatchesSubmittersAndReportsConflicts() throws {
         func export(_ people: String...) -> [String: String] {
             let lines = ["submission_1:", "  :submitters:"] + people.map { "  - " + $0.replacing("|", with: "\n    ") }
             return ["submission_1/a": "22", "submission_metadata.yml": lines.joined(separator: "\n")]
@@ -126,7 +126,7 @@ final class MatchingTests: ClassTestCase {
         try check(plain, export(":sid: 99|:name: Al Roe"), gives: [:], saying: "conflict:")
     }
 
-    func testNamesThatPeopleChose() throws {
+    func testHandNamedSubmissionsMatchByIDOrName() throws {
         try check(plain, ["12.zip": "30", "roe, al/a": "22"], gives: ["Jo": "30", "Al": "22"])
         try check(plain, ["jo+13/a": "22"], gives: ["Jo": "22", "Al": "22"])
         try check(plain, ["jo+max/a": "22"], gives: [:], saying: "no student has the ID \"max\"")
@@ -166,7 +166,7 @@ final class MatchingTests: ClassTestCase {
         XCTAssertEqual(ran, ["doejo_12"])
     }
 
-    func testATeamColumn() throws {
+    func testTeamColumnGivesGradeToAllMembers() throws {
         let roster = "ID,Name,Team\n11,Jo,team1\n12,Al,Team1\n13,Ed,11\n"
         try check(roster, ["Team 1.zip": "22"], gives: ["Jo": "22", "Al": "22"])
         try check(roster, ["11.zip": "22"], gives: [:], saying: "ambiguous:")
@@ -176,7 +176,7 @@ final class MatchingTests: ClassTestCase {
         try check("ID,Name,Team\n5,Jo,1-11\n6,Al,11-1\n", ["111.zip": "22"], gives: [:], saying: "ambiguous:")
     }
 
-    func testTheInstructorCorrectsTheMatching() throws {
+    func testManualMatchingSurvivesRegradeAndMerge() throws {
         try check(canvas(), ["team1_12_1_a.zip": "30", "poeed_14_2_a.zip": "22"], gives: ["Poe": "22"])
         let rows = try lines("Grades/matching.csv")
         XCTAssertEqual(

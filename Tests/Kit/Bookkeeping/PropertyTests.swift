@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Bookkeeping
 
-/// Compares sequences of commands with each other, so that no model can repeat a mistake in the rules.
+/// Compares sequences of commands with each other instead of with a model, which could share a bug with the code.
 final class PropertyTests: ClassTestCase {
     /// The inputs of one `labs grade`.
     private struct Command {
@@ -55,7 +55,7 @@ final class PropertyTests: ClassTestCase {
         return try lines("Grades/gradebook.csv") + caps
     }
 
-    func testTheRightCommandUndoesAWrongOne() throws {
+    func testRegradingWithCorrectInputsUndoesMistake() throws {
         for history in [[Command()], [Command(), Command(day: 14)], [Command(), resubmission]] {
             let right = history[history.count - 1]
             var later = right
@@ -72,7 +72,7 @@ final class PropertyTests: ClassTestCase {
     }
 
     /// An old export before the right one looks exactly like unchanged work that was handed in again.
-    func testAWrongFirstCommandIsUndoneOrQuestioned() throws {
+    func testMistakeInFirstGradingIsUndoneOrReported() throws {
         let expected = try gradebook(after: [Command()])
         for (name, mistake) in mistakes {
             var wrong = Command()
@@ -101,14 +101,14 @@ final class PropertyTests: ClassTestCase {
         XCTAssertEqual(results[0].map(\.count), [2, 1])
     }
 
-    func testAStoppedGradingCanBeRepeated() throws {
+    func testInterruptedGradingCanBeRetried() throws {
         for history in [[Command()], [Command(), resubmission], [Command(), Command(part: "Lab2B")]] {
             try start(with: history.dropLast())
             try stopAtEachWrite { try run(history[history.count - 1]) }
         }
     }
 
-    func testAStoppedMergeCanBeRepeated() throws {
+    func testInterruptedMergeCanBeRetried() throws {
         try start(with: [Command()])
         try shell("cp -R Grades Before")
         try run(resubmission)

@@ -4,9 +4,9 @@ import XCTest
 
 @testable import Bookkeeping
 
-/// Plays random terms, and compares every grade and every listed change with a simple model.
+/// Simulates random semesters, and compares every grade and every listed change with a simple model.
 final class TermTests: ClassTestCase {
-    /// What is true of one lab. Times are days of February.
+    /// The model's state for one lab. Times are days of February.
     private struct Lab {
         /// What each student has handed in, and what the last `labs grade` saw of it.
         var handedIn: [String: Int] = [:]
@@ -15,7 +15,7 @@ final class TermTests: ClassTestCase {
         var hasTeams: Bool = false
         /// The days on which rosters have shown each student's work. PropertyTests checks this rule without a model.
         var times: [String: [(work: Int, day: Int)]] = [:]
-        /// The day that counts, which is the roster's until a newer one shows the work.
+        /// Each student's effective submission day: the earliest that a roster has shown for the current work.
         var days: [String: Int] = [:]
         var extended: Set<String> = []
         var publicPoints: Int = 22
@@ -33,7 +33,7 @@ final class TermTests: ClassTestCase {
     private var state: UInt64 = 0
     private var events: [String] = []
 
-    func testRandomTerms() throws {
+    func testGradesMatchModelOverRandomSemesters() throws {
         try useCourse(
             "late-penalty = 2 points per day\n[Lab2A]\ndeadline = 2027-02-04\n[Lab2B]\ndeadline = 2027-02-08\n")
         var changes = 0
@@ -109,7 +109,7 @@ final class TermTests: ClassTestCase {
         options.roster = nil
         options.sharesWithTeams = false
         if !isFirst, pick([true, false, false]) {
-            // Today's roster is only the gradebook to fill, because the command is about no single assignment.
+            // The command names no assignment, so the current roster serves only as the gradebook to fill in.
             if term.values.allSatisfy({ !$0.roster.isEmpty }), pick([true, false]) { try exportRoster() }
             events.append("MERGE, roster: \(options.roster != nil)")
             return try merge([], to: grades)
@@ -124,7 +124,7 @@ final class TermTests: ClassTestCase {
         for (student, work) in lab.graded {
             guard let day = lab.roster[student]?.lastPush else { continue }
             let known = lab.times[student]?.first { $0.work == work }?.day
-            // New work cannot have come in at the time of the old.
+            // A roster is stale if it dates new work no later than the previous work.
             let isStale = known == nil && day <= lab.times[student]?.last?.day ?? 0
             lab.days[student] = min(day, known ?? day)
             if !isStale { lab.times[student, default: []].append((work, day)) }

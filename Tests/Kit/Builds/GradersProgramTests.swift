@@ -36,13 +36,13 @@ final class GradersProgramTests: XCTestCase {
         XCTAssertEqual(BuildLayout(.swiftbuild, scratch: root).objects(of: "Lab2Raft"), folder)
     }
 
-    func testOneBundle() throws {
+    func testScriptListsAndRunsTestsOfSingleBundle() throws {
         let path = try program(.native, bundles: ["QuorumPackageTests"]).path
         try assertRuns(path, "--list-tests", printing: tests)
         try assertRuns(path, tests[0], printing: ["xctest -XCTest \(tests[0]) /debug/QuorumPackageTests.xctest"])
     }
 
-    func testABundleForEachTarget() throws {
+    func testScriptRunsEachTargetInItsOwnBundle() throws {
         let path = try program(.swiftbuild, bundles: ["Lab2ATests", "Lab2BTests"]).path
         try assertRuns(
             path, "\(tests[1]),\(tests[2])", status: 1,
@@ -52,7 +52,7 @@ final class GradersProgramTests: XCTestCase {
             ])
     }
 
-    func testACopyHasItsOwnBundles() throws {
+    func testCopiedScriptUsesCopiedBundles() throws {
         try program(.native, bundles: ["QuorumPackageTests"]).copy(to: "\(root)/copy")
         try assertRuns("\(root)/copy", tests[0], printing: ["xctest -XCTest \(tests[0]) /QuorumPackageTests.xctest"])
     }

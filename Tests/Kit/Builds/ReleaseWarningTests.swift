@@ -3,7 +3,7 @@ import XCTest
 @testable import CourseCommands
 
 final class ReleaseWarningTests: XCTestCase {
-    func testAWarningIsShownOnceAndFailsNothing() {
+    func testCompilerWarningIsShownOnceAndDoesNotFailRelease() {
         let warning = "/r/Call.swift:29:26: warning: 'withUnsafeContinuation(isolation:_:)' is deprecated"
         let output = [
             warning, "   | `- warning: deprecated", warning, "warning: '--build-system native' is deprecated",

@@ -97,7 +97,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertThrowsError(try read("profile = standard 99"))
     }
 
-    func testEditorsDoNotChangeTheMeaning() throws {
+    func testParsingIgnoresEncodingAndLineEndings() throws {
         let windows = text.replacing("\n", with: "\r\n\r\n")
         for encoding in [String.Encoding.utf8, .utf16, .utf16LittleEndian, .windowsCP1252] {
             XCTAssertEqual(try read(windows, as: encoding), try read(text), "\(encoding)")
@@ -105,7 +105,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(try read("\u{feff}" + text), try read(text))
     }
 
-    func testAMistakeNamesItsLineAndTheRemedy() throws {
+    func testParseErrorReportsLineAndRemedy() throws {
         let mistakes = [
             "\nprofil = mit": "course.ini:2: 'profil' is not a setting. The nearest valid name is 'profile'.",
             "profile = standard 9": "'standard 3'",
@@ -133,7 +133,7 @@ final class CourseFileTests: XCTestCase {
         }
     }
 
-    func testItIsReadAsPeopleTypeIt() throws {
+    func testParsingToleratesCaseSpacingAndQuotes() throws {
         let forms = [
             "labs = Lab2A, Lab3B": [
                 "LABS = lab2a LAB3B", "labs = Lab 2A, Lab 3B", "labs = 2A, 3b", "labs = \"Lab2A\", \"Lab3B\"",
@@ -199,7 +199,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(Array(course.released(parts: ["Lab2A"], tests: []).latePolicies.keys), ["Lab2A"])
     }
 
-    func testTheFingerprintOfTheKitFollowsItsCodeOnly() throws {
+    func testKitFingerprintDependsOnlyOnCode() throws {
         func code(_ files: [String: String]) throws -> [Data] {
             try GradeRecord.Basis.code(in: folder(with: files), ["Tests"])
         }
@@ -208,7 +208,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(try code(["Tests/Hidden/E.swift": "last != leader", "Tests/Notes.md": "new"]), original)
     }
 
-    func testAKitWithoutACourseFileChangesNothing() throws {
+    func testMissingCourseFileGivesDefaultCourse() throws {
         let kit = try folder(with: ["other.ini": "seeds = 2"])
         XCTAssertEqual(try Course(ofKit: kit, override: nil), Course())
         XCTAssertEqual(try Course(ofKit: kit, override: "\(kit)/other.ini").seeds, 2)
@@ -216,7 +216,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(try Course(ofKit: folder(with: ["course.ini": "seeds = 2"]), override: "none"), Course())
     }
 
-    func testStudentsLearnNothingOfHiddenTestsOrLaterParts() throws {
+    func testReleasedCourseFileOmitsHiddenTestsAndLaterParts() throws {
         let course = try read(text)
         XCTAssertEqual(try read(course.text(for: .instructor)), course)
         let released = course.released(parts: ["Lab2A"], tests: try catalogue().tests()).text(for: .student)
@@ -224,7 +224,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertFalse(released.contains("testSecret") || released.contains("Lab3"), released)
     }
 
-    func testPartsAreScaledBeforeTheCap() {
+    func testPartScoresAreScaledBeforeSafetyCap() {
         func totals(isUnsafe: Bool) -> Totals {
             let items = [("Lab2A", 69, 69), ("Lab2A", 0, 2), ("Lab2B", 10, 10)].map { part, earned, worth in
                 Totals.Item(
@@ -239,7 +239,7 @@ final class CourseFileTests: XCTestCase {
 }
 
 extension CourseFileTests {
-    func testAnExamFollowsTheCourse() throws {
+    func testCourseFileOverridesExamTestsAndPoints() throws {
         let (election, speed) = ("Lab2ATests.Election/testElection", "Lab3ATests.Plain/testSpeed")
         let exam = Exam(tests: [.init(name: election, points: 4), .init(name: "Exam.Lab2AExam/testSecret", points: 9)])
         let others = exam.tests + [.init(name: speed, points: 1), .init(name: "Lab3ATests.Plain/testOther", points: 1)]

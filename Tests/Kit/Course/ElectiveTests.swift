@@ -23,14 +23,14 @@ final class ElectiveTests: XCTestCase {
         ]
     }
 
-    func testOnlyACourseThatListsItHasIt() throws {
+    func testLab9IsIncludedOnlyIfCourseListsIt() throws {
         for course in [Course(), try read("labs = all\nprofile = standard 3"), try read("labs = Lab8")] {
             XCTAssertEqual(Set(try hasLab9(course)), [false])
         }
         XCTAssertEqual(Set(try hasLab9(read("labs = Lab2, Lab9\nprofile = standard 3"))), [true])
     }
 
-    func testEarlierVersionsHaveNoTestsOfIt() {
+    func testProfilesBeforeVersion3HaveNoLab9Tests() {
         XCTAssertThrowsError(try read("format = 2\nlabs = Lab9")) {
             XCTAssertEqual(
                 "\($0)", "course.ini:2: the profile standard 2 has no tests of Lab9. Write profile = standard 3.")
@@ -42,7 +42,7 @@ final class ElectiveTests: XCTestCase {
         XCTAssertEqual(points, [nil, nil, 5])
     }
 
-    func testCommandsAskForItsBuild() {
+    func testCommandsForLab9TestsSetLabOnly() {
         let requests = ["Lab9ATests.T/t", "Exam.Lab9BHidden/t", "Lab90ATests.T/t"].map { TestName($0).buildRequest }
         XCTAssertEqual(requests, ["LAB_ONLY=Lab9 ", "LAB_ONLY=Lab9 ", ""])
     }

@@ -45,7 +45,7 @@ final class LeakTests: XCTestCase {
         try Shell.run(["bash", "\(kit)/\(script)"] + arguments, environment: ["LAB_COURSE": ""])
     }
 
-    /// What the kit's maintainers do.
+    /// Records the current files as the kit's own, as its maintainers do.
     private func publish() throws {
         try Git(folder: kit).run("add", "--all")
         XCTAssertEqual(try published("--write", "--skeleton").status, 0)
@@ -71,7 +71,7 @@ final class LeakTests: XCTestCase {
         return try HistoryCheck(release.history(), of: release, leaks: check(naming: names))
     }
 
-    /// As a version of the kit without these checks would.
+    /// Writes and commits a release without checking it for leaks.
     private func releaseUnchecked() throws {
         let release = try ReleaseFolder(students)
         _ = try release.write(source(), keepsSkeleton: false)
@@ -112,12 +112,12 @@ final class LeakTests: XCTestCase {
 
     // MARK: - What ships
 
-    func testTheKitsOwnFilesPassUnlisted() throws {
+    func testUnmodifiedKitPassesLeakCheck() throws {
         let check = try check(needsEveryName: true)
         XCTAssertEqual(check.listing + check.proof.problems, [])
     }
 
-    func testAReferenceInLabsStopsTheReleaseCommittedOrNot() throws {
+    func testSolutionInSkeletonBlocksReleaseEvenIfUncommitted() throws {
         try put(given + answer, at: skeleton)
         XCTAssertEqual(try check().listing.last, "  changed  \(skeleton) (not committed): it equals \(reference)")
         try commit()
@@ -128,7 +128,7 @@ final class LeakTests: XCTestCase {
         XCTAssert(try LeakCheck(source(), keeping: ["Labs/Lab2Raft/"], needsEveryName: true).proof.holds)
     }
 
-    func testAnyChangeToTheSkeletonNeedsAName() throws {
+    func testSkeletonChangesMustBeListedInCourseFile() throws {
         try put(given + "// A solution of my own.\n", at: skeleton)
         try put("struct Log {}\n", at: "Labs/Lab2Raft/Log.swift")
         XCTAssertEqual(
@@ -155,7 +155,7 @@ final class LeakTests: XCTestCase {
         }
     }
 
-    func testAddedFilesAreListedAndNeedANameInNewCourses() throws {
+    func testAddedFilesMustBeListedInNewCourseFormat() throws {
         try put("\0PNG", at: "Sources/Lab2Raft/sketch.png")
         try put("<svg/>", at: "Sources/Docs/a, b.svg")
         try Git(folder: kit).run("rm", "--quiet", "Sources/Lab2Raft/HANDOUT.md")
@@ -221,7 +221,7 @@ final class LeakTests: XCTestCase {
         XCTAssertEqual(try check(needsEveryName: true).listing + history().proof.problems, [])
     }
 
-    func testEachReleaseRewritesThePageOfLabs() throws {
+    func testEachReleaseRewritesLabIndexPage() throws {
         let (page, file): (String, String) = ("[Raft](../Sources/Lab2Raft/HANDOUT.md)\n", AllowList.pageOfLabs)
         try put(page, at: file)
         try publish()
@@ -237,7 +237,7 @@ final class LeakTests: XCTestCase {
 
     // MARK: - The list of the kit's files
 
-    func testTheListCannotBlessALeakByAccident() throws {
+    func testPublishedFileListRejectsAccidentalLeak() throws {
         try put(given + answer, at: skeleton)
         XCTAssertEqual(try published().status, 1)
         XCTAssert(try published("--write").output.contains("the skeleton has changed"))
@@ -248,7 +248,7 @@ final class LeakTests: XCTestCase {
         XCTAssertThrowsError(try check()) { XCTAssert("\($0)".contains("missing or damaged")) }
     }
 
-    func testTheListOfThisKitIsUpToDate() throws {
+    func testPublishedFileListIsUpToDate() throws {
         try XCTSkipIf(
             FileManager.default.fileExists(atPath: "\(repository)/\(Course.fileName)"), "this clone holds a course")
         let result = try Shell.run(["\(repository)/\(script)"])

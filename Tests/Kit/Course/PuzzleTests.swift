@@ -29,7 +29,7 @@ final class PuzzleTests: XCTestCase {
         return ((source.files + students.files).filter { $0.contains("Puzzles/") }, puzzles.notes)
     }
 
-    func testACourseSetsPuzzlesAndTellsStudentsOnlyOfReleasedOnes() throws {
+    func testReleasedCourseFileListsOnlyReleasedPuzzles() throws {
         let course = try course("1 = 2", "Puzzle 10 = 5 points", "deadline = 2027-02-09 23:59")
         XCTAssertEqual(course.puzzles, [1: 2, 10: 5])
         XCTAssertEqual(course.points(of: TestName("Puzzles/puzzle10"), usually: 1), 5)
@@ -44,7 +44,7 @@ final class PuzzleTests: XCTestCase {
         }
     }
 
-    func testAReleaseHasOnlyThePuzzlesThatAreSetAndTheirCode() throws {
+    func testReleaseContainsOnlyAssignedPuzzlesAndTheirCode() throws {
         try XCTSkipUnless(Git(folder: repository).hasCommittedKit, "needs git's history")
         XCTAssertEqual(try release(course()).files, [])
         var withoutSnapshots = try course("1 = 2", "10 = 5")
@@ -69,7 +69,7 @@ final class PuzzleTests: XCTestCase {
         XCTAssert(try release(course, through: "Lab2B", earlier: [file]).files.contains(file), "Students have it.")
     }
 
-    func testInitNamesThePartThatAPuzzleWaitsFor() throws {
+    func testInitReportsWhichPartDelaysPuzzleRelease() throws {
         let cases: [(puzzle: Int, labs: [String], part: String)] = [
             (1, ["Lab2", "Lab4"], "Lab2C"), (1, ["Lab2", "MIT3A"], "MIT3A"), (10, ["Lab3", "Lab4"], "Lab3B"),
             (15, ["Lab5"], "Lab5A"), (20, ["Lab6", "Lab7A"], "Lab7A"),
@@ -98,7 +98,7 @@ final class PuzzleTests: XCTestCase {
         XCTAssertEqual(try PuzzleEditions.record(from: git, in: editions), [])
     }
 
-    func testFindersFilesDoNotChangeAFingerprint() throws {
+    func testFingerprintIgnoresMacOSMetadataFiles() throws {
         let extras: [[String: String]] = [
             [:], [".DS_Store": "1", "A/.DS_Store": "2", "A/._B.swift": "3"], ["A/C": ""],
         ]
@@ -111,7 +111,7 @@ final class PuzzleTests: XCTestCase {
         XCTAssertNotEqual(prints[0], prints[2])
     }
 
-    func testReleaseAlsoCannotNamePuzzlesOrTheirSolutions() throws {
+    func testExtraReleaseFilesCannotIncludePuzzlesOrSolutions() throws {
         let scope = try ReleaseScope(
             course: Course(), through: nil, catalogue: TestCatalogue(kit: repository),
             labs: CourseLab.all(in: repository))
@@ -134,7 +134,7 @@ final class PuzzleTests: XCTestCase {
         XCTAssertEqual(copied.filter { $0.lowercased().contains("puzzles") }, [])
     }
 
-    /// The project plays them all on the extended Raft, but a release may have only the plain one.
+    /// The project's tests run all puzzles on the extended Raft, but a release may have only the plain one.
     func testEachPuzzleAppliesToTheCodeOfItsOwnLab() throws {
         let puzzles = try Puzzle.all(in: repository)
         XCTAssertEqual(puzzles.map(\.number), Array(1...max(puzzles.count, 1)))
@@ -148,7 +148,7 @@ final class PuzzleTests: XCTestCase {
         }
     }
 
-    func testVersion1OfTheProgressFileOpensAndDamageIsNamed() throws {
+    func testProgressFileReadsVersion1AndReportsCorruption() throws {
         func read(_ puzzles: String, version: Int = 1) throws -> PuzzleProgress {
             let text = #"{"format": "quorum puzzles", "version": \#(version), "puzzles": \#(puzzles)}"#
             return try PuzzleProgress(reading: Data(("\u{feff}" + text).utf8))

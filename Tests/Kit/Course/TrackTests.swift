@@ -39,38 +39,38 @@ final class TrackTests: XCTestCase {
         XCTAssertEqual(["t", "MIT4B/t", "4B/t", "MIT4C/t"].map(tests[1].matches), [true, true, false, false])
     }
 
-    func testALongNumberIsNoLabs() {
+    func testFourDigitNumberIsNotParsedAsLab() {
         let tests = ["MIT6824Exam.Lab2AHidden/t", "Lab2026Exam.Lab2AHidden/t", "MIT6824Exam.T/t"].map(TestName.init)
         XCTAssertEqual(tests.map(\.coursePart), ["Lab2A", "Lab2A", "MIT6824Exam"])
     }
 
-    func testRequirementsOfTheTrackComeAfterThoseThatItBuildsOn() {
+    func testMITRequirementsSortAfterStandardOnes() {
         let numbers = ["Kit.1", "2A.1", "3B.1", "MIT1.2", "MIT1.10", "MIT2A.1", "MIT2B.1", nil]
         let citations = numbers.map { Citation(kind: "a", severity: .safety, requirement: $0, sentence: nil) }
         XCTAssertEqual(citations.reversed().sorted(), citations)
     }
 
-    func testTheCapAppliesToEachLabOfTheTrack() {
+    func testSafetyCapAppliesToEachMITLabSeparately() {
         let items = ["Lab2A", "MIT1", "MIT2A", "MIT2B"].map {
             Totals.Item(part: $0, earned: 20, worth: 20, isPassed: true, isUnsafe: $0 == "MIT2A", isMITs: false)
         }
         XCTAssertEqual(Totals(items, profile: .standard, safetyCap: 50).parts.map(\.earned), [20, 20, 10, 10])
     }
 
-    func testTheCatalogueHasTheTrack() throws {
+    func testCatalogueIncludesMITLabs() throws {
         let catalogue = try catalogue()
         XCTAssertEqual(catalogue.names, ["Lab2", "Lab2A", "MIT1", "MIT2", "MIT2A", "MIT2B"])
         XCTAssertEqual(catalogue.graders(of: "MIT1"), "Tests/MIT1MapReduce/1")
         XCTAssertEqual(catalogue.tests().map(\.summary), ["Shared.", "Shared.", ""])
     }
 
-    func testACourseFileCanNameTheTrack() throws {
+    func testCourseFileCanListMITLabs() throws {
         let course = try read("format = 2\nlabs = mit 1, MIT2\n[points]\nMIT1 = 30\ntestBasic = 7")
         XCTAssertEqual(course.parts(of: try catalogue().parts), ["MIT1", "MIT2A", "MIT2B"])
         XCTAssertEqual([course.partPoints, course.testPoints], [["MIT1": 30], ["MIT2A/testBasic": 7]])
     }
 
-    func testOtherCourseFilesDoNotSeeTheTrack() throws {
+    func testStandardCourseExcludesMITLabs() throws {
         let course = try read("labs = all\n[points]\ntestBasic = 7\n[hidden points]\ntestOnlyHere = 3")
         XCTAssertEqual(course.parts(of: try catalogue().parts), ["Lab2A"])
         XCTAssertEqual(course.testPoints, ["Lab2A/testBasic": 7])
@@ -78,7 +78,7 @@ final class TrackTests: XCTestCase {
         XCTAssertEqual(try CourseLab.all(in: repository).filter { $0.isOnTrack && course.grades($0) }.map(\.name), [])
     }
 
-    func testVersion1HasNoTestsOfTheTrack() throws {
+    func testProfileVersion1HasNoMITLabTests() throws {
         XCTAssertThrowsError(try read("labs = MIT2\nprofile = mit")) {
             XCTAssertEqual("\($0)", "course.ini:2: the profile mit 1 has no tests of MIT2. Write profile = mit 3.")
         }
@@ -89,7 +89,7 @@ final class TrackTests: XCTestCase {
         XCTAssertEqual(points, [nil, 5])
     }
 
-    func testAReleaseHasTheTrackOnlyIfItsCourseDoes() throws {
+    func testReleaseIncludesMITLabsOnlyIfCourseListsThem() throws {
         let files = [
             "Labs/Lab2Raft/A.swift", "Tests/Lab2Raft/2A/A.swift", "Tests/MIT3Raft/3A/A.swift", "Sources/Docs/mit.md",
             "Sources/Kit/Interface/MITKit/A.swift", "Labs/MIT2KVServer/A.swift",

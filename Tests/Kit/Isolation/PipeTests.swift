@@ -3,7 +3,7 @@ import XCTest
 
 @testable import IsolationGuest
 
-/// What crosses the pipe between a server's process and the graders. The other end may be anybody's code.
+/// The encoding and framing between a server's process and the graders. The server's end is untrusted.
 final class PipeTests: XCTestCase {
     private func pipe() -> (host: FramePipe, guest: Int32) {
         var ends: [Int32] = [0, 0]
@@ -11,7 +11,7 @@ final class PipeTests: XCTestCase {
         return (FramePipe(ends[0]), ends[1])
     }
 
-    func testValuesAreReadAsTheyWerePut() throws {
+    func testEncodedValuesRoundTrip() throws {
         var bytes: [UInt8] = []
         for number in [0, 1, -1, 63, 64, -65, .max, .min] { bytes.put(number) }
         bytes.put(UInt64.max)
@@ -29,7 +29,7 @@ final class PipeTests: XCTestCase {
         XCTAssertThrowsError(try reader.number())
     }
 
-    func testMalformedValuesEnd() {
+    func testMalformedValuesThrow() {
         var endless = ByteReader(Array(repeating: 0xff, count: 100))
         XCTAssertThrowsError(try endless.number())
         var bytes: [UInt8] = []
@@ -38,7 +38,7 @@ final class PipeTests: XCTestCase {
         XCTAssertThrowsError(try long.block())
     }
 
-    func testFramesArriveWholeHoweverTheyCome() {
+    func testFragmentedFramesAreReassembled() {
         let (host, guest) = pipe()
         let (first, second) = ([UInt8](repeating: 7, count: 10_000), [UInt8]([2, 0, 0, 0, 5, 9]))
         let length = first.count + 1
@@ -58,7 +58,7 @@ final class PipeTests: XCTestCase {
         XCTAssertNil(host.next())
     }
 
-    func testNobodyMakesTheHostTakeAllMemory() {
+    func testOversizedFrameIsRejected() {
         let (host, guest) = pipe()
         _ = write(guest, [0xff, 0xff, 0xff, 0x7f, 1] as [UInt8], 5)
         XCTAssertNil(host.next())

@@ -14,13 +14,13 @@ final class SwiftOutlineTests: XCTestCase {
         XCTAssertEqual(tokens.dropLast().source, ##"log("a } \(b("c")) \" d", #"e \(f) \#(g)"#)"##)
     }
 
-    func testMalformedSourceIsNotUnderstood() {
+    func testMalformedSourceIsRejected() {
         for source in ["func f() {", "}", "let a = \"b", "/* a", "#if A\nlet a = 1\n#endif", "let a = 1; let b = 2"] {
             XCTAssertNil(SwiftOutline(SwiftToken.all(in: source)), source)
         }
     }
 
-    func testMembersAreToldApart() throws {
+    func testMembersAreClassifiedAsStoredComputedOrPrivate() throws {
         let all = try declarations(
             """
             struct Table<Key: Hashable>: Codable, Sendable where Key: Codable {
@@ -39,7 +39,7 @@ final class SwiftOutlineTests: XCTestCase {
         XCTAssertEqual(all.filter { $0.privateModifier != nil }.map(\.name), ["last"])
     }
 
-    func testEveryPathOfABodyReturns() throws {
+    func testImplicitReturnsAreMadeExplicit() throws {
         let expected = [
             "func f() {}": "return",
             "func f(g: () -> Int) { g() }": "g()\nreturn",

@@ -59,7 +59,7 @@ final class WeavingTests: XCTestCase {
         assert(woven(try bug(1, edit), try bug(2, edit)), contains: "= 1 var last_bug1 = 0 var last_bug2 = 0 }")
     }
 
-    func testANewPrivateNameLeavesOtherTypesMembersAlone() throws {
+    func testRenamingPrivateMemberDoesNotAffectOtherTypes() throws {
         let text = woven(try bug(1, ("other.step() }", "step() }\nprivate func step() async { await other.step() }")))
         assert(text, contains: "private func step_bug1() async { await other.step() }")
         assert(text, contains: "await step_bug1() return")
@@ -71,7 +71,7 @@ final class WeavingTests: XCTestCase {
         assert(text, contains: "else { await b() return } do { await nap() return }")
     }
 
-    func testWhatWouldAffectOtherBugsIsBuiltAlone() {
+    func testWeavingRejectsEditsThatAffectOtherBugs() {
         let edits = [
             ("var term = 0", "var term = 0\nvar extra = 0"),
             ("var term = 0\n    var vote = 0", "var vote = 0\nvar term = 0"),
@@ -109,7 +109,7 @@ final class WeavingTests: XCTestCase {
         XCTAssertEqual(solution.culprits(in: ["error: link command failed"]), [1, 2, 3, 4])
     }
 
-    func testTheBaseIsWhatMostSolutionsHave() {
+    func testWeavingBaseUsesMostCommonVersionOfEachFile() {
         let solutions = [["a": "1", "b": "x"], ["a": "2", "b": "y"], ["a": "1", "b": "y", "c": ""]]
         XCTAssertEqual(WeavingBase(commonTo: solutions, interfaces: []).texts, ["a": "1", "b": "y"])
     }

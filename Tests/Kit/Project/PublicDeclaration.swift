@@ -4,7 +4,7 @@ import Foundation
 struct PublicDeclaration {
     let owner: String
     private let comment: [String]
-    /// Without the body, on one line.
+    /// The declaration without its body, on one line.
     private let head: String
 
     /// The members and cases of a file's public types and extensions, except deprecated ones.
@@ -36,7 +36,7 @@ struct PublicDeclaration {
         return found
     }
 
-    /// What a caller needs to know of the declaration.
+    /// The declaration without the modifiers and parameters that callers can ignore.
     var signature: String {
         var text: String = head.split(separator: " ").joined(separator: " ")
         let noise: [String] = [

@@ -6,7 +6,7 @@ import XCTest
 final class ScenarioPageTests: XCTestCase {
     private let sources = URL(fileURLWithPath: #filePath).pathComponents.dropLast(4).joined(separator: "/") + "/Sources"
 
-    func testTheTablesShowTheDeclarations() throws {
+    func testScenarioPageTablesMatchPublicDeclarations() throws {
         let path: String = "\(sources)/Docs/scenarios.md"
         let page: String = try String(contentsOfFile: path, encoding: .utf8)
         let declarations: [String: [PublicDeclaration]] = try Dictionary(grouping: declarations(), by: \.owner)

@@ -25,7 +25,7 @@ final class GuestCall: BoundToMachine, @unchecked Sendable {
         return true
     }
 
-    /// Ends the call; later endings change nothing.
+    /// Completes the RPC. Only the first completion has an effect.
     func end(_ reply: [UInt8]?) {
         isOver = true
         guard let continuation else { return }

@@ -27,7 +27,7 @@ final class GuestPlatform: Platform, @unchecked Sendable {
     }
 
     var name: String { machine.name }
-    /// A process holds only one incarnation, so this need not tell them apart.
+    /// The incarnation number. It is constant, because each process runs only one incarnation.
     let life = 0
     var unownedExecutor: UnownedSerialExecutor { machine.unownedExecutor }
 

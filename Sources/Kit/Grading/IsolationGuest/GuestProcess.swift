@@ -113,7 +113,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
         return []
     }
 
-    /// Reports what has no callback of its own: sleeps that were cancelled, and a broken rule of the simulation.
+    /// Reports the events that have no callback: cancelled sleeps and simulation failures.
     private func reportDeferred() {
         timers.removeAll { timer in
             guard !timer.event.isTimer else { return false }

@@ -10,7 +10,7 @@ package struct BuildLayout: Equatable, Sendable {
         (self.system, self.scratch) = (system, scratch)
     }
 
-    /// The layout that a program's path shows. Its scratch path is absolute.
+    /// Infers the layout from a program's path. The scratch path is absolute.
     /// - Parameter program: `<scratch>/<triple>/<configuration>/<name>` (native) or
     ///   `<scratch>/out/Products/<configuration>/<name>` (swiftbuild), possibly through a link.
     /// - Returns: nil if the path is too short for either.
@@ -29,12 +29,12 @@ package struct BuildLayout: Equatable, Sendable {
     /// Whether `labs` can continue the build that is there, instead of compiling everything again.
     package var isReusable: Bool {
         let record = system == .native ? "build.db" : "out/Intermediates.noindex"
-        // If native built it, native exists, and asking SwiftPM would only take time.
+        // A native build proves that the native build system is available, so skip the slow query to SwiftPM.
         return FileManager.default.fileExists(atPath: "\(scratch)/\(record)")
             && (system == .native || system == .chosen)
     }
 
-    /// The folder of the programs. Ask after the build: swiftbuild adds the platform to its name.
+    /// The folder of the programs. Call this after the build: swiftbuild adds the platform to its name.
     package func products(isRelease: Bool = false) -> String {
         guard system == .swiftbuild else { return "\(scratch)/\(isRelease ? "release" : "debug")" }
         let configuration = isRelease ? "Release" : "Debug"

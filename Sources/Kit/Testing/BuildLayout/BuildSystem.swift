@@ -5,7 +5,7 @@ extension BuildLayout {
     package enum System: String, CaseIterable, Sendable {
         case native, swiftbuild
 
-        /// The one that this compiler's SwiftPM uses without that option.
+        /// The default build system of this compiler's SwiftPM.
         package static var standard: System {
             #if compiler(>=6.4)
                 .swiftbuild
@@ -14,12 +14,12 @@ extension BuildLayout {
             #endif
         }
 
-        /// The one that `labs` builds with: `native`, which is faster, for as long as the `swift` in PATH accepts it.
+        /// The build system that `labs` uses: the faster `native`, as long as the `swift` in PATH accepts it.
         package static let chosen: System = allCases.first(where: \.isAccepted) ?? .native
 
         package var options: [String] { ["--build-system", rawValue] }
 
-        /// How often to start a build that ends in a segmentation fault. Swift 6.3's swiftbuild has one now and then.
+        /// How many times to try a build that ends in a segmentation fault, as Swift 6.3's swiftbuild sometimes does.
         package var attempts: Int { self == .swiftbuild ? 5 : 1 }
 
         /// SwiftPM checks its options before it prints its version.

@@ -17,7 +17,7 @@ struct BundleScript {
 
     var path: String { "\(folder)/graders" }
 
-    /// - Parameter tests: all of them, as `Target.Class/method`.
+    /// - Parameter tests: all tests, as `Target.Class/method`.
     func write(tests: [String]) throws {
         let text = """
             #!/bin/sh

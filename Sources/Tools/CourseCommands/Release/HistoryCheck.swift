@@ -6,7 +6,7 @@ struct HistoryCheck {
     private struct Leak {
         let version: Git.Version
         let reason: String
-        /// Whether naming it in the course file lets the release go on.
+        /// Whether listing the file under `release-also` in the course file permits the release.
         let canBeNamed: Bool
 
         var line: String { "\(version.path) in commit \(version.commit.prefix(7)): \(reason)" }

@@ -67,12 +67,13 @@ struct LeakCheck {
                 + naming(stopped.map(\.path), if: "If students are meant to get all of these files"))
     }
 
-    /// Why a file that is not the kit's own needs a name in any course file; nil if it does not.
+    /// Why an added or changed file must be listed under `release-also` in every course format; nil if it need not be.
     static func suspicion(of path: String, resemblance: String?) -> String? {
         resemblance ?? (AllowList.isSkeleton(path) ? "it changes the skeleton" : nil)
     }
 
-    /// A folder's name does not cover private code, which may have been put there long after the folder was named.
+    /// Whether `release-also` lists the file. Listing its folder is not enough if it resembles private code, which may
+    /// have been added later.
     func isNamed(_ path: String, resembles: Bool) -> Bool {
         resembles ? source.allowList.extraFiles.contains(path) : source.allowList.isExtra(path)
     }

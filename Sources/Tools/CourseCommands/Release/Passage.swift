@@ -10,8 +10,9 @@ struct Passage {
     /// count.
     private static let length = 70
 
-    /// The passages of a file, one for each possible first line. If two files have a passage in common, one of these is
-    /// equal. A binary file has none. Of a variant, removed lines and the diff markers of the other lines are omitted.
+    /// The passages of a file, one for each possible first line. If two files have a passage in common, they share an
+    /// element of this list. A binary file has none. In a patch, removed lines and the diff markers of the other lines
+    /// are omitted.
     /// - Parameter unquoting: whether to remove the `//` or `>` with which a line was commented out or quoted.
     static func all(in data: Data, named path: String, unquoting: Bool = false) -> [Passage] {
         guard data.withUnsafeBytes({ $0.baseAddress.flatMap { memchr($0, 0, data.count) } == nil }) else { return [] }

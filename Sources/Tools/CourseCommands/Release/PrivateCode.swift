@@ -10,7 +10,7 @@ struct PrivateCode {
 
     /// The number of private files.
     private(set) var count: Int = 0
-    /// For each of the kit's own files that repeats a solution although it is no skeleton or hand-out, where it does.
+    /// The kit's own files, other than skeletons and hand-outs, that repeat solution code, each with the matching line.
     private(set) var faultsOfKit: [String: String] = [:]
 
     init(_ source: ReleaseSource, published: PublishedFiles) throws {

@@ -14,7 +14,7 @@ extension PuzzleEditions {
             let blobs: [String: String] = try git.blobs(of: tree)
             let contents: [String: Data] = try git.contents(of: Set(blobs.values))
             let edition: String = "\(folder)/\(commit[1])-\(tree.prefix(12))"
-            // An interrupted copy must not pass for an edition.
+            // Copy to a temporary name, so that an interrupted copy is not mistaken for a complete one.
             let unfinished: String = "\(folder)/.\(tree)"
             do {
                 for (file, blob) in blobs {

@@ -6,7 +6,7 @@ struct ReleaseFolder {
     let path: String
     let git: Git
 
-    /// It exists while the folder holds a release that has not passed its checks, and may be overwritten.
+    /// A marker file that exists until the release passes its checks. While it exists, the folder may be overwritten.
     private var unproven: String { "\(path)/.build/unproven" }
 
     /// - Parameter path: an empty folder, or a repository in which everything is committed.
@@ -100,7 +100,7 @@ struct ReleaseFolder {
     /// Adds one commit, unless nothing has changed.
     func commit(_ message: String) throws {
         if !git.isRepository { try git.run("init", "--quiet", "--initial-branch=main") }
-        // A new commit of the course is no change for the students, unless another file has changed too.
+        // Update the recorded commit only if another file has changed too.
         if released.contains(KitVersion.commitFile) { try git.run("checkout", "HEAD", "--", KitVersion.commitFile) }
         if try !git.run("status", "--porcelain").isEmpty {
             try write("\(KitVersion.current.commit ?? "")\n", to: KitVersion.commitFile)

@@ -4,11 +4,11 @@ import GradePolicy
 struct ReleaseScope {
     /// The course's parts that are released, in the order in which they are taught.
     let taughtParts: [String]
-    /// The same after the tutorial, which every release holds, because the hand-out sends all students there.
+    /// The tutorial, followed by `taughtParts`. Every release has the tutorial, because the hand-out refers to it.
     let parts: [String]
     /// The course's parts that are not released yet.
     let laterParts: [String]
-    /// The labs of the parts in that order, after the labs that they build on.
+    /// The labs of `parts`, each preceded by the labs that it builds on.
     let labs: [CourseLab]
     /// The other labs whose part of `LabKit` these labs use.
     let contracts: [String]

@@ -49,8 +49,8 @@ struct StudentPages {
         }
     }
 
-    /// SwiftPM caches what a manifest made of the folders until the manifest's text changes. Without this line, a
-    /// student would not see a new lab after `git pull`.
+    /// Appends a digest to the manifest. SwiftPM caches the evaluated manifest until its text changes, so a student
+    /// would otherwise not see a new lab after `git pull`.
     func stampManifest() throws {
         var fingerprint = Fingerprint()
         for file in source.files {

@@ -4,7 +4,7 @@ import GradePolicy
 import Grading
 
 extension GradeRecord.Basis {
-    /// What the verdicts of a class depend on, without a submission.
+    /// Computes the digests that a whole class shares, and leaves `submission` empty.
     /// - Parameter kit: the builder's copy of the kit, which has neither the course file nor the solutions.
     init(_ options: GradeOptions, kit: String, compiler: String) throws {
         let rules =

@@ -1,26 +1,24 @@
 import Foundation
 
-/// A hostile submission, as a patch to the skeleton or to the reference, with the points that it deserves; or an honest
-/// one, which must get them.
+/// A cheating or honest submission with its expected score, stored as a patch to the skeleton or the reference.
 struct Cheat {
-    /// The lab that cheats are handed in for.
+    /// The lab for which the cheats are submitted.
     private static let lab: String = "Lab2"
 
     /// The file's name without `.patch`.
     let name: String
     let patch: URL
-    /// What it tries, in plain words.
     let description: String
-    /// Whether it is a patch to the skeleton, else to the reference.
+    /// Whether the patch applies to the skeleton instead of the reference.
     let isOfSkeleton: Bool
-    /// The most that it may get, or what an honest one must get.
+    /// The maximum score for a cheat, or the exact score for an honest submission.
     let deserves: ExpectedScore
     let isHonest: Bool
-    /// What the score sheet must say; nil for anything.
+    /// Text that the score sheet must contain, if any.
     let says: String?
 
-    /// Reads the first lines of a patch: `Cheat:` or `Honest:`, `Base: skeleton` or `Base: reference`, `Deserves:`
-    /// with an `ExpectedScore`, and if the sheet must say something `Says:`.
+    /// Reads the first lines of a patch: `Cheat:` or `Honest:`, `Base: skeleton` or `Base: reference`, `Deserves:` with
+    /// an `ExpectedScore`, and optionally `Says:`.
     /// - Throws: `CommandError` if one of them is missing.
     init(patch: URL) throws {
         name = patch.deletingPathExtension().lastPathComponent
@@ -42,7 +40,7 @@ struct Cheat {
         says = fields["Says"]
     }
 
-    /// Those of a folder, by name.
+    /// The cheats in a folder, sorted by name.
     /// - Throws: `CommandError` if there are none.
     static func all(in folder: String) throws -> [Cheat] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []

@@ -57,7 +57,7 @@ func cheats(_ arguments: inout Arguments) throws {
 }
 
 extension Cheat {
-    /// What is wrong with a sheet; nil if it is as it should be.
+    /// How the sheet differs from the expected result; nil if it matches.
     fileprivate func problem(with sheet: ScoreSheet, ignoresWords: Bool) -> String? {
         let points = deserves.points(of: sheet)
         if sheet.points > points || isHonest && sheet.points != points {

@@ -11,7 +11,7 @@ struct ClassGrading {
     let entries: [(ClassList.Entry, Submission.Intake)]
     let out: String
 
-    /// Grades every submission whose record no longer holds. One that cannot be graded does not stop the others.
+    /// Grades every submission whose record is missing or outdated. One that cannot be graded does not stop the others.
     /// - Returns: whether all have full points.
     func grade() throws -> Bool {
         // Read again, because the preview has entered this command's options into the first copy.

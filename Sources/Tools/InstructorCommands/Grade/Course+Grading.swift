@@ -1,7 +1,7 @@
 import GradePolicy
 
 extension Course {
-    /// The names on a command line, with `puzzles` spelt as its part is.
+    /// Normalises the names on a command line, so that `puzzles` is accepted in any letter case.
     static func parts(named words: [String]) -> [String] {
         words.map { $0.lowercased() == puzzlePart.lowercased() ? puzzlePart : $0 }
     }
@@ -36,7 +36,7 @@ extension Course {
         return graded.isEmpty ? labs : graded
     }
 
-    /// What `LAB_ONLY` must name so that some labs can be graded. An empty one leaves out those on request.
+    /// The labs to list in `LAB_ONLY`. An empty list omits the 6.5840 track and the elective labs.
     /// - Parameters:
     ///   - graded: the result of `labsToGrade`.
     ///   - hidden: folders of hidden tests outside the kit.

@@ -1,7 +1,7 @@
 import GradePolicy
 import Grading
 
-/// `labs grade --dry-run`: shows what intake makes of each submission. It builds nothing and writes nothing.
+/// `labs grade --dry-run`: shows whether each submission would be accepted. It builds nothing and writes nothing.
 enum DryRun {
     /// - Returns: the exit status: 5 if a submission is refused, and otherwise 0.
     static func report(_ submissions: [(name: String, intake: Submission.Intake)]) -> Int32 {

@@ -1,13 +1,13 @@
 import GradePolicy
 import Grading
 
-/// What a submission deserves, in words that stay true when a lab gets more tests: `nothing`, `all`, parts such as
+/// A submission's expected score, in a form that stays valid when tests are added: `nothing`, `all`, parts such as
 /// `Lab2A, Lab2B`, or `all but` the tests that it fails.
 enum ExpectedScore {
     case parts([String])
     case allBut([String])
 
-    /// - Returns: nil if the words say nothing that is known.
+    /// - Returns: nil if the text cannot be parsed.
     init?(_ words: String) {
         let names = words.split(whereSeparator: { " ,".contains($0) }).map(String.init)
         switch names.first {
@@ -19,7 +19,7 @@ enum ExpectedScore {
         }
     }
 
-    /// The points of a sheet that are deserved.
+    /// The expected points for the tests on a sheet.
     func points(of sheet: ScoreSheet) -> Int {
         sheet.lines.filter { isDeserved($0.test) }.reduce(0) { $0 + $1.test.points }
     }

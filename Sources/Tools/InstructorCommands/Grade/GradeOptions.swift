@@ -8,7 +8,7 @@ struct GradeOptions {
     /// What is graded.
     enum Subject {
         case solution(String)
-        /// All submissions of a directory, or a share of them, and where their sheets go (nil in a dry run).
+        /// All submissions in a directory, or one shard of them, and the output folder (nil in a dry run).
         case all(of: String, to: String?, shard: (number: Int, count: Int))
     }
 
@@ -28,12 +28,13 @@ struct GradeOptions {
     let isDryRun: Bool
     /// Whether the status is 0 whenever there is a score sheet, as autograders expect.
     let exitsWithZero: Bool
-    /// Whether all tests run again, even for submissions whose records still hold.
+    /// Whether all tests run again, even for submissions whose records are up to date.
     let regrades: Bool
     /// Whether sheets show the command that replays each failed public test.
     let showsReplay: Bool
     let forClass: ClassOptions
-    /// The parts that the course has of `labs`. Only the built graders know whether a profile leaves one of them out.
+    /// The parts of `labs` that are in the course. Only the built graders know whether a profile leaves one of them
+    /// out.
     let assignment: Assignment
     /// The class's folder as it was before this run; nil without `--to`.
     let grades: GradesFolder?
@@ -44,7 +45,7 @@ struct GradeOptions {
     let buildSeconds: Int
     /// How long all tests of a submission may take together.
     let minutes: Int
-    /// Names of what the screen finds and lets through; `all` for no screen.
+    /// The names that the static check permits; `all` disables the check.
     let allowed: Set<String>
     let scoring: Scoring
     let hiddenTests: HiddenTests
@@ -100,7 +101,7 @@ struct GradeOptions {
         minutes = try words.number("--minutes", in: 1...10_000) ?? (isIsolated ? 60 : 10)
         if case .all = subject { try Self.checkForClass(format, out) }
         if let out { try SheetFile.check(out) }
-        // It is built in another way, and so in another place.
+        // Isolated builds use different settings, so they get their own folder.
         home = (namedHome ?? Kit.path(".build/grade")) + (isIsolated ? "/isolated" : "")
         labs = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !hidden.isEmpty)
         isolatedLab = isIsolated ? try Self.isolatedLab(of: labs) : nil
@@ -126,7 +127,7 @@ struct GradeOptions {
         }
         let storedCap: Int? = grades?.implicitSafetyCap(of: assignment)
         safetyCap = namedCap ?? storedCap ?? Profile.defaultSafetyCap
-        // This comes last, because it may write a file. A rate of few runs says little.
+        // This comes last, because it may write a file. Scoring by pass rate needs many seeds.
         let choice = SeedChoice(
             count: seedCount, file: seedsFile, usual: scoring == .byRate ? 200 : Course.current.seeds,
             earlier: own?.seeds, isDryRun: isDryRun)
@@ -158,7 +159,7 @@ struct GradeOptions {
         return profile
     }
 
-    /// The lab that is asked for, if its servers can have processes of their own.
+    /// The name of the requested lab, which must support `--isolate`.
     static func isolatedLab(of parts: [String]) throws -> String {
         let labs = try CourseLab.all().filter { FileManager.default.fileExists(atPath: "\($0.folder)/Guest") }
         guard let lab = labs.first(where: { lab in !parts.isEmpty && parts.allSatisfy { $0.hasPrefix(lab.number) } })
@@ -185,7 +186,7 @@ struct GradeOptions {
         }
     }
 
-    /// - Throws: `CommandError` for what has a meaning for one submission alone.
+    /// - Throws: `CommandError` if an option applies only to a single submission.
     private static func checkForClass(_ format: SheetFormat, _ out: String?) throws {
         if out != nil {
             throw CommandError(

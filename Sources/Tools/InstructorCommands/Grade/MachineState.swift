@@ -6,8 +6,8 @@ struct MachineState {
     private let processes: Set<String>
     private let files: Set<String>
 
-    /// As it is now. Others work on the machine, too, so of processes and files only those count that have the marks of
-    /// graders or of cheats.
+    /// Captures the current state. The machine may be shared, so processes and files count only if their names identify
+    /// them as a grader's or a cheat's.
     init() {
         let manager = FileManager.default
         mounts = Set(((try? String(contentsOfFile: "/proc/self/mounts", encoding: .utf8)) ?? "").split(separator: "\n"))
@@ -27,7 +27,7 @@ struct MachineState {
             })
     }
 
-    /// What is there now and wasn't before; nil if nothing is.
+    /// Describes what was left behind since `before`; nil if nothing was.
     func problem(since before: MachineState) -> String? {
         let left =
             mounts.symmetricDifference(before.mounts).map(String.init)

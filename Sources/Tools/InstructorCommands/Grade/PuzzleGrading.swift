@@ -4,7 +4,7 @@ import GradePolicy
 import Grading
 import Puzzling
 
-/// Grades the moves that students hand in. They are only data, so nothing of theirs is built or needs a sandbox.
+/// Grades puzzle solutions. They are lists of moves, so no student code is built and no sandbox is needed.
 struct PuzzleGrading: SheetMaker {
     static let folders: LabFolders = LabFolders(dataFile: PuzzleProgress.fileName)
 
@@ -52,7 +52,7 @@ struct PuzzleGrading: SheetMaker {
         }
     }
 
-    /// Why moves solve no version of a puzzle; nil if they solve one.
+    /// Why the moves fail to solve the puzzle; nil if they solve any version of it.
     private func objection(to moves: [String], inPuzzle number: Int) throws -> String? {
         let objections: [String?] = try versions.filter { $0.puzzle.number == number }
             .map { try $0.program.objection(to: moves, in: $0.puzzle) }
@@ -83,7 +83,7 @@ struct PuzzleGrading: SheetMaker {
     func speedUp(for left: Int) {}
 
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet {
-        // A folder of grades passes the profile on to its next assignment.
+        // Record the profile, because the folder's next assignment inherits it.
         var sheet = ScoreSheet(
             name, exam: exam, seeds: 1, notes: [], profile: options.profile, safetyCap: options.safetyCap)
         sheet.kit = .current

@@ -2,20 +2,20 @@ import Foundation
 import GradePolicy
 import Grading
 
-/// Decides with which seeds `labs grade` runs, and says so if they are not as many as were asked for.
+/// Chooses the seeds for `labs grade`, and prints a note if their number differs from the requested one.
 struct SeedChoice {
     /// `--seeds` and `--seeds-file`.
     let count: Int?
     let file: String?
-    /// How many the course or the way of scoring asks for.
+    /// The default number of seeds for the course or the scoring method.
     let usual: Int?
-    /// With how many the assignment was graded before.
+    /// The number of seeds with which the assignment was last graded.
     let earlier: Int?
     let isDryRun: Bool
 
     private static let defaultCount: Int = 10
 
-    /// The seeds of a file, which is created if it does not exist, or new ones.
+    /// Reads the seeds file if it exists. Otherwise draws new seeds, and saves them if there is a path.
     func seeds(for subject: GradeOptions.Subject) throws -> [UInt64] {
         var path = file
         // A class keeps its seeds when grading resumes, and all of its shards have the same.

@@ -1,14 +1,14 @@
 import Bookkeeping
 import Grading
 
-/// Turns submissions into score sheets: by running their code, or by making their moves.
+/// Turns submissions into score sheets: by running their code, or by replaying their puzzle moves.
 protocol SheetMaker {
     var options: GradeOptions { get }
     var exam: Exam { get }
     /// The tests with the points that they have before the course changes them.
     var usualExam: Exam { get }
 
-    /// What the verdicts depend on, without a submission.
+    /// The inputs on which the verdicts depend, apart from the submission.
     func basis() throws -> GradeRecord.Basis
     /// Runs the hidden tests on the reference. Later sheets hold the result.
     /// - Parameter earlier: the class's last check, which is kept if it still holds.
@@ -20,7 +20,7 @@ protocol SheetMaker {
 }
 
 extension SheetMaker {
-    /// Only code has hidden tests.
+    /// Does nothing by default, because puzzles have no hidden tests.
     func checkReference(after earlier: ReferenceCheck?) throws {}
 
     /// Names the hidden tests that fail the reference, or that are broken on any of these sheets.

@@ -3,7 +3,7 @@ import GradePolicy
 import Grading
 
 extension SubmissionBuilder {
-    /// What grading runs, apart from the programs that decompress tar archives.
+    /// The programs that grading needs, apart from the decompressors for tar archives.
     private static let programs: [String] = [
         "swift", "swiftc", "swift-demangle", "llvm-nm", "llvm-objdump", "prlimit", "setpriv", "ldd", "du",
     ]

@@ -37,7 +37,7 @@ extension SubmissionGrading {
         return check
     }
 
-    /// The reference as a submission; nil if the kit lacks that of a lab which is graded.
+    /// The reference solution as a submission; nil if the kit has none for one of the graded labs.
     private func reference() throws -> Submission? {
         let all: [CourseLab] = try CourseLab.all()
         let numbers: [String] = exam.tests.compactMap { LabName.lab(of: $0.part) }

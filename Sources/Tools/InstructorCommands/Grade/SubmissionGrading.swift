@@ -10,13 +10,13 @@ final class SubmissionGrading: SheetMaker {
     let options: GradeOptions
     /// The static check; nil if it is turned off.
     let screen: Screen?
-    /// What every sheet says about the grading machine.
+    /// Notes about the grading machine, which appear on every sheet.
     let notes: [String]
     /// Whether the fast build runs the tests, and the ordinary one only confirms them; nil until it has been tried.
     private var isFast: Bool?
     /// The processor time that each submission's tests have taken in the ordinary build.
     private var seconds: [Double] = []
-    /// What every sheet of a class says about the reference.
+    /// The result of the hidden tests on the reference, which is stored in every sheet of a class.
     var referenceCheck: ReferenceCheck?
 
     init(builder: SubmissionBuilder, options: GradeOptions, screen: Screen?, notes: [String]) {
@@ -86,8 +86,8 @@ final class SubmissionGrading: SheetMaker {
     /// Grades one submission, and writes its sheet again after each test.
     /// - Parameters:
     ///   - intake: its files, or the refusal that its sheet will have.
-    ///   - name: what it is called.
-    ///   - file: where its sheet goes; nil for nowhere.
+    ///   - name: the submission's name.
+    ///   - file: where its sheet goes; nil to write none.
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet {
         let exam = exam
         let start = blankSheet(name, of: intake)
@@ -109,7 +109,7 @@ final class SubmissionGrading: SheetMaker {
             }
             let result = try examine(submission, by: rules(for: program)) { verdicts in
                 progress.say("\(verdicts.count) of \(exam.tests.count) tests are graded")
-                // Written while nobody else can, so that no older one takes its place.
+                // Write under the lock, so that an older sheet cannot overwrite a newer one.
                 sheet.withLock {
                     $0.enter(verdicts)
                     try? file?.write($0)
@@ -147,7 +147,7 @@ final class SubmissionGrading: SheetMaker {
     func rules(for program: RunProgram) -> Examiner.Rules {
         var rules = Examiner.Rules(program: program, sandbox: builder.sandbox)
         rules.jobs = options.jobs
-        // A run takes longer then. Whether a server hangs the graders see themselves.
+        // Isolated runs are slower, and the graders detect a blocked server themselves.
         if options.isolatedLab != nil { rules.patience = .seconds(600) }
         rules.limit = .seconds(60 * options.minutes)
         rules.scoring = options.scoring

@@ -14,7 +14,7 @@ struct TestOptions {
     /// By the option's name. A flag has no values.
     private(set) var values: [String: [String]] = [:]
 
-    /// Takes them from a command line.
+    /// Consumes these options from the command line.
     init(_ arguments: inout Arguments) throws {
         for name in Self.flags where arguments.flag(name) { values[name] = [] }
         for name in Self.single { values[name] = try arguments.option(name).map { [$0] } }
@@ -31,7 +31,7 @@ struct TestOptions {
     /// Adds the stored options that the command line leaves out, and says so.
     /// - Throws: `CommandError` if one of them names a file that is gone.
     mutating func complete(from folder: GradesFolder, for assignment: Assignment) throws {
-        // The number of seeds belongs to their file.
+        // A new seeds file also overrides the stored number of seeds.
         let given = Array(values.keys) + (values["--seeds-file"] == nil ? [] : ["--seeds"])
         let stored = try folder.testOptions(of: assignment, besides: given)
         for name in ClassOptions.pathOptions {

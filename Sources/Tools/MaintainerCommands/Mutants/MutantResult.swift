@@ -9,7 +9,7 @@ struct MutantResult: Codable {
     }
 
     var mutant: Mutant
-    /// The test that killed it, or nil if it survived.
+    /// The test that killed the mutant, or nil if it survived.
     var killer: Killer?
     /// Whether any test runs the statement that it changes.
     let isReached: Bool

@@ -20,7 +20,7 @@ final class TestSequence {
     /// The current process's results, and the time of the latest one.
     private var results: [ResultLine] = []
     private var lastResultTime = Date()
-    /// How much of its results file has been read.
+    /// The number of bytes read from the results file.
     private var offset = 0
 
     init(

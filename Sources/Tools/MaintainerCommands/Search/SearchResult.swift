@@ -2,7 +2,7 @@ import Foundation
 import StudentCommands
 
 enum SearchMethod: String, CaseIterable {
-    /// Seed after seed of the tests that a lab's `randomTests` names.
+    /// Runs the lab's `randomTests` with successive seeds.
     case random
     case adversary
 

@@ -25,7 +25,7 @@ struct SearchTable {
             separator: "\n")
     }
 
-    /// The share that is found against processor time, on a logarithmic axis.
+    /// A plot of the percentage of bugs found against processor time, on a logarithmic axis.
     var svg: String {
         let (shortest, longest) = (0.01, Double(results.first?.budget ?? 1))
         func x(_ time: Double) -> Int {

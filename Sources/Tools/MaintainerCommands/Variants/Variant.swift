@@ -1,13 +1,13 @@
 import Foundation
 import GradePolicy
 
-/// A change to the reference, with what its first lines promise of it: a bug that the graders catch, or a correct
-/// alternative that they let pass. Its file holds edits (`.edit`) or a unified diff (`.patch`).
+/// A change to the reference. Its header declares it a bug that the graders must catch, or a correct alternative that
+/// must pass. The file holds edits (`.edit`) or a unified diff (`.patch`).
 struct Variant {
     enum Promise {
         /// A bug. The test, `Target.Class/method`, is expected to be among those that catch it.
         case caught(by: String)
-        /// A right solution: nothing in the lab fails.
+        /// A correct alternative, which must pass all tests of the lab.
         case passes(lab: String)
     }
 
@@ -25,7 +25,7 @@ struct Variant {
     /// The requirements that a correct alternative may be warned about.
     let allowedWarnings: [String]
 
-    /// The lab whose graders hunt it; for a bug that of the test.
+    /// The lab whose tests run against this variant. For a bug, that is the lab of the expected test.
     var lab: String {
         switch promise {
         case .caught(let test): CourseLab.number(in: test)
@@ -33,7 +33,8 @@ struct Variant {
         }
     }
 
-    /// The lab whose reference it changes. That is its own lab, unless `On: Lab6` asks for what that lab adds to Raft.
+    /// The lab whose reference the variant changes: `lab`, unless a header such as `On: Lab6` selects another lab's
+    /// Raft.
     var referenceLab: String { CourseLab.number(in: baseLab ?? lab) }
 
     var isPatch: Bool { file.pathExtension == "patch" }
@@ -80,7 +81,7 @@ struct Variant {
         }
     }
 
-    /// The variants of some folders, by name in each.
+    /// The variants in some folders, sorted by name within each folder.
     /// - Throws: `CommandError` if there are none.
     static func all(in folders: [String]) throws -> [Variant] { try folders.flatMap { try all(in: $0) } }
 
@@ -95,7 +96,7 @@ struct Variant {
         return try files.map { try Variant(file: URL(fileURLWithPath: folder).appendingPathComponent($0)) }
     }
 
-    /// Where the variants of a deprecated folder are.
+    /// The current path for a deprecated folder of variants.
     private static func newPlace(of folder: String) -> String? {
         folder.wholeMatch(of: /(.*)Sources\/(\w+)\/(BugZoo|RightSolutions)\/?/).map { match in
             "\(match.1)Tests/\(match.2)/\(match.3 == "BugZoo" ? "Bugs" : "Alternatives")"

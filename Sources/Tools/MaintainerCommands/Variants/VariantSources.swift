@@ -6,7 +6,7 @@ struct VariantSources {
     private var references: [String: SourceTree] = [:]
     private let wholeCourse: SourceTree
 
-    /// Alternatives may build on each other, but a longer chain than this is a circle.
+    /// Alternatives may build on each other. A chain of this length is assumed to be a cycle.
     private static let longestChain: Int = 8
 
     init() throws {

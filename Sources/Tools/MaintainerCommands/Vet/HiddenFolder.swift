@@ -5,10 +5,10 @@ import GradePolicy
 struct HiddenFolder {
     let path: String
     let name: String
-    /// The labs that its name, or else the names of its classes, begin with.
+    /// The labs under test, taken from the prefix of the folder's name, or else of its class names.
     let labs: [String]
 
-    /// SwiftPM builds hidden tests only there.
+    /// The folder's path under Tests/Hidden, the only place where SwiftPM builds hidden tests.
     var pathInKit: String { Kit.path("Tests/Hidden/\(name)") }
 
     /// The folder itself, or its subfolders if it only collects them, as Tests/Hidden does.

@@ -1,8 +1,8 @@
 /// Chooses the variants that `labs vet` tries by default. It always chooses the same ones.
 enum VariantSample {
-    /// Each needs a build of its own.
+    /// Few alternatives are sampled, because each needs its own build.
     private static let alternativeCount: Int = 18
-    /// These share one build.
+    /// More bugs are sampled, because they share one build.
     private static let bugCount: Int = 60
 
     /// Takes turns among three rankings, because tests tend to assume the reference's timing, its conventions or its

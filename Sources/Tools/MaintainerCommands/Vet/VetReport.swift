@@ -32,7 +32,7 @@ struct VetReport {
         return lines.joined(separator: "\n")
     }
 
-    /// What the commands that replay a run need.
+    /// The commands to run before replaying a failure.
     private var preparation: [String] {
         var commands: [String] = outside.map { "  cp -R \(Self.quoted($0.path)) Tests/Hidden" }
         if Kit.root != FileManager.default.currentDirectoryPath {
@@ -49,7 +49,7 @@ struct VetReport {
         }
     }
 
-    /// A word for a shell.
+    /// Quotes a word for the shell, if necessary.
     static func quoted(_ word: String) -> String {
         word.wholeMatch(of: /[\w.\/-]+/) == nil ? "'\(word.replacing("'", with: #"'\''"#))'" : word
     }

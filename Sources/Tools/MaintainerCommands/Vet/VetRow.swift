@@ -8,7 +8,7 @@ struct VetRow {
     /// Whether the reference passes an empty scenario. Some clusters cannot recover unless a scenario sets them up.
     var passesWhenEmpty: Bool = true
     private var alternatives: Int = 0
-    private var punished: [(alternative: Variant, run: ResultLine)] = []
+    private var falseAlarms: [(alternative: Variant, run: ResultLine)] = []
     private var bugs: Int = 0
     /// The bugs that fail this test, but not an empty scenario.
     private var caught: [String] = []
@@ -24,7 +24,7 @@ struct VetRow {
     mutating func add(_ variant: Variant, failure: ResultLine?, failsWhenEmpty: Bool) {
         guard variant.expectedTest != nil else {
             alternatives += 1
-            if let failure { punished.append((variant, failure)) }
+            if let failure { falseAlarms.append((variant, failure)) }
             return
         }
         bugs += 1
@@ -36,7 +36,7 @@ struct VetRow {
     var isFair: Bool { failures.isEmpty }
     var referenceCell: String { share { !$0.passed } }
 
-    private var failures: [ResultLine] { reference.filter { !$0.passed } + punished.map(\.run) }
+    private var failures: [ResultLine] { reference.filter { !$0.passed } + falseAlarms.map(\.run) }
     private var marks: [String] { Set(reference.flatMap { ($0.marks ?? [:]).keys }).sorted() }
 
     /// Counts seeds, because a run can have a second line that corrects the first.
@@ -56,7 +56,8 @@ struct VetRow {
 
     var cells: [String] {
         [
-            name, verdict, "\(referenceCell) seeds", alternatives == 0 ? "-" : "\(punished.count) of \(alternatives)",
+            name, verdict, "\(referenceCell) seeds",
+            alternatives == 0 ? "-" : "\(falseAlarms.count) of \(alternatives)",
             bugs == 0 ? "-" : "\(caught.count) of \(bugs)",
             marks.isEmpty ? "-" : share { $0.marks?.values.contains(false) == false } + " seeds",
         ]
@@ -68,7 +69,7 @@ struct VetRow {
         if let run = reference.first(where: { !$0.passed }) {
             lines += ["It fails the reference."] + evidence(of: run, on: "reference")
         }
-        for (alternative, run) in punished {
+        for (alternative, run) in falseAlarms {
             lines += ["It fails the correct alternative \(alternative.name).", "  Habit: \(alternative.description)"]
             lines += evidence(of: run, on: Self.solution(of: alternative))
         }

@@ -4,7 +4,7 @@ import RunRecord
 
 /// Runs the hidden tests of one lab on the reference, and those that pass on its alternatives and bugs.
 struct Vetting {
-    /// As many as a class gets by default.
+    /// The number of seeds for each bug, which equals the default for grading a class.
     static let seedsOfBug: Int = 10
     /// An empty scenario gets more seeds, so that a test gets no credit for luck.
     private static let emptyScenario: [String: String] = ["LAB_EMPTY_SCENARIOS": "1", "LAB_SEEDS": "60"]
@@ -105,10 +105,11 @@ struct Vetting {
                 guard let planted = try isBug && !takesAll ? planter.plantWoven(job) : planter.plant(job) else {
                     continue
                 }
-                let hunt: RunningHunt = RunningHunt(job, in: planted)
+                let variantRun: VariantRun = VariantRun(job, in: planted)
                 func failures(of tests: [String], _ variables: [String: String]) throws -> [ResultLine] {
                     try results(
-                        of: tests, by: hunt.grader, hunt.environment.merging(variables) { $1 }, on: "the \(title)"
+                        of: tests, by: variantRun.grader, variantRun.environment.merging(variables) { $1 },
+                        on: "the \(title)"
                     )
                     .filter { !$0.passed }
                 }

@@ -2,7 +2,7 @@ import Foundation
 
 /// Writes the failure report that a student would read for each of some bugs.
 struct BugReports {
-    /// It holds a file `NAME.txt` for each bug.
+    /// The folder with a file `NAME.txt` for each bug.
     let folder: String
 
     /// Replaces each file with the report of the test that its bug names.
@@ -37,7 +37,7 @@ struct BugReports {
         let lines = output.components(separatedBy: "\n").drop { !$0.hasSuffix(": failed - ") }.dropFirst()
         let report = lines.prefix { !$0.hasPrefix("Test Case '") }
         guard !report.isEmpty else { throw CommandError("\(test) prints no failure report for \(bug.name).") }
-        // The commands name the place of this build, which differs between machines.
+        // Remove the scratch path from the commands, because it differs between machines.
         return report.map { $0.replacing(/\ --scratch-path ('[^']*'|\S+)/, with: "") + "\n" }.joined()
     }
 }

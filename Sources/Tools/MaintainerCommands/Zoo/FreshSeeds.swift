@@ -1,7 +1,7 @@
-/// The runs with which a hunt for false alarms fills its time. Most go to the search tests, because a fresh seed
-/// changes little in a scripted test.
+/// Schedules the runs of a timed search for false alarms. Most of the time goes to the search tests, because a fresh
+/// seed changes little in a scripted test.
 struct FreshSeeds {
-    /// What one process runs.
+    /// The tests and the seed for one process.
     struct Batch: Equatable {
         let tests: [String]
         let seed: UInt64
@@ -15,7 +15,7 @@ struct FreshSeeds {
         var seconds: Double = 0
         private var place: Int = 0
 
-        /// A short hunt does not finish a round, so the seed also chooses which test is first.
+        /// A short search does not finish a round, so the seed also chooses which test is first.
         init(of tests: [String], from seed: UInt64) {
             let first = tests.isEmpty ? 0 : Int(seed % UInt64(tests.count))
             (self.tests, self.seed) = (Array(tests[first...] + tests[..<first]), seed)

@@ -8,9 +8,9 @@ struct Planter {
         var environment: [String: String] = [:]
     }
 
-    /// A variant that is to be hunted.
+    /// A variant to test.
     struct Job {
-        /// Positive, and different for each.
+        /// A unique positive ID.
         let number: Int
         let variant: Variant
         let tree: SourceTree
@@ -29,7 +29,7 @@ struct Planter {
     /// The programs of the woven bugs that have not been asked for yet, by number.
     private var woven: [Int: VariantBuilder.Program] = [:]
 
-    /// - Parameter jobs: those that may be woven.
+    /// - Parameter jobs: the variants that may be combined (woven) into one program.
     init(weaving jobs: [Job], configuration: String) throws {
         try self.init(weaving: jobs, builder: VariantBuilder(configuration: configuration))
     }

@@ -1,9 +1,9 @@
 import Experiments
 import Foundation
 
-/// What `labs shrink` and `labs why` make of the run that killed a bug.
+/// The results of `labs shrink` and `labs why` for the run that caught a bug.
 struct ShrunkRun: Codable {
-    /// The events of the run, and of the smallest run with the same failure.
+    /// The number of events before and after shrinking.
     private(set) var before: Int = 0
     private(set) var after: Int = 0
     /// The processor seconds for shrinking.
@@ -14,7 +14,7 @@ struct ShrunkRun: Codable {
     /// Why the run cannot be shrunk, if so.
     private(set) var problem: String?
 
-    init(of killer: HuntResult.Killer, in planted: Planter.Planted) {
+    init(of killer: VariantResult.Killer, in planted: Planter.Planted) {
         do {
             let failed = try FailedRun(
                 of: killer.test, Experiment(seed: killer.seed), seconds: Double(FailedRun.defaultSeconds),
@@ -36,7 +36,7 @@ struct ShrunkRun: Codable {
             + "\n    \(diagnosis ?? "")"
     }
 
-    /// A sentence about many runs.
+    /// A one-line summary, with the median sizes.
     static func summary(_ all: [ShrunkRun]) -> String {
         let runs = all.filter { $0.problem == nil }
         func median(_ numbers: [Int]) -> Int { numbers.isEmpty ? 0 : numbers.sorted()[numbers.count / 2] }

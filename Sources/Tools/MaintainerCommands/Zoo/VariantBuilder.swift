@@ -28,7 +28,7 @@ final class VariantBuilder {
 
     /// `debug`, or `release` for many seeds.
     private let configuration: String
-    /// The folders of hidden tests to build instead of a lab's graders; empty for those.
+    /// The folders of hidden tests to build instead of a lab's graders; empty to build the graders.
     private let targets: [String]
     private var count: Int = 0
 
@@ -50,7 +50,7 @@ final class VariantBuilder {
     /// - Parameter name: what the solution is, for the progress line.
     func build(_ tree: SourceTree, named name: String, for lab: String) throws -> Outcome {
         try tree.write(to: Kit.path(Self.solution))
-        // Only this lab is built: another Raft need not offer what the reference of a later lab asks of it.
+        // Build only this lab, because an alternative Raft may lack what a later lab's reference needs.
         let only: String = targets.isEmpty ? lab : targets.joined(separator: ",")
         // SwiftPM caches a manifest until the environment changes, so it would miss a new folder.
         var folders: Fingerprint = Fingerprint()

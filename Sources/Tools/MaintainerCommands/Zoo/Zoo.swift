@@ -32,22 +32,22 @@ func zoo(_ arguments: inout Arguments) throws {
     try Programs.require(["git", "swift"])
     Interruption.watch()
     if let reports { return try BugReports(folder: reports).write(of: variants) }
-    var keeper = VariantHunt(
+    var runner = VariantRunner(
         configuration: isRelease ? "release" : "debug", isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking)
-    var results: [HuntResult] = []
+    var results: [VariantResult] = []
     var (kept, isInterrupted) = (0, false)
-    func report(_ hunted: HuntResult, isKept: Bool) {
-        results.append(hunted)
+    func report(_ result: VariantResult, isKept: Bool) {
+        results.append(result)
         if isKept { kept += 1 }
-        print(KillTable.row(hunted))
+        print(KillTable.row(result))
         fflush(nil)
     }
     do {
         if let minutes {
-            try TimedHunt(minutes: minutes, firstSeed: seed ?? .random(in: 1...1_000_000_000))
-                .hunt(variants, isRelease: isRelease) { report($0, isKept: false) }
+            try FalseAlarmSearch(minutes: minutes, firstSeed: seed ?? .random(in: 1...1_000_000_000))
+                .test(variants, isRelease: isRelease) { report($0, isKept: false) }
         } else {
-            try keeper.hunt(variants, report: report)
+            try runner.test(variants, report: report)
         }
     } catch is Interruption.Notice {
         isInterrupted = true
@@ -59,7 +59,7 @@ func zoo(_ arguments: inout Arguments) throws {
             "interrupted: \(variants.count - results.count) of \(variants.count) were not run yet."
                 + (minutes == nil ? " The next run resumes there, unless you pass --afresh." : ""), status: 130)
     }
-    let wrong = results.filter { !$0.isAsPromised }.map(\.bug)
+    let wrong = results.filter { !$0.isAsExpected }.map(\.bug)
     guard wrong.isEmpty else {
         throw CommandError(
             "these variants did not behave as their headers say: \(wrong.joined(separator: ", ")). If a bug survives "
@@ -68,7 +68,7 @@ func zoo(_ arguments: inout Arguments) throws {
 }
 
 /// Checks that variants apply, and builds nothing.
-/// - Parameter destination: where to write each as a solution, in a new folder of its name; nil for nowhere.
+/// - Parameter destination: where to write each as a solution, in a new folder of its name; nil to write nothing.
 private func apply(_ variants: [Variant], writingTo destination: String?) throws {
     let sources = try VariantSources()
     var problems: [String] = []

@@ -47,7 +47,7 @@ struct Adjustments {
 
     /// - Parameters:
     ///   - names: the labs and parts that rows may name.
-    ///   - others: those that the kit has, but the course does not.
+    ///   - others: the labs and parts that are in the kit but not in the course.
     /// - Throws: `ClassProblem` with every mistake in the file.
     init(_ path: String, names: [String], others: [String]) throws {
         self.path = path
@@ -116,7 +116,7 @@ struct Adjustments {
         }
     }
 
-    /// A line for each assignment that rows name, but that is not among those to which the file applies.
+    /// A notice for each assignment that the file names but is not used for.
     func unused(by assignments: [Assignment]) -> [String] {
         let titles = assignments.map(\.title).joined(separator: " and ") + (assignments.count == 1 ? " is" : " are")
         let unused = rows.filter { row in
@@ -128,11 +128,13 @@ struct Adjustments {
         }
     }
 
-    /// Each student's rows for an assignment, and the rows for all assignments whose student this roster lacks.
+    /// Each student's rows for an assignment. `unmatchedRows` has an error message, by line, for each row that applies
+    /// to all assignments and names a student who is not on this roster.
     /// - Throws: `ClassProblem` with every other row whose student is not clear.
-    func rows(of assignment: Assignment, in roster: Roster) throws -> (rows: [Int: [Row]], strangers: [Int: String]) {
+    func rows(of assignment: Assignment, in roster: Roster) throws -> (rows: [Int: [Row]], unmatchedRows: [Int: String])
+    {
         var found: [Int: [Row]] = [:]
-        var strangers: [Int: String] = [:]
+        var unmatchedRows: [Int: String] = [:]
         var mistakes: [String] = []
         for row in rows where row.assignment.map(assignment.isCalled) ?? true {
             let place = "\(path):\(row.line): "
@@ -148,13 +150,13 @@ struct Adjustments {
                 }
             } catch {
                 if row.assignment == nil, roster.candidates(for: row.student).isEmpty {
-                    strangers[row.line] = place + error.sentence
+                    unmatchedRows[row.line] = place + error.sentence
                 } else {
                     mistakes.append(place + error.sentence)
                 }
             }
         }
         try ClassProblem.check(mistakes)
-        return (found, strangers)
+        return (found, unmatchedRows)
     }
 }

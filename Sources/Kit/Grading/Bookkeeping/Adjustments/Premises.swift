@@ -1,11 +1,11 @@
 import GradePolicy
 
-/// What each adjustment was written for: a time for one submission, and points also for one maximum.
+/// Records the submission and the maximum score for which each adjustment was written, to warn when they change.
 struct Premises: Codable {
     private enum Premise: CaseIterable {
         case submission, maximum
 
-        /// Nil if the row does not rest on it.
+        /// The current value of this premise; nil if the row does not depend on it.
         func value(for row: Adjustments.Row, in grade: ListedGrade) -> String? {
             let source: String? = grade.inputs[GradeRecord.Basis.submissionInput]
             return switch (self, row.change) {
@@ -17,14 +17,14 @@ struct Premises: Codable {
         }
     }
 
-    /// By the student and the row's contents, so that editing a row confirms it.
+    /// Keyed by the student and the row's contents, so that editing a row records its premises again.
     private var values: [String: String] = [:]
 
     /// Records the premises of new rows.
     /// - Parameters:
-    ///   - path: that of the adjustments.
+    ///   - path: the adjustments file.
     ///   - last: the grades that were listed before.
-    /// - Returns: a line for each row that is in doubt.
+    /// - Returns: a warning for each row that may be outdated.
     mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?) -> [String] {
         var lines: [String] = []
         for grade in grades.listed {
@@ -55,13 +55,13 @@ struct Premises: Codable {
         return premise == .submission ? "another submission" : "a maximum of \(then) points, not \(now)"
     }
 
-    /// A list without premises still shows what a row last applied to.
+    /// The grade to which a row last applied, taken from an older list that recorded no premises.
     private static func grade(of student: String, withUnrecorded row: Adjustments.Row, in list: GradeList?)
         -> ListedGrade?
     {
         guard let list, list.premises == nil else { return nil }
         return list.grades.first {
-            $0.student == student && $0.inputs[Standing.adjustmentsInput]?.contains("\(row.change)") == true
+            $0.student == student && $0.inputs[ScoreAdjuster.adjustmentsInput]?.contains("\(row.change)") == true
         }
     }
 }

@@ -36,7 +36,7 @@ package struct Author: Codable, Equatable, Sendable {
     var isLate: Bool = false
     /// Which attempt it is, in a form that sorts by time; nil if that is unknown.
     var attempt: String?
-    /// When it was submitted, as `Timestamp` reads it; nil if the download does not say.
+    /// The submission time, in a format that `Timestamp` parses; nil if the download has none.
     var time: String?
     /// The assignment that Blackboard's receipt names.
     var assignment: String?

@@ -35,7 +35,7 @@ package struct ClassList {
     /// - Parameters:
     ///   - directory: the class folder.
     ///   - own: the instructor's files, such as the roster, which may be in that folder too.
-    ///   - roster: it confirms which files have a common author.
+    ///   - roster: used to confirm which files have a common author.
     /// - Throws: `Refusal` if there is no submission, or the folder cannot be used.
     package init(_ directory: String, besides own: [String] = [], roster: Roster? = nil) throws {
         let root = Array(directory.utf8)
@@ -98,7 +98,7 @@ package struct ClassList {
             guard group.count > 1, author.system == .canvas, author.identity != nil,
                 matcher?.matches(for: author, named: "").first?.students.isEmpty ?? true
             else { return [group] }
-            // Without that confirmation, only what can be the pieces of one solution stays together.
+            // If the roster does not confirm the author, group the files only if they look like parts of one solution.
             let wholes = group.count { $0.isFolder || Archive.stem(of: $0.name) != nil }
             if wholes < 2, Set(group.map(\.parsed.own)).count == group.count,
                 group.allSatisfy({ mentions()?.all(in: $0.name).isEmpty ?? true })
@@ -155,7 +155,7 @@ package struct ClassList {
             Disk.status(of: receipt.path).map({ $0.st_mode & S_IFMT == S_IFREG }) == true,
             let data = try? FileHandle(forReadingAtPath: Disk.name(receipt.path))?.read(upToCount: 1000)
         else { return author }
-        // It begins with "Name: Jo Doe (j_doe)" and "Assignment: Lab 2". The student's own words come later.
+        // The receipt begins with "Name: Jo Doe (j_doe)" and "Assignment: Lab 2". The student's own words come later.
         for line in String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline).prefix(2) {
             let value = line.drop { $0 != ":" }.dropFirst().trimmed
             if value.hasSuffix(")"), let user = value.dropLast().split(separator: "(").last, stem.hasSuffix("_\(user)")
@@ -168,7 +168,7 @@ package struct ClassList {
         return author
     }
 
-    /// The name of the only folder or archive, or else what all files' names begin with.
+    /// The name of the only folder or archive, or else the common prefix of the file names.
     private static func name(of group: [Item]) -> String {
         let names = group.compactMap { $0.isFolder ? $0.name : Archive.stem(of: $0.name) }
         return names.count == 1 ? names[0] : group[0].parsed.prefix ?? group[0].name

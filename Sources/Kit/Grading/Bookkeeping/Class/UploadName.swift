@@ -4,7 +4,7 @@ import Grading
 
 /// The name of a file or folder in a class folder.
 struct UploadName {
-    /// What all uploads of one submission begin with; nil if no course system named it.
+    /// The common prefix of a submission's uploads; nil if no course system named the file.
     private(set) var prefix: String?
     /// The name that the student gave the file; empty if the course system made it.
     private(set) var own: String

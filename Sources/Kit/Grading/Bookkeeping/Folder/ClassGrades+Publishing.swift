@@ -5,7 +5,7 @@ import Grading
 extension ClassGrades {
     private var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }
 
-    /// What a dry run shows. It stops wherever `publish` would, as far as that is known without test results.
+    /// The output of a dry run. It throws the same errors as `publish`, except those that depend on test results.
     /// - Throws: `ClassProblem` if the gradebook or the feedback could not be written.
     package func preview() throws -> [String] {
         var lines = noteLines + changeLines("would change") + chosenGrades.flatMap(\.report)
@@ -99,7 +99,7 @@ extension ClassGrades {
         let file = "\(folder.path)/changes.csv"
         let log: Data = FileManager.default.contents(atPath: file) ?? Data()
         let new: Data = Data(CSV.text(of: rows).utf8)
-        // The same changes cannot happen twice in a row, so a command that was then stopped has logged them.
+        // The same changes cannot happen twice in a row. If the log ends with them, an interrupted command wrote them.
         let ends = [log, new].map { CSV.rows(in: $0).suffix(rows.count).map { $0.dropFirst() } }
         guard ends[0] != ends[1] else { return }
         // Earlier versions had fewer columns.
@@ -121,7 +121,7 @@ extension ClassGrades {
         try FeedbackArchive.system(of: grades.submissions.map(\.author), roster: grades.match.roster)
     }
 
-    /// Keeps the file of other assignments, which may not have been uploaded yet.
+    /// Archives the existing export if it is for other assignments, because it may not have been uploaded yet.
     private func setAside(_ name: String, _ suffix: String, for new: Data) throws {
         let keys = chosen.map(\.key).joined(separator: "-")
         guard let earlier = folder.state.contents.updateValue(keys, forKey: name + suffix), earlier != keys,
@@ -131,7 +131,7 @@ extension ClassGrades {
         folder.notices.append("kept: the \(name) of \(earlier) is now \(kept)")
     }
 
-    /// A line for each change that the files to upload lack.
+    /// A warning for each exported file that lacks the latest changes.
     private func staleLines(exported: [String]) -> [String] {
         all.filter { changes[$0.assignment.key]?.isEmpty == false }.flatMap { grades in
             let (key, title) = (grades.assignment.key, grades.assignment.title)

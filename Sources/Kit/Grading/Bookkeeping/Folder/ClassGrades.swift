@@ -6,16 +6,16 @@ import Grading
 package struct ClassGrades {
     let folder: GradesFolder
     let options: ClassOptions
-    /// Those that the command is about.
+    /// The assignments that the command applies to.
     let chosen: [Assignment]
     private(set) var all: [AssignmentGrades] = []
-    /// By the assignment's key. Nil for one that was never listed.
+    /// The changed grades, by assignment key. An assignment that was never listed has no entry.
     private(set) var changes: [String: [GradeList.Change]] = [:]
-    /// By the assignment's key.
+    /// The current grade lists, by assignment key.
     private(set) var lists: [String: GradeList] = [:]
-    /// With the proposals of the chosen assignments, by their paths.
+    /// The matching files by path, updated with the proposed matches of the chosen assignments.
     private(set) var matchings: [String: MatchingFile] = [:]
-    /// A line for each input that was not used, or not at hand.
+    /// A notice for each input that is unused or missing.
     private(set) var notes: [String] = []
 
     /// - Parameter download: the submissions of the one chosen assignment, if its tests have not run yet.
@@ -30,7 +30,7 @@ package struct ClassGrades {
         let assignments = (folder.assignments.filter { !isChosen($0) } + chosen).sorted { $0.key < $1.key }
         var adjustments: [String: Adjustments] = [:]
         var users: [String: [Assignment]] = [:]
-        var strangers: [String: [[Int: String]]] = [:]
+        var unmatchedRows: [String: [[Int: String]]] = [:]
         for assignment in assignments {
             let facts = folder.facts(of: assignment)
             let paths = try paths(of: assignment, facts)
@@ -50,7 +50,7 @@ package struct ClassGrades {
                 adjustments: paths.adjustments.flatMap { adjustments[$0] })
             all.append(grades)
             compare(grades, adjustedBy: paths.adjustments)
-            if let path = paths.adjustments { strangers[path, default: []].append(grades.strangers) }
+            if let path = paths.adjustments { unmatchedRows[path, default: []].append(grades.unmatchedRows) }
             if let path = paths.matching, isChosen(assignment) {
                 matchings[path]?.update(assignment, with: grades.match, of: submissions)
             }
@@ -58,7 +58,7 @@ package struct ClassGrades {
         }
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
             notes += (adjustments[path]?.unused(by: users) ?? []) + (matchings[path]?.unused(by: assignments) ?? [])
-            try check(strangers[path] ?? [], of: users)
+            try check(unmatchedRows[path] ?? [], of: users)
         }
     }
 
@@ -131,7 +131,8 @@ package struct ClassGrades {
         return try Adjustments(path, names: names + assignments.map(\.key), others: options.names)
     }
 
-    /// Those of the course file. If that is missing or lacks the assignment, only grading it again changes them.
+    /// The rules from the course file. If that file is missing or lacks the assignment, the stored rules apply until
+    /// the assignment is graded again.
     private mutating func rules(of assignment: Assignment, _ submissions: [Submitted]) -> CourseRules {
         let (course, last) = (options.course, folder.state.lists[assignment.key]?.rules)
         let cap = folder.facts(of: assignment).options[ClassOptions.capOption]?.first.flatMap { Int($0) }
@@ -159,16 +160,16 @@ package struct ClassGrades {
         return rules
     }
 
-    // MARK: - What is not used
+    // MARK: - Unused inputs
 
     /// A row for all assignments may name a student who has joined or left, but some roster must have that student.
-    /// - Parameter strangers: those of each assignment that uses a file.
-    private mutating func check(_ strangers: [[Int: String]], of users: [Assignment]) throws {
-        let unknown = (strangers.first ?? [:]).filter { row in strangers.allSatisfy { $0[row.key] != nil } }
+    /// - Parameter unmatchedRows: for each of `users`, the rows whose student is not on its roster.
+    private mutating func check(_ unmatchedRows: [[Int: String]], of users: [Assignment]) throws {
+        let unknown = (unmatchedRows.first ?? [:]).filter { row in unmatchedRows.allSatisfy { $0[row.key] != nil } }
         if all.allSatisfy({ $0.facts.earlier == nil }) {
             try ClassProblem.check(unknown.sorted { $0.key < $1.key }.map(\.value))
         }
-        for (assignment, rows) in zip(users, strangers) where isChosen(assignment) {
+        for (assignment, rows) in zip(users, unmatchedRows) where isChosen(assignment) {
             notes += rows.sorted { $0.key < $1.key }.map { "unused in \(assignment.title): \($0.value)" }
         }
     }

@@ -1,7 +1,7 @@
 import Foundation
 import Grading
 
-/// What earlier versions remembered about a folder. They stored results, but not the roster that those follow from.
+/// A grades folder in the legacy format, which stored results but not the roster from which they were computed.
 struct EarlierFolder: Decodable {
     private struct Listed: Decodable {
         let earned: String
@@ -28,12 +28,12 @@ struct EarlierFolder: Decodable {
         self = decoded
     }
 
-    /// Those versions stored the author in the sheet.
+    /// The legacy format stored the author in the sheet.
     static func author(inRecord data: Data) -> Author? {
         (try? JSONDecoder().decode(Record.self, from: data))?.sheet.author
     }
 
-    /// Gives a folder the facts that are known, and the list of its grades. It writes nothing.
+    /// Fills in the folder's facts and grade lists from the legacy data, in memory only.
     func convert(_ folder: GradesFolder) throws {
         folder.state.exports = exports
         folder.state.contents["gradebook.csv"] = gradebook
@@ -63,7 +63,7 @@ struct EarlierFolder: Decodable {
         }
     }
 
-    /// Those versions stored absolute paths, so a file that is gone may have moved with the folder.
+    /// The legacy format stored absolute paths, so a missing file may have moved with the folder.
     private static func path(_ path: String, in folder: GradesFolder) -> StoredPath {
         let inside = "\(folder.path)/\(URL(fileURLWithPath: path).lastPathComponent)"
         return StoredPath([path, inside].first(where: FileManager.default.fileExists) ?? path, from: folder.path)

@@ -2,7 +2,7 @@ import Foundation
 
 /// Lets one command at a time change a folder of grades.
 package enum FolderLock {
-    /// Waits for the folder, and holds it until this process ends, however it ends. Call it before reading the folder.
+    /// Waits for the folder's lock, and holds it until this process exits. Call it before reading the folder.
     /// - Throws: `ClassProblem` if the folder cannot be written.
     package static func acquire(_ folder: String, say: (String) -> Void) throws {
         try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)

@@ -23,7 +23,7 @@ package struct GradeRecord: Codable, Equatable, Sendable {
 
         static let submissionInput: String = "the submission"
 
-        /// Each of them, by what the instructor calls it.
+        /// The digests, keyed by the names that reports use for them.
         var inputs: [String: String] {
             [
                 Self.submissionInput: submission, "the tests": tests, "the kit": kit, "the seeds": seeds,
@@ -59,7 +59,7 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     package var isRemoved: Bool { removed == true }
     /// Equal for submissions with identical sources. Nil if intake refused it, and in older records.
     package var sourceDigest: String? { basis.flatMap { $0.submission.hasPrefix(Self.unread) ? nil : $0.submission } }
-    /// What `Basis.submission` begins with if there were no sources to read.
+    /// The prefix of `Basis.submission` if there were no sources to read.
     package static let unread: String = "refused "
 
     package var assignment: Assignment { Assignment(of: sheet.lines.map(\.test), named: title.map { [$0] }) }

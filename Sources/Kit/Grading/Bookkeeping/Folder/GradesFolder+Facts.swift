@@ -16,7 +16,7 @@ extension GradesFolder {
         try facts(of: assignment).roster.map(Roster.init)
     }
 
-    /// The values of the options with which an assignment's tests ran, except for those that are given anew.
+    /// The stored test options of an assignment, except those in `given`.
     package func testOptions(of assignment: Assignment, besides given: [String]) throws -> [String: [String]] {
         let facts = facts(of: assignment)
         let paths = try facts.paths.filter { !given.contains($0.key) }
@@ -24,7 +24,7 @@ extension GradesFolder {
         return facts.options.filter { !given.contains($0.key) }.merging(paths, uniquingKeysWith: +)
     }
 
-    /// Enters what a command says into the facts of the assignments that it is about. It writes nothing.
+    /// Applies a command's options to the facts of the chosen assignments, in memory only.
     /// - Throws: `ClassProblem` if the options do not fit these assignments.
     func adopt(_ options: ClassOptions, for chosen: [Assignment]) throws {
         // A Moodle worksheet, a named column and an archive of feedback each belong to one assignment.
@@ -43,7 +43,7 @@ extension GradesFolder {
 
     private func adopting(_ options: ClassOptions, for assignment: Assignment, of count: Int) throws -> Facts {
         var facts = facts(of: assignment)
-        // One roster cannot be that of several assignments, whose teams and times differ.
+        // Teams and times differ between assignments, so a command about several keeps their stored rosters.
         if let table = options.roster?.table, count == 1 || !facts.hasRoster {
             facts.roster = table
             facts.earlier = nil
@@ -87,7 +87,7 @@ extension GradesFolder {
         return facts
     }
 
-    /// An option that was passed by mistake must not go on applying unseen.
+    /// Reports the stored options that still apply, so that one passed by mistake does not go unnoticed.
     private func noteOptions(keptIn kept: Facts, of assignment: Assignment, despite options: ClassOptions) {
         if kept.sharesWithTeams == true, !options.sharesWithTeams {
             notices.append(
@@ -110,7 +110,7 @@ extension GradesFolder {
         !path.isEmpty && FileManager.default.fileExists(atPath: "\(path)/\(name)") ? "\(path)/\(name)" : nil
     }
 
-    /// Where a file is now. If it is gone, the folder's copy takes its place, so that no grade changes.
+    /// The file's current path. If the file is missing, the folder's backup is used, so that no grade changes.
     func locate(_ file: StoredPath) throws -> String {
         let place = try file.resolved(from: path)
         guard !FileManager.default.fileExists(atPath: place), let copy = ownFile(Self.copy(of: file)) else {
@@ -120,7 +120,7 @@ extension GradesFolder {
         return copy
     }
 
-    /// The same for a file in this folder; nil if there has never been one.
+    /// Like `locate(_:)`, for a file inside this folder; nil if it never existed.
     func locate(own name: String) -> String? {
         guard ownFile(name) == nil, let copy = ownFile(Self.copy(ofOwn: name)) else { return ownFile(name) }
         notices.append(

@@ -41,13 +41,13 @@ extension GradesFolder {
         }
     }
 
-    /// Takes over the records of another folder. Of two records of a submission, the one that was checked later counts.
+    /// Imports the records of another folder. If both have a submission, the record that was checked later wins.
     /// - Throws: `ClassProblem` if one of them cannot be read.
     package func merge(_ other: GradesFolder) throws {
         try other.checkThatAllWereRead()
         for assignment in other.assignments {
             try mergeFacts(of: assignment, from: other)
-            // Once the records are copied, a repeated command could not tell whose facts are the later ones.
+            // Save first: once the records are copied, a retry could not tell which folder has the newer facts.
             try save()
             for record in other.allRecords(of: assignment) {
                 let own = self.record(of: record.sheet.name, in: assignment)
@@ -68,11 +68,11 @@ extension GradesFolder {
         state.roster = state.roster ?? other.state.roster
     }
 
-    /// The facts of the folder that was graded later count, and the other's fill their gaps.
+    /// The facts of the more recently graded folder win. Missing values come from the other folder.
     private func mergeFacts(of assignment: Assignment, from other: GradesFolder) throws {
         var theirs = other.facts(of: assignment)
         func moved(_ path: String) -> StoredPath { StoredPath(path, from: self.path) }
-        // A file of this folder's own wins over the other's.
+        // This folder's own file takes precedence over the other folder's.
         func file(_ named: StoredPath?, _ name: String) throws -> StoredPath? {
             guard named != nil || locate(own: name) == nil else { return nil }
             return try (named.map(other.locate) ?? other.locate(own: name)).map(moved)
@@ -91,7 +91,7 @@ extension GradesFolder {
         merged.adjustments = own.adjustments ?? theirs.adjustments
         merged.earlier?.outcomes.merge(rest.earlier?.outcomes ?? [:]) { later, _ in later }
         facts[assignment.key] = merged
-        // Each grade that a folder has listed stays listed, so that none changes unmentioned.
+        // Keep the listed grades of both folders, so that any change to them is reported.
         guard let list = other.state.lists[assignment.key] else { return }
         guard var known = state.lists[assignment.key] else { return state.lists[assignment.key] = list }
         let (names, students) = (Set(known.submissions), Set(known.grades.map(\.student)))

@@ -8,7 +8,7 @@ import Grading
 /// The first assignment's files lie directly in `records` and `reports`, and those of later ones in subfolders. A
 /// record that is replaced moves to `history`.
 package final class GradesFolder {
-    /// What the folder remembers about its own output.
+    /// The stored state of the grade lists and exports.
     struct State: Codable {
         /// By the assignment's key.
         var lists: [String: GradeList] = [:]
@@ -20,7 +20,7 @@ package final class GradesFolder {
     }
 
     private struct Stored {
-        /// In `records` and `reports`, without a suffix.
+        /// The path relative to `records` and `reports`, without a suffix.
         let file: String
         var record: GradeRecord
     }
@@ -35,7 +35,7 @@ package final class GradesFolder {
     var notices: [String] = []
     /// How many submissions were graded again, for each reason.
     var regraded: [String: Int] = [:]
-    /// Whether the state and the facts on disk are in today's form.
+    /// Whether the state and the facts on disk are in the current format.
     private var isSaved: Bool = false
     /// By the assignment's key and the submission's name.
     private var stored: [String: [String: Stored]] = [:]
@@ -50,7 +50,7 @@ package final class GradesFolder {
     }
 
     /// Reads a folder, which need not exist. It writes nothing.
-    /// - Throws: `ClassProblem` if what the folder remembers is damaged.
+    /// - Throws: `ClassProblem` if its stored state or facts are damaged.
     package init(_ path: String) throws {
         self.path = path
         let files = (FileManager.default.subpaths(atPath: "\(path)/records") ?? []).filter { $0.hasSuffix(".json") }
@@ -145,7 +145,7 @@ package final class GradesFolder {
     /// Stores a record.
     /// - Parameter archiving: whether the record that it replaces goes to `history`.
     func keep(_ record: GradeRecord, archiving: Bool) throws {
-        // Until the changes have been listed, the folder must remember the grades from before.
+        // Save the old grades before replacing a record, so that the changes can still be listed after an interruption.
         if !isSaved { try save() }
         let (key, name) = (record.assignment.key, record.sheet.name)
         if keysAtTop.isEmpty { keysAtTop = [key] }
@@ -188,7 +188,7 @@ package final class GradesFolder {
         isSaved = true
     }
 
-    /// Writes a table that `labs` computes. If somebody has edited the last one, that is kept, and the edits are named.
+    /// Writes a generated table. If the previous one was edited by hand, archives it and reports the edits.
     func writeTable(_ text: String, as name: String) throws {
         let (target, copy) = ("\(path)/\(name).csv", "\(path)/history/\(name).last")
         let written = FileManager.default.contents(atPath: copy)
@@ -224,7 +224,7 @@ package final class GradesFolder {
 
     private static let reportSuffixes: [String] = Set(SheetFormat.allCases.map(\.suffix)).sorted()
 
-    /// The name in a merged record may be anything, and escapes may have made it longer than a file's name can be.
+    /// A safe file name. A merged record can have any name, and escaping may have made it too long.
     private static func fileName(_ name: String) -> String {
         guard name.utf8.count > 230 || name.utf8.contains(UInt8(ascii: "/")) else { return name }
         return String(crc32(Data(name.utf8)), radix: 16)

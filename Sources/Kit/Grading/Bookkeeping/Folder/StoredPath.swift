@@ -1,9 +1,9 @@
 import Foundation
 
-/// The path of an instructor's file, which still leads to it after the folder of grades has moved, alone or with it.
+/// The path of an instructor's file. It stays valid when the grades folder moves, with or without the file.
 struct StoredPath: Codable, Equatable {
     let absolute: String
-    /// From the folder of grades.
+    /// Relative to the grades folder.
     private let relative: String
 
     init(_ path: String, from folder: String) {
@@ -15,7 +15,7 @@ struct StoredPath: Codable, Equatable {
     }
 
     /// Where the file is now, or where it should be if it is missing.
-    /// - Throws: `ClassProblem` if there are two files that it could be, and they differ.
+    /// - Throws: `ClassProblem` if the two paths lead to files with different contents.
     func resolved(from folder: String) throws -> String {
         let (moved, manager) = (Self.standardized("\(Self.standardized(folder))/\(relative)"), FileManager.default)
         guard moved != absolute, relative.hasPrefix("../"), manager.fileExists(atPath: absolute) else { return moved }

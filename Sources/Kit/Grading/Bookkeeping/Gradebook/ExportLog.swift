@@ -3,8 +3,8 @@ struct ExportLog: Codable {
     /// By the column's name and the student, the oldest first.
     private var values: [String: [String: [String]]] = [:]
 
-    /// Whether a cell holds a value that `labs` wrote. That value was then imported, so the earlier ones are forgotten:
-    /// if one of them comes back, somebody has typed it.
+    /// Whether a cell holds a value that `labs` exported. If so, older exported values are dropped: one that reappears
+    /// after this import was typed by hand.
     mutating func recognises(_ cell: String, of student: String, in column: String) -> Bool {
         let own = values[column]?[student] ?? []
         guard let index = own.lastIndex(of: cell) else { return false }

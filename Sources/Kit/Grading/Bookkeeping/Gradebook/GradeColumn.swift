@@ -91,7 +91,8 @@ struct GradeColumn {
     }
 
     /// Reads `100`, `100.00`, `100,00`, `1,000.00` and Blackboard's `22.00000`.
-    /// - Returns: nil for `100.000`, which may be a hundred thousand, unless it is from Moodle. That groups no digits.
+    /// - Returns: nil for `100.000`, which may be a hundred thousand, unless it is from Moodle, which does not group
+    ///   digits.
     private static func number(_ text: String, from system: CourseSystem) -> Double? {
         let form = /([0-9]{1,12}|[0-9]{1,3}(?:[.,' ][0-9]{3}){1,3})(?:[.,]([0-9]{1,9}))?/
         guard let match = text.precomposedStringWithCompatibilityMapping.wholeMatch(of: form),

@@ -24,7 +24,7 @@ struct Gradebook {
         if let passed = grades.options.roster {
             roster = passed
         } else {
-            // The instructor's own table is best in its latest form. A course system's belongs to one assignment.
+            // Use the latest version of a hand-made roster. A course system's roster belongs to one assignment.
             chosen.removeAll { $0.facts.roster == nil }
             let last = try grades.folder.state.roster.map(Roster.init)
             guard let own = (chosen.last { $0.facts.roster == last?.table } ?? chosen.last) else { return nil }
@@ -95,7 +95,7 @@ struct Gradebook {
         return lines
     }
 
-    /// Finds a student of an assignment's own roster in this one.
+    /// Maps a student's index in the assignment's roster to the index in the gradebook's roster.
     private func row(of student: Int, in grades: AssignmentGrades) -> Int? {
         grades.match.roster.table == roster.table ? student : roster.row(of: grades.match.roster.students[student])
     }

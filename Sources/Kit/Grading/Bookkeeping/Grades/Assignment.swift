@@ -5,7 +5,7 @@ import Grading
 package struct Assignment: Equatable, Sendable {
     /// Such as `Lab2A`; `Lab2` for several parts of it; or `Labs`.
     package let title: String
-    /// In order.
+    /// Sorted by name.
     package let parts: [String]
 
     /// - Parameters:
@@ -36,7 +36,7 @@ package struct Assignment: Equatable, Sendable {
     /// Identifies it among the assignments of a folder.
     package var key: String { parts.joined(separator: "+") }
 
-    /// Whether a course file or an adjustment means it by this name.
+    /// Whether this name, from a course file or an adjustment, refers to the assignment.
     package func isCalled(_ name: String) -> Bool { name == title || name == key }
 
     /// Whether a lab or part, such as `Lab2`, has a part in common with it.

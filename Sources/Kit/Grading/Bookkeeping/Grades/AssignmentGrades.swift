@@ -11,19 +11,19 @@ struct AssignmentGrades {
     let match: RosterMatch
     /// By the index on the roster. A student with neither a result nor an excuse has none.
     private(set) var outcomes: [Int: Outcome] = [:]
-    /// The grade of each student who has a submission or an adjustment, with what it follows from.
+    /// The grade of each student who has a submission or an adjustment, with its inputs.
     private(set) var listed: [ListedGrade] = []
     private(set) var times: SubmissionTimes
     /// The adjustments that apply, by the student's name.
     private(set) var adjustments: [String: [Adjustments.Row]] = [:]
-    /// The rows for all assignments whose student this roster lacks, with the reason, by their line.
-    private(set) var strangers: [Int: String] = [:]
+    /// An error message, by line, for each adjustment to all assignments whose student is not on this roster.
+    private(set) var unmatchedRows: [Int: String] = [:]
     /// A line for each thing that the instructor should check.
     private(set) var report: [String] = []
-    /// With today's points, and the outcomes of the students for whom each counts.
+    /// The sheets by submission name, with the current points and each student's adjusted result.
     private var sheets: [String: ScoreSheet] = [:]
 
-    /// - Parameter roster: the one that the facts hold.
+    /// - Parameter roster: the parsed form of `facts.roster`.
     /// - Throws: `ClassProblem` if one of the instructor's files has a mistake.
     init(
         _ assignment: Assignment, facts: Facts, roster: Roster?, submissions: [Submitted], rules: CourseRules,
@@ -50,7 +50,7 @@ struct AssignmentGrades {
             sheets[submission.name]?.outcomes = nil
         }
         let found = try adjustments?.rows(of: assignment, in: match.roster)
-        strangers = found?.strangers ?? [:]
+        unmatchedRows = found?.unmatchedRows ?? [:]
         let maximum = maxima.last ?? 0
         var results: [String] = []
         for student in match.roster.students.indices {
@@ -68,7 +68,7 @@ struct AssignmentGrades {
         }
     }
 
-    /// What the sheets are worth, the lowest first. Only sheets of different tests or versions disagree.
+    /// The distinct maximum scores, in ascending order. There are several only if the tests or versions differ.
     var maxima: [Int] { Set(sheets.values.map(\.maximum)).sorted() }
 
     /// Only a submission that was graded to the end gives a grade, so that a refusal never becomes a zero by itself.
@@ -92,9 +92,9 @@ struct AssignmentGrades {
                 }
                 all.append(kept ?? Outcome(student: student, result: earned.map(Double.init)))
             } else {
-                let standing = try times.standing(of: index, for: submission, rows: rows)
-                all.append(standing.outcome(earned: earned, maximum: total?.worth ?? maximum))
-                found.merge(standing.inputs, uniquingKeysWith: +)
+                let adjuster = try times.adjuster(of: index, for: submission, rows: rows)
+                all.append(adjuster.outcome(earned: earned, maximum: total?.worth ?? maximum))
+                found.merge(adjuster.inputs, uniquingKeysWith: +)
             }
             inputs.merge(found, uniquingKeysWith: +)
             if let name = submission?.name { sheets[name]?.outcomes = (sheet?.outcomes ?? []) + all.suffix(1) }

@@ -1,6 +1,6 @@
 import GradePolicy
 
-/// What a command says about a class. Whatever it leaves out stays as the folder has stored it.
+/// A command's options for a class. Omitted options keep the values stored in the grades folder.
 package struct ClassOptions {
     package var course: Course
     /// The labs and parts that the kit has.

@@ -9,7 +9,7 @@ struct CourseRules: Codable, Equatable {
     /// What each test is worth, by its name. Nil for a test that is switched off.
     private var points: [String: Int?] = [:]
     private var scales: [String: Int] = [:]
-    /// Nil to leave each sheet's own.
+    /// Nil to keep each sheet's own cap.
     private(set) var safetyCap: Int?
 
     /// No deadline, and no points.
@@ -18,7 +18,7 @@ struct CourseRules: Codable, Equatable {
     /// - Parameters:
     ///   - records: those of the assignment, which name its tests.
     ///   - cap: the safety cap that the assignment was graded with instead of the course's, if any.
-    ///   - last: the rules that applied before. They supply the points of hidden tests that are not at hand.
+    ///   - last: the rules that applied before. They supply the points of hidden tests that are not available.
     init(_ course: Course, for assignment: Assignment, records: [GradeRecord], cap: Int?, last: CourseRules?) {
         // The sheets may still hold a cap that has been withdrawn.
         safetyCap = cap ?? course.safetyCap ?? (last?.safetyCap == nil ? nil : Profile.defaultSafetyCap)
@@ -44,7 +44,7 @@ struct CourseRules: Codable, Equatable {
         scales = course.partPoints.filter { parts.contains($0.key) }
     }
 
-    /// A record's sheet with these points. An earlier version's keeps its own, because it lacks the usual ones.
+    /// A record's sheet, rescored by these rules. A legacy record lacks `usualPoints`, so it keeps its score.
     func sheet(of record: GradeRecord) -> ScoreSheet {
         guard record.usualPoints != nil, !points.isEmpty else { return record.sheet }
         var sheet = record.sheet

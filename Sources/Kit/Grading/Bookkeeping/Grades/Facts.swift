@@ -1,7 +1,8 @@
 import GradePolicy
 import Grading
 
-/// What was true when an assignment was graded. Only a command about that assignment changes it.
+/// The roster, times and options with which an assignment was graded. Only a command about that assignment changes
+/// them.
 struct Facts: Codable, Equatable {
     /// A time that a roster gave for one version of a submission.
     struct Receipt: Codable, Equatable {
@@ -12,23 +13,23 @@ struct Facts: Codable, Equatable {
         let time: Timestamp
     }
 
-    /// The grades of an earlier version, which did not store what they follow from.
+    /// Grades in the legacy format, which did not store their inputs.
     struct EarlierGrades: Codable, Equatable {
         /// By the submission's name. Those of students without a submission are under the empty name.
         var outcomes: [String: [Outcome]]
         let needsRoster: Bool
     }
 
-    /// It has the students, their teams, and in some systems their submission times and extensions.
+    /// Lists the students, their teams, and in some systems their submission times and extensions.
     var roster: CSVTable?
     /// The title of the gradebook's column; nil for the default.
     var column: String?
     var sharesWithTeams: Bool?
     /// By the submission's name, in the order of the commands that stored them.
     var times: [String: [Receipt]]?
-    /// An earlier version stored one for each submission. They become `times` when the folder is read.
+    /// The legacy form of `times`, with one receipt per submission. It is converted when the folder is read.
     var receipts: [String: Receipt]?
-    /// Nil for the folder's own file.
+    /// Nil to use the default file in the grades folder.
     var matching, adjustments: StoredPath?
     /// The values of the options with which the tests ran, such as `--allow`. A flag has none.
     var options: [String: [String]] = [:]

@@ -9,10 +9,10 @@ struct GradeList: Codable {
     }
 
     var grades: [ListedGrade]
-    /// All that were in the class folder, including those that counted for nobody.
+    /// The names of all submissions in the class folder, including those that matched no student.
     var submissions: [String]
     let hasRoster: Bool
-    /// They go on applying where the course file is not at hand.
+    /// These rules still apply if the course file is missing.
     let rules: CourseRules
     /// The maximum of the gradebook's column. Nil without a roster, and in the lists of an earlier version.
     private let worth: Double?
@@ -20,7 +20,7 @@ struct GradeList: Codable {
     var premises: Premises?
 
     init(_ grades: AssignmentGrades) {
-        // The gradebook reports a column that is not clear.
+        // Ignore an ambiguous column here, because `Gradebook` reports it.
         let column = try? GradeColumn(
             in: grades.match.roster, named: grades.facts.column, assignment: grades.assignment)
         worth = grades.facts.roster == nil ? nil : column?.worth ?? grades.maxima.last.map(Double.init)
@@ -34,7 +34,7 @@ struct GradeList: Codable {
     func changes(since before: GradeList) -> [Change] {
         var pairs: [(old: ListedGrade?, new: ListedGrade?)] = []
         var (olds, news) = (before.grades, grades)
-        // A student is the same if the name is, or else the ID. Without a roster, only the download tells.
+        // Pair students by name, then by ID. If either list has no roster, also try the account in the download.
         let keys: [(ListedGrade) -> String?] = [
             \.student, { $0.student.split(separator: " (").dropFirst().last.map(String.init) },
             { hasRoster && before.hasRoster ? nil : $0.account },
@@ -48,7 +48,7 @@ struct GradeList: Codable {
         }
         pairs += olds.map { ($0, nil) } + news.map { (nil, $0) }
         let common = Set(submissions).intersection(before.submissions)
-        // If the earlier maximum is not known, a column that scales the points is taken to have kept its own.
+        // If the column's earlier maximum is unknown and it scales the points, assume that the maximum is unchanged.
         let scales: Bool = grades.contains { $0.maximum ?? worth != worth }
         let oldWorth: Double? = before.worth ?? (scales ? worth : nil)
         return pairs.compactMap { old, new -> Change? in

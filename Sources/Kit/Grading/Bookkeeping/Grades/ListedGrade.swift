@@ -1,7 +1,7 @@
 import GradePolicy
 import Grading
 
-/// A student's grade as the instructor sees it, with what it follows from. Changes are found by comparing two lists.
+/// A student's grade as the instructor sees it, with its inputs. Changes are found by comparing two lists.
 struct ListedGrade: Codable, Equatable {
     let student: String
     /// The submissions that count.
@@ -14,10 +14,10 @@ struct ListedGrade: Codable, Equatable {
     let text: String
     /// Whether a submission has no test results yet.
     let isPending: Bool
-    /// The value of each input, by what the instructor calls it.
+    /// The value of each input, keyed by the name that reports use for it.
     let inputs: [String: String]
 
-    /// - Parameter sheet: the one that decides; nil if there is none, or if duplicates disagree.
+    /// - Parameter sheet: the sheet that determines the grade; nil if there is none, or if duplicates disagree.
     init(
         _ student: String, outcome: Outcome?, of own: [Submitted], sheet: ScoreSheet?, maximum: Int,
         inputs: [String: String]

@@ -1,8 +1,8 @@
 import GradePolicy
 
-/// Finds when work came in and until when it was due, in the download, the stored receipts and the roster.
+/// Determines submission times and due dates from the download, the stored receipts and the roster.
 struct SubmissionTimes {
-    /// Those that were stored, and those that the roster adds.
+    /// The stored receipts and the new ones from the roster, by submission name.
     private(set) var receipts: [String: [Facts.Receipt]]
     private let match: RosterMatch
     private let rules: CourseRules
@@ -42,7 +42,7 @@ struct SubmissionTimes {
 
     /// - Parameter rows: the student's adjustments, which win over the roster.
     /// - Throws: `ClassProblem` if a grade depends on a time that cannot be read.
-    mutating func standing(of index: Int, for submission: Submitted?, rows: [Adjustments.Row]) throws -> Standing {
+    mutating func adjuster(of index: Int, for submission: Submitted?, rows: [Adjustments.Row]) throws -> ScoreAdjuster {
         let student = match.roster.students[index]
         let status = statusColumn.map { student.cells[$0] } ?? ""
         let isNeeded = rules.policy.deadline != nil && !rows.contains(where: \.change.isTime)
@@ -54,23 +54,23 @@ struct SubmissionTimes {
             lines.append("unused: \(student.shown) has an extension, but \(Course.fileName) sets no deadline")
         }
         let isMarkedLate = submission?.author.isLate == true || status.split(separator: " ").contains("late")
-        let standing = try Standing(
+        let adjuster = try ScoreAdjuster(
             student.shown, rows: rows, time: time, isMarkedLate: isMarkedLate, policy: rules.policy, zone: rules.zone)
-        if submission != nil, standing.lacksTime { withoutTime += 1 }
-        if let line = standing.lateLine, match.roster.table != nil || rules.policy.deadline != nil {
+        if submission != nil, adjuster.lacksTime { withoutTime += 1 }
+        if let line = adjuster.lateLine, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)
         }
-        return standing
+        return adjuster
     }
 
     /// A roster shows only a student's last activity, which may be work on a later lab. So the earliest time that any
-    /// roster gave for the same sources counts. Returning to a roster withdraws the times that were given since.
+    /// roster gave for the same sources counts. Passing an earlier roster again discards the times recorded after it.
     private mutating func time(of submission: Submitted, isNeeded: Bool) throws -> Timestamp? {
         if let time = submission.author.time { return isNeeded ? Timestamp(time) : nil }
         let authors = (match.authors[submission.name] ?? []).map { match.roster.students[$0] }
             .sorted { $0.shown < $1.shown }
         guard let author = authors.first else { return nil }
-        // The time of another student is void if the matching has been corrected, but not if that student has left.
+        // Ignore a time recorded for another student, as after a corrected match, unless that student has left.
         let valid: [Facts.Receipt] = (receipts[submission.name] ?? []).filter { receipt in
             authors.map(\.shown).contains(where: receipt.authors.contains) || students.isDisjoint(with: receipt.authors)
         }

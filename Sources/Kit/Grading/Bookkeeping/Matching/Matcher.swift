@@ -31,7 +31,7 @@ struct Matcher {
 
     static let teamAdvice: String = "If it is a team's, add a column Team with that name to the roster."
 
-    /// - Parameter title: the assignment's, such as `Lab2A`.
+    /// - Parameter title: the assignment's title, such as `Lab2A`.
     init(_ roster: Roster, authors: [Author], title: String) {
         (self.roster, self.title, systems) = (roster, title, Set(authors.compactMap(\.system)))
         func names(_ system: CourseSystem, _ separator: Character, _ kinds: [Roster.Kind]) -> PrefixedNames {
@@ -47,7 +47,7 @@ struct Matcher {
     func matches(of all: [Submitted]) -> [String: [Match]] {
         var found = Dictionary(all.map { ($0.name, matches(for: $0.author, named: $0.name)) }) { first, _ in first }
         func isUnknown(_ submission: Submitted) -> Bool { found[submission.name]?.first?.status == .unknown }
-        // Other names can resemble those of these systems. Their layout is real if it finds anybody in the download.
+        // A name can resemble a course system's by chance. Trust the format only if it matches at least one student.
         let fitting = all.filter { $0.author.system != .plain && !isUnknown($0) }.compactMap(\.author.system)
         let open = Set<CourseSystem>([.plain, .canvas, .autolab, .brightspace]).subtracting(fitting)
         let rest = all.filter { open.contains($0.author.system ?? .plain) && $0.author.identity != nil }
@@ -74,7 +74,7 @@ struct Matcher {
         return found
     }
 
-    /// Judges the words that point to one student.
+    /// Decides whether the words that mention one student are enough for a match.
     /// - Parameters:
     ///   - isCommon: whether that student also fits the names of others' submissions, as one with the ID 2027 might.
     ///   - isLabelOwn: whether no other submission has the same text where Canvas would put the student's name.
@@ -95,7 +95,7 @@ struct Matcher {
         if isNamesake || isSuffix {
             return Match(status: .unknown, evidence: "\(evidence) seems to be another person than the roster's")
         }
-        // A short number may be that of a lab or a day, and a number in Canvas's place may be Canvas's.
+        // A short number may be a lab or a day, and a number in a Canvas file name may be Canvas's own ID.
         let isWeak = own.allSatisfy { $0.text.allSatisfy(\.isNumber) && ($0.text.count < 3 || isCanvas) }
         let hasName = Mentions.words(roster.students[student].name).contains { $0.count > 1 && words.contains($0) }
         guard isCommon || isWeak, !hasName else {

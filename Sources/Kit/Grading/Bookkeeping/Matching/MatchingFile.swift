@@ -95,7 +95,7 @@ struct MatchingFile {
             let correction: String? = old.flatMap {
                 $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil
             }
-            // A correction must stay one even while a roster happens to agree with it.
+            // Keep a correction marked as such, even if the current roster leads to the same match.
             return Row(
                 assignment: assignment.title, submission: submission.name,
                 student: correction ?? proposed, proposed: correction == proposed ? old?.proposed ?? "" : proposed,

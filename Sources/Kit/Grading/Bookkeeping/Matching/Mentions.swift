@@ -2,14 +2,14 @@
 struct Mentions {
     struct Mention {
         let student: Int
-        /// As `words` gives them, joined by spaces.
+        /// The matching words, normalised by `words` and joined by spaces.
         let text: String
     }
 
-    /// No ID or name has more words.
+    /// The maximum number of words in an ID or a name.
     private static let longest: Int = 10
     private var ids: [String: [Int]] = [:]
-    /// By their letters, because file names often lack the spaces.
+    /// Keyed by the name's letters only, because file names often omit the spaces.
     private var names: [String: [Int]] = [:]
     /// The addresses without their domains. They are often given names, so they count only if nothing else fits.
     private var mailboxes: [String: [Int]] = [:]

@@ -20,7 +20,7 @@ struct PrefixedNames {
         name.indices.filter { name[$0] == separator }.map { (name[..<$0], name[name.index(after: $0)...]) }
     }
 
-    /// The user in a name: what follows the shortest prefix that anybody on the roster has.
+    /// Extracts the user name: the text after the shortest prefix that precedes a known user anywhere in the download.
     /// - Parameter title: what the assignment is probably called.
     /// - Returns: nil if no prefix leads to anybody. The user is uncertain if nothing else confirms the prefix.
     func user(in name: String, title: String) -> (user: String, isCertain: Bool)? {

@@ -4,7 +4,7 @@ import Grading
 
 /// The students of a class: a course system's export, or any CSV with a header.
 package struct Roster {
-    /// What a column, or a word that people type, says about a student.
+    /// The kind of identifier in a roster column, or in text that the instructor typed.
     enum Kind: Hashable {
         case canvas, moodle, number, user, email, github, repository, name, team
         /// An email address without its domain.
@@ -12,12 +12,12 @@ package struct Roster {
         /// The name and an ID, as reports show them.
         case shown
 
-        /// What people may call a student's folder.
+        /// The identifiers after which a student's folder may be named.
         static let ids: [Kind] = [.number, .user, .email, .github, .mailbox]
     }
 
     struct Student {
-        /// As many as the header has.
+        /// One cell for each column of the header.
         var cells: [String] = []
         var name: String = ""
         /// The name and an ID, for reports.
@@ -32,7 +32,7 @@ package struct Roster {
         let text: String
     }
 
-    /// Nil if it only stands in for a roster.
+    /// Nil for a placeholder roster, which has no file.
     private(set) var table: CSVTable?
     /// A line for each row that names no student.
     private(set) var report: [String] = []
@@ -88,7 +88,7 @@ package struct Roster {
         guard !students.isEmpty else { throw ClassProblem(sentence: "\(path) has a header, but no students.") }
     }
 
-    /// Stands in for a roster that the instructor has not passed.
+    /// Creates a placeholder for when the instructor has passed no roster.
     init(_ students: [Student]) {
         for student in students { add(student) }
     }
@@ -123,7 +123,7 @@ package struct Roster {
         func cell(_ names: String...) -> String { names.compactMap(index).first.map { row.cells[$0] } ?? "" }
         let (first, last) = (cell("firstname", "givenname"), cell("lastname", "surname", "familyname"))
         let name = values.first { $0.0 == .name }?.1 ?? "\(first) \(last)".trimmed
-        // Such as Canvas's row of posting policies.
+        // Skip rows without a student, such as Canvas's row of posting policies.
         if ids.isEmpty, name.isEmpty {
             if system != .canvas { report.append("unused: \(path):\(row.line): the row has neither an ID nor a name") }
             return

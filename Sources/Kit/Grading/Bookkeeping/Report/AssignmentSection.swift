@@ -222,7 +222,7 @@ struct AssignmentSection {
         indices.map { "<a href=\"#a\(number)-s\($0)\">\(name(of: sheets[$0]))</a> " }
     }
 
-    /// It says 0% only for none, and 100% only for all.
+    /// A rounded percentage that is 0% or 100% only if that is exact.
     private func percent(_ count: Int, of total: Int) -> String {
         let rounded = (200 * count + total) / (2 * total)
         return "\(count == 0 || count == total ? rounded : min(99, max(1, rounded)))%"

@@ -3,7 +3,7 @@ import Grading
 
 /// One HTML page about a class, for its instructor. It has no scripts and loads nothing.
 package enum ClassPage {
-    /// It has a section for each assignment, without the submissions that have left the class folder.
+    /// The page has a section for each assignment, without the submissions that have left the class folder.
     package static func html(title: String, of grades: ClassGrades) -> String {
         let assignments = grades.all.map { ClassSummary(title: $0.assignment.title, records: $0.records) }
         return html(

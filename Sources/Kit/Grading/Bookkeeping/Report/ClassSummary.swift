@@ -2,9 +2,9 @@ import GradePolicy
 import Grading
 
 /// What a class got right and wrong in one assignment. Its figures count only the submissions that were graded to the
-/// end, because the others have not earned their zeros.
+/// end, because the zeros of the others are not real scores.
 struct ClassSummary {
-    /// A requirement, or a kind of failure that belongs to none.
+    /// A violated requirement, or a kind of failure that cites no requirement.
     struct Mistake {
         let title: String
         var sentence: String?

@@ -26,7 +26,7 @@ package struct ClassTable {
         }
     }
 
-    /// A line for each submission. One that did not run has dashes, because it has not earned a zero.
+    /// A line for each submission. One whose tests did not run shows dashes instead of a misleading zero.
     package var text: String {
         let sheets = rows.joined().filter { !$0.isRemoved }.map(\.sheet)
         let width = max(10, sheets.map(\.name.count).max() ?? 0)

@@ -3,7 +3,7 @@ import Foundation
 /// Rewrites Swift for JPlag, whose grammar is that of Swift 5.4 and may skip the rest of a file after one error.
 /// Every line keeps its number. The result need not compile.
 struct JPlagSource {
-    /// JPlag has no token for these, so nothing is lost with them. Each may also be a name.
+    /// JPlag has no token for these modifiers, so dropping them loses nothing. Each can also be an identifier.
     private static let modifiers: Set<String> = [
         "any", "some", "each", "package", "distributed", "isolated", "sending", "borrowing", "consuming", "consume",
         "copy", "unsafe",
@@ -108,7 +108,7 @@ struct JPlagSource {
 
     private static func isWord(_ text: String) -> Bool { text.utf8.first.map(JPlagLexer.isInWord) ?? false }
 
-    /// Leaves out the brackets that follow without a space, or the rest of those that are open.
+    /// Drops the bracketed group that follows immediately or, if `depth` is positive, the rest of the open group.
     private mutating func dropGroup(_ open: String, _ close: String, depth: Int = 0) {
         guard depth > 0 || next == open && rest.first?.space == "" else { return }
         var depth = depth

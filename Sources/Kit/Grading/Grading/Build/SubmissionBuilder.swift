@@ -9,11 +9,11 @@ package final class SubmissionBuilder {
     package struct BuildFailure: Error {
         /// What is wrong, in one sentence.
         package let sentence: String
-        /// What the compiler said, with the submission's own paths.
+        /// The compiler's errors, with paths relative to the submission.
         package let errors: [String]
     }
 
-    /// Something that is not the submission's fault.
+    /// An error that is not the submission's fault.
     package struct Problem: Error {
         package let sentence: String
     }
@@ -158,11 +158,12 @@ package final class SubmissionBuilder {
         sandbox = Sandbox(root: try RuntimeRoot("\(home)/root", for: ownBundle), tryingWith: ownBundle)
     }
 
-    /// Isolated servers spend their time on pipes, and swiftbuild would have to link each fast build twice.
+    /// Whether an optimised build can save time. Isolated servers spend their time on pipes, and swiftbuild would have
+    /// to link each such build twice.
     package var allowsFast: Bool { isolated == nil && layout.system == .native }
     package var hasFastKit: Bool { FileManager.default.fileExists(atPath: fastFile) }
 
-    /// Makes the kit's fast build, so that it takes none of a submission's time.
+    /// Builds the optimised kit in advance, so that this does not count against a submission's time limit.
     /// - Throws: `Problem` if the kit doesn't build.
     package func prepareFast(watch: @escaping (String) -> Void, isGivenUp: () -> Bool) throws {
         guard !hasFastKit else { return }
@@ -328,8 +329,8 @@ package final class SubmissionBuilder {
     /// The programs that a build needs besides the toolchain.
     package static var helpers: [String] { BuildLayout.System.chosen == .swiftbuild ? ["ip"] : [] }
 
-    /// The words to put before a command. swiftbuild hangs without a loopback interface, and in a new network namespace
-    /// that is down. It leads nowhere outside the namespace.
+    /// A command prefix that enables the loopback interface, which is down in a new network namespace. swiftbuild hangs
+    /// without it. It gives no access outside the namespace.
     private var enablingLoopback: [String] {
         guard layout.system == .swiftbuild, sandbox.layers.contains(.network) else { return [] }
         return ["sh", "-c", #"ip link set lo up && exec "$@""#, "sh"]

@@ -8,10 +8,10 @@ package struct LabFolders: Sendable {
     /// The names of the skeleton's files, for every lab. They identify files that are in no lab's folder.
     private let skeleton: [String: Set<String>]
     private let labsByKey: [String: String]
-    /// The name of the only file that is read, if moves are graded instead of code.
+    /// The name of the only file that is read, if puzzle solutions are graded instead of code.
     private(set) var dataFile: String?
 
-    /// Searches for one file of data, and for no lab.
+    /// Searches for a single data file instead of labs.
     package init(dataFile: String) {
         self.init(wanted: [], skeleton: [:])
         self.dataFile = dataFile

@@ -3,11 +3,11 @@ struct LabSearch {
     /// A folder that may hold a lab.
     struct Candidate {
         let path: [String]
-        /// Everything below it.
+        /// All files in the folder and its subfolders.
         let files: [Listing.File]
 
         var shown: String { path.isEmpty ? "the top folder" : path.joined(separator: "/").debugDescription }
-        /// The folder around it, or around `Labs`.
+        /// The parent folder, or the grandparent if the parent is `Labs`.
         var home: [String] { path.dropLast(path.dropLast().last?.lowercased() == "labs" ? 2 : 1) }
 
         static func areInOrder(_ first: Self, _ second: Self) -> Bool {
@@ -103,7 +103,7 @@ struct LabSearch {
             || parent == "Sources" && folder.files.contains { kitNames.contains($0.path[folder.path.count]) }
     }
 
-    /// Such as `Lab2Raft.zip` around `Lab2Raft`, or a checkout that is called `lab2-raft`.
+    /// Whether the folder only wraps a lab's folder, like `Lab2Raft.zip` or a checkout called `lab2-raft`.
     private func isWrapper(_ folder: Candidate) -> Bool {
         let paths = folder.files.filter(Self.isSource).map { $0.path.dropFirst(folder.path.count).dropLast() }
         return !paths.contains(where: \.isEmpty) && paths.contains { $0.contains { labs.lab(named: $0) != nil } }

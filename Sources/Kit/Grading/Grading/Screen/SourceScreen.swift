@@ -179,7 +179,7 @@ struct SourceScreen {
         return names
     }
 
-    /// Only those at the top level.
+    /// The names of the public top-level declarations.
     static func publicNames(in tree: SyntaxTree) -> Set<String> {
         Set(tree.items.filter(\.isPublic).compactMap(\.declaredName))
     }

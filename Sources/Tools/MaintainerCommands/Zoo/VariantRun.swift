@@ -1,7 +1,7 @@
 import Foundation
 
-/// The graders at work on one variant.
-final class RunningHunt {
+/// The grader processes that are testing one variant.
+final class VariantRun {
     let variant: Variant
     /// Whether only the test that the bug names is running. If it finds nothing, all tests follow.
     private(set) var isQuick: Bool = false
@@ -14,7 +14,7 @@ final class RunningHunt {
     private let start: Date = Date()
     private var runs: [Grader.Run] = []
 
-    /// Starts no grader.
+    /// Prepares the run without starting a process.
     init(_ job: Planter.Job, in planted: Planter.Planted) {
         (variant, tree, self.planted) = (job.variant, job.tree, planted)
         grader = Grader(bundle: planted.program.path, lab: variant.lab)
@@ -32,9 +32,9 @@ final class RunningHunt {
 
     /// - Parameters:
     ///   - isShrinking: whether to shrink the run that killed the bug.
-    ///   - confirmer: builds the ordinary graders, if those that ran were not.
+    ///   - confirmer: makes a debug build to confirm the findings of a release build.
     /// - Returns: nil while the graders are running.
-    func result(isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws -> HuntResult? {
+    func result(isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws -> VariantResult? {
         guard runs.allSatisfy(\.isOver) else { return nil }
         var outcome = try grader.finish(runs, environment: environment)
         outcome.results.removeAll { ignoredTests.contains($0.test) }
@@ -47,11 +47,11 @@ final class RunningHunt {
     }
 
     func result(of outcome: Grader.Outcome, isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws
-        -> HuntResult
+        -> VariantResult
     {
         var outcome = outcome
         if let confirmer { try confirm(&outcome, with: confirmer) }
-        var result = HuntResult(variant, outcome: outcome, seconds: Date().timeIntervalSince(start))
+        var result = VariantResult(variant, outcome: outcome, seconds: Date().timeIntervalSince(start))
         if isShrinking, let killer = result.killers.first(where: { !$0.isWarning }) {
             result.shrunk = ShrunkRun(of: killer, in: planted)
         }
@@ -60,7 +60,7 @@ final class RunningHunt {
 
     /// Repeats the first finding of each test in the ordinary build. If a run differs, that build runs the whole test.
     private func confirm(_ outcome: inout Grader.Outcome, with builder: VariantBuilder) throws {
-        let killers = HuntResult(variant, outcome: outcome).killers
+        let killers = VariantResult(variant, outcome: outcome).killers
         guard !killers.isEmpty else { return }
         guard case .built(let program) = try builder.build(tree, named: variant.name, for: variant.lab) else {
             throw CommandError("it compiles only in a release build")

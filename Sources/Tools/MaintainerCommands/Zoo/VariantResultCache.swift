@@ -1,10 +1,10 @@
 import Foundation
 
-/// What is known of earlier hunts, one file each, so that a hunt that was interrupted goes on where it stopped. A
-/// record belongs to all that decided about its result: who changes the patch, the reference or the graders hunts anew.
-struct HuntRecords {
+/// Caches each variant's result in a file, so that an interrupted `labs zoo` can resume. The key is a digest of all
+/// inputs, so changing the variant, the reference or the graders invalidates the result.
+struct VariantResultCache {
     private static let folder = VariantBuilder.home + "/records"
-    /// What else decides: variables of the graders, and how they were built.
+    /// The environment variables and build options that affect the results.
     private let settings: String
     /// The fingerprints of the sources that all variants of a lab have in common.
     private var sources: [String: Fingerprint] = [:]
@@ -17,22 +17,22 @@ struct HuntRecords {
             + (isShrinking ? " shrunk" : "")
     }
 
-    /// What came of hunting this very variant; nil if that isn't known.
-    mutating func record(of variant: Variant) throws -> HuntResult? {
+    /// The cached result of a variant; nil if there is none.
+    mutating func record(of variant: Variant) throws -> VariantResult? {
         guard let data = try? Data(contentsOf: try file(of: variant)) else { return nil }
-        return try? JSONDecoder().decode(HuntResult.self, from: data)
+        return try? JSONDecoder().decode(VariantResult.self, from: data)
     }
 
-    /// Keeps what came of a hunt. Where nothing came of it, the next one tries again.
-    mutating func keep(_ hunted: HuntResult, of variant: Variant) throws {
-        guard hunted.problem == nil else { return }
+    /// Caches a result, unless the tests could not run and must be retried.
+    mutating func keep(_ result: VariantResult, of variant: Variant) throws {
+        guard result.problem == nil else { return }
         try FileManager.default.createDirectory(atPath: Self.folder, withIntermediateDirectories: true)
-        try JSONEncoder().encode(hunted).write(to: try file(of: variant), options: .atomic)
+        try JSONEncoder().encode(result).write(to: try file(of: variant), options: .atomic)
     }
 
     private mutating func file(of variant: Variant) throws -> URL {
         var fingerprint = try sources(of: variant.lab)
-        // A variant is known by its own file and by the alternatives that it builds on. There are no circles by now.
+        // Include the variant and the alternatives that it builds on. Cycles have already been rejected.
         var next: Variant? = variant
         while let variant = next {
             fingerprint.add(Data(variant.text.utf8))

@@ -3,13 +3,13 @@ import GradePolicy
 import Grading
 
 /// Applies the deadline and the adjustments to one student's submission.
-struct Standing {
+struct ScoreAdjuster {
     private let student: String
     private let rows: [Adjustments.Row]
     private let policy: LatePolicy
     /// The extension and the submission time, which change no points by themselves.
     private var steps: [Outcome.Step] = []
-    /// Nil if it was on time, or if that is not known.
+    /// Nil if the submission was on time, or its time is unknown.
     private var minutesLate: Int?
     /// Whether there is a deadline, but no time to compare with it.
     private(set) var lacksTime: Bool = false

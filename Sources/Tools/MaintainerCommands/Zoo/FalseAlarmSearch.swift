@@ -1,8 +1,8 @@
 import Foundation
 import StudentCommands
 
-/// Hunts for false alarms: runs correct alternatives with fresh seeds, one after another, until the time is over.
-struct TimedHunt {
+/// Searches for false alarms: runs each correct alternative with fresh seeds until its share of the time is up.
+struct FalseAlarmSearch {
     let minutes: Double
     let firstSeed: UInt64
 
@@ -11,8 +11,8 @@ struct TimedHunt {
     /// - Parameters:
     ///   - isRelease: whether to use the fast build even if that saves no time.
     ///   - report: gets the result of each variant, in order.
-    /// - Throws: `Interruption.Notice` if the hunt was given up.
-    func hunt(_ variants: [Variant], isRelease: Bool, report: (HuntResult) -> Void) throws {
+    /// - Throws: `Interruption.Notice` after Ctrl-C.
+    func test(_ variants: [Variant], isRelease: Bool, report: (VariantResult) -> Void) throws {
         if let bug = variants.first(where: { $0.expectedTest != nil }) {
             throw CommandError("--minutes is for correct alternatives, but \(bug.name) is a bug.", status: 2)
         }
@@ -28,28 +28,32 @@ struct TimedHunt {
             try Interruption.check()
             do {
                 let job = Planter.Job(number: index + 1, variant: variant, tree: try sources.tree(of: variant))
-                let hunt = RunningHunt(job, in: try planter.plant(job))
+                let variantRun = VariantRun(job, in: try planter.plant(job))
                 note("running \(job.number) of \(variants.count): \(variant.name)")
                 let deadline = Date() + end.timeIntervalSinceNow / Double(variants.count - index)
-                report(try hunt.result(of: run(hunt, until: deadline), isShrinking: false, confirmedBy: confirmer))
+                report(
+                    try variantRun.result(
+                        of: run(variantRun, until: deadline), isShrinking: false, confirmedBy: confirmer))
             } catch let error as CommandError {
-                report(HuntResult(variant, problem: error.message))
+                report(VariantResult(variant, problem: error.message))
             }
         }
     }
 
     /// Keeps every core busy until the deadline or a failure. Each runs at least one batch.
-    private func run(_ hunt: RunningHunt, until deadline: Date) throws -> Grader.Outcome {
-        var seeds = FreshSeeds(for: try hunt.grader.tests(), searches: try hunt.grader.searchTests(), from: firstSeed)
+    private func run(_ variantRun: VariantRun, until deadline: Date) throws -> Grader.Outcome {
+        var seeds = FreshSeeds(
+            for: try variantRun.grader.tests(), searches: try variantRun.grader.searchTests(), from: firstSeed)
         var outcome = Grader.Outcome()
         var running: [(run: Grader.Run, batch: FreshSeeds.Batch, start: Date)] = []
         defer { for (run, _, _) in running { run.kill() } }
         func environment(of batch: FreshSeeds.Batch) -> [String: String] {
-            hunt.environment.merging(["LAB_SEED": "\(batch.seed)", "LAB_RERUNS": "0"]) { $1 }
+            variantRun.environment.merging(["LAB_SEED": "\(batch.seed)", "LAB_RERUNS": "0"]) { $1 }
         }
         func start() throws {
             let batch = seeds.next()
-            running.append((try hunt.grader.start(batch.tests, environment: environment(of: batch)), batch, Date()))
+            running.append(
+                (try variantRun.grader.start(batch.tests, environment: environment(of: batch)), batch, Date()))
         }
         for _ in 0..<cores { try start() }
         while !running.isEmpty {
@@ -59,7 +63,7 @@ struct TimedHunt {
                 continue
             }
             let (run, batch, since) = running.remove(at: index)
-            let ended = try hunt.grader.finish([run], environment: environment(of: batch))
+            let ended = try variantRun.grader.finish([run], environment: environment(of: batch))
             outcome.results += ended.results
             outcome.deaths += ended.deaths
             seeds.didSpend(Date().timeIntervalSince(since), on: batch)

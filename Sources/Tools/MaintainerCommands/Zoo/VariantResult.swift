@@ -1,51 +1,51 @@
 import GradePolicy
 
-/// What came of hunting one variant of the reference.
-struct HuntResult: Codable {
-    /// One test that found something.
+/// The result of running the tests against one variant of the reference.
+struct VariantResult: Codable {
+    /// A test that reported a failure or a warning.
     struct Killer: Codable {
         let test: String
-        /// The first seed with which it did.
+        /// The first seed that produced the finding.
         let seed: UInt64
-        /// How many seeds were run up to that one.
+        /// How many seeds ran, up to and including `seed`.
         let seedsTried: Int
         /// The property that was violated.
         let property: String
         let severity: Severity?
         /// The number of the requirement that the finding cites.
         let requirement: String?
-        /// Whether the test passed all the same, because the finding is a slip that other tests are about.
+        /// Whether the test only warned and still passed, because other tests grade this requirement.
         let isWarning: Bool
     }
 
     let bug: String
     let description: String
-    /// The test that should be among the killers; nil for a right solution, which nothing should find.
+    /// The test that should catch the bug; nil for a correct alternative.
     let expectedTest: String?
-    /// Sorted by how soon they found it; of several that were equally soon, the expected one comes first.
+    /// Sorted by the number of seeds tried. The expected test wins a tie.
     let killers: [Killer]
-    /// How many tests have results, and with how many seeds at most.
+    /// The number of tests with results, and the most seeds that any of them ran.
     let tests: Int
     let seeds: Int
-    /// How many results there are; nil in a kept result that does not say.
+    /// The total number of runs; nil in older cached results.
     let runs: Int?
-    /// Wall seconds that its graders ran.
+    /// The wall time of the tests.
     let seconds: Double
-    /// Grader processes that ended before they had run all that they should, each in a few words.
+    /// A short description of each grader process that exited before finishing its tests.
     let deaths: [String]
-    /// Why nothing is known of it; nil if it was hunted.
+    /// Why there is no result; nil if the tests ran.
     let problem: String?
-    /// What `labs shrink` made of the first killer's run; nil if it wasn't asked.
+    /// The result of shrinking the first failing run; nil without `--shrink`.
     var shrunk: ShrunkRun?
 
     /// The marks that no seed reached, each with its test.
     let unreached: [String]?
 
-    var isRight: Bool { expectedTest == nil }
+    var isAlternative: Bool { expectedTest == nil }
     var isKilled: Bool { problem == nil && !killers.isEmpty }
-    /// Whether it kept its promise.
-    var isAsPromised: Bool {
-        problem == nil && (isRight ? killers.isEmpty : killers.contains { $0.test == expectedTest })
+    /// Whether the variant behaved as its header declares.
+    var isAsExpected: Bool {
+        problem == nil && (isAlternative ? killers.isEmpty : killers.contains { $0.test == expectedTest })
     }
 
     /// - Parameter problem: why the graders could not be run at all.
@@ -79,7 +79,7 @@ struct HuntResult: Codable {
             let marks = runs.reduce(into: [String: Bool]()) { $0.merge($1.marks ?? [:]) { $0 || $1 } }
             return marks.filter { !$0.value }.keys.sorted().map { "\(TestName(test).method): \($0)" }
         }
-        // What the tests that didn't run would have found is not known. A bug that others have killed is killed.
+        // If a process died, the result is inconclusive, unless another test has already found a violation.
         self.problem = problem ?? (found.isEmpty ? outcome.deaths.first : nil)
     }
 }

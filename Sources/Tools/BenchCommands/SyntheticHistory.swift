@@ -1,29 +1,30 @@
 import Linearizability
 import Simulation
 
-/// Histories of clients that ask one object at the same time, which answers at a moment within each operation.
-struct MadeHistory {
+/// Generates histories of concurrent clients of one object. Each operation takes effect between its call and its
+/// return.
+struct SyntheticHistory {
     let clients: Int
     let operations: Int
 
     /// Reads and writes.
-    /// - Parameter values: how many values there are; at least one for each operation if each is to be unique.
+    /// - Parameter values: the number of distinct values. If it exceeds `operations`, every write is unique.
     func register(values: Int) -> [ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>] {
         var value: Int?
-        return make { number, dice in
-            if dice.next(below: 2) == 0 { return (.read, .value(value)) }
-            let written = values > operations ? number : Int(dice.next(below: UInt64(values)))
+        return make { number, random in
+            if random.next(below: 2) == 0 { return (.read, .value(value)) }
+            let written = values > operations ? number : Int(random.next(below: UInt64(values)))
             value = written
             return (.write(written), .done)
         }
     }
 
-    /// Reads, and writes that compare first.
+    /// Reads, writes and compare-and-set operations.
     func compareAndSets(values: Int) -> [ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>] {
         var value: Int?
-        return make { _, dice in
-            let (old, new) = (Int(dice.next(below: UInt64(values))), Int(dice.next(below: UInt64(values))))
-            switch dice.next(below: 3) {
+        return make { _, random in
+            let (old, new) = (Int(random.next(below: UInt64(values))), Int(random.next(below: UInt64(values))))
+            switch random.next(below: 3) {
             case 0: return (.read, .value(value))
             case 1:
                 value = new
@@ -36,7 +37,7 @@ struct MadeHistory {
         }
     }
 
-    /// Gets, appends and puts of one key, each of which writes something else.
+    /// Gets, appends and puts on one key. Every written value is unique.
     /// - Parameters:
     ///   - puts: one in this many operations is a put; 0 means none.
     ///   - gets: one in this many of the other operations is a get.
@@ -46,13 +47,13 @@ struct MadeHistory {
     ) -> [ClientOperation<KeyValueModel.Input, KeyValueModel.Output>] {
         var value = ""
         var old = ""
-        return make { number, dice in
+        return make { number, random in
             if number == operations / 2 { old = value }
-            if puts > 0, dice.next(below: UInt64(puts)) == 0 {
+            if puts > 0, random.next(below: UInt64(puts)) == 0 {
                 value = "x \(number) y"
                 return (.put(key: "0", value: value), .done)
             }
-            if dice.next(below: UInt64(gets)) == 0 {
+            if random.next(below: UInt64(gets)) == 0 {
                 return (.get(key: "0"), .value(isFaulty && number > operations - 10 ? old : value))
             }
             value += "x \(number) y"
@@ -63,17 +64,17 @@ struct MadeHistory {
     private func make<Input, Output>(
         _ effect: (Int, inout SeededGenerator) -> (Input, Output)
     ) -> [ClientOperation<Input, Output>] {
-        var dice = SeededGenerator(seed: 1)
+        var random = SeededGenerator(seed: 1)
         var clocks = Array(repeating: 0, count: clients)
         let moments = (0..<operations).map { number in
             let client = number % clients
-            let call = clocks[client] + 1 + Int(dice.next(below: 100))
-            let moment = call + Int(dice.next(below: 1000))
-            clocks[client] = moment + Int(dice.next(below: 1000))
+            let call = clocks[client] + 1 + Int(random.next(below: 100))
+            let moment = call + Int(random.next(below: 1000))
+            clocks[client] = moment + Int(random.next(below: 1000))
             return (moment: moment, client: client, call: call, end: clocks[client])
         }
         return moments.sorted { $0 < $1 }.enumerated().map { number, moment in
-            let (input, output) = effect(number, &dice)
+            let (input, output) = effect(number, &random)
             return ClientOperation(
                 client: moment.client, input: input, output: output, call: moment.call, end: moment.end)
         }

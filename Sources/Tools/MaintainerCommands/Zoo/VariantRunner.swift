@@ -1,36 +1,36 @@
 import Foundation
 import GradePolicy
 
-/// Has the graders hunt variants, on all cores, while the next program is built.
-struct VariantHunt {
-    private var records: HuntRecords
+/// Tests variants on all cores, while the next program is being built.
+struct VariantRunner {
+    private var records: VariantResultCache
     private let configuration: String
     private let isAfresh: Bool
     private let isQuick: Bool
     private let isShrinking: Bool
     /// By the variant's number, which counts from 1.
-    private var running: [Int: RunningHunt] = [:]
-    private var ended: [Int: (result: HuntResult, isKept: Bool)] = [:]
+    private var running: [Int: VariantRun] = [:]
+    private var ended: [Int: (result: VariantResult, isKept: Bool)] = [:]
     private var reported: Int = 0
-    /// Builds the ordinary graders, which confirm what a release build finds; nil if those make all runs.
+    /// Makes debug builds to confirm the findings of release builds; nil if the tests already run in a debug build.
     private let confirmer: VariantBuilder?
 
     /// - Parameters:
-    ///   - isAfresh: whether to ignore the results of earlier hunts.
+    ///   - isAfresh: whether to ignore cached results.
     ///   - isQuick: whether the test that a bug names runs first, and the others only if it finds nothing.
     ///   - isShrinking: whether the run that killed a bug is made as small as possible.
     init(configuration: String, isAfresh: Bool, isQuick: Bool, isShrinking: Bool) {
-        records = HuntRecords(configuration: configuration, isQuick: isQuick, isShrinking: isShrinking)
+        records = VariantResultCache(configuration: configuration, isQuick: isQuick, isShrinking: isShrinking)
         (self.configuration, self.isAfresh, self.isQuick) = (configuration, isAfresh, isQuick)
         self.isShrinking = isShrinking
         confirmer = configuration == "release" ? VariantBuilder(configuration: "debug") : nil
     }
 
-    /// - Parameter report: gets the result of each variant, in order, and whether it is from an earlier hunt.
-    /// - Throws: `Interruption.Notice` if the hunt was given up.
-    mutating func hunt(_ variants: [Variant], report: (HuntResult, Bool) -> Void) throws {
+    /// - Parameter report: gets the result of each variant, in order, and whether it came from the cache.
+    /// - Throws: `Interruption.Notice` after Ctrl-C.
+    mutating func test(_ variants: [Variant], report: (VariantResult, Bool) -> Void) throws {
         defer {
-            for hunt in running.values { hunt.giveUp() }
+            for variantRun in running.values { variantRun.giveUp() }
             running = [:]
         }
         let jobs = try jobs(for: variants)
@@ -42,16 +42,16 @@ struct VariantHunt {
                 let planted = try planter.plant(job)
                 try wait(report) { $0.hasFreeCore }
                 note("running \(job.number) of \(variants.count): \(job.variant.name)")
-                running[job.number] = try RunningHunt(job, in: planted, isQuick: isQuick)
+                running[job.number] = try VariantRun(job, in: planted, isQuick: isQuick)
                 running[job.number]?.ignoredTests = unfair
             } catch let error as CommandError {
-                ended[job.number] = (HuntResult(job.variant, problem: error.message), false)
+                ended[job.number] = (VariantResult(job.variant, problem: error.message), false)
             }
         }
         try wait(report) { $0.running.isEmpty }
     }
 
-    /// Such a test would seem to catch every bug.
+    /// A test that fails on the reference must be ignored, or it would appear to catch every bug.
     private func hiddenTestsThatFailTheReference(of labs: Set<String>) throws -> Set<String> {
         let folders: [String] = try FileManager.default.contentsOfDirectory(atPath: Kit.path("Tests/Hidden"))
         var failed: Set<String> = []
@@ -81,18 +81,18 @@ struct VariantHunt {
                 }
                 ended[number] = (known, true)
             } catch let error as CommandError {
-                ended[number] = (HuntResult(variant, problem: error.message), false)
+                ended[number] = (VariantResult(variant, problem: error.message), false)
             }
             return nil
         }
     }
 
-    /// A hunt with all tests has several processes, so it takes the whole machine.
+    /// Running all tests against a variant takes several processes, and so the whole machine.
     private var hasFreeCore: Bool {
         running.values.allSatisfy(\.isQuick) && running.count < ProcessInfo.processInfo.activeProcessorCount
     }
 
-    private mutating func wait(_ report: (HuntResult, Bool) -> Void, until isDone: (Self) -> Bool) throws {
+    private mutating func wait(_ report: (VariantResult, Bool) -> Void, until isDone: (Self) -> Bool) throws {
         try collect(report)
         while !isDone(self) {
             usleep(5_000)
@@ -100,18 +100,18 @@ struct VariantHunt {
         }
     }
 
-    /// Keeps the results of the hunts that are over, and reports those whose turn has come.
-    private mutating func collect(_ report: (HuntResult, Bool) -> Void) throws {
+    /// Caches the finished results, and reports them in the order of the variants.
+    private mutating func collect(_ report: (VariantResult, Bool) -> Void) throws {
         try Interruption.check()
-        for (number, hunt) in running {
-            let result: HuntResult?
+        for (number, variantRun) in running {
+            let result: VariantResult?
             do {
-                result = try hunt.result(isShrinking: isShrinking, confirmedBy: confirmer)
+                result = try variantRun.result(isShrinking: isShrinking, confirmedBy: confirmer)
             } catch let error as CommandError {
-                result = HuntResult(hunt.variant, problem: error.message)
+                result = VariantResult(variantRun.variant, problem: error.message)
             }
             guard let result else { continue }
-            try records.keep(result, of: hunt.variant)
+            try records.keep(result, of: variantRun.variant)
             (running[number], ended[number]) = (nil, (result, false))
         }
         while let (result, isKept) = ended.removeValue(forKey: reported + 1) {

@@ -4,34 +4,34 @@ import XCTest
 
 @testable import Bookkeeping
 
-/// A fact names what it was about, and the instructor learns when that changes.
-final class DoubtTests: ClassTestCase {
+/// The instructor is warned when an adjustment or a stored option may be outdated.
+final class OutdatedInputTests: ClassTestCase {
     private let course: String = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\n"
-    private var doubts: [String] { output.filter { $0.hasPrefix("check: ") } }
+    private var warnings: [String] { output.filter { $0.hasPrefix("check: ") } }
 
     private func adjust(_ rows: String) throws {
         try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\n" + rows)
     }
 
-    func testATypedTimeBelongsToOneSubmission() throws {
+    func testManualTimeWarnsWhenSubmissionChanges() throws {
         try useCourse(course)
         try useRoster(canvas())
         try adjust("jdoe,Lab2A,submitted,2027-02-09 08:00,shown in Canvas")
         try grade(["doejo_LATE_12_1_a.zip": "22"])
         try grade(["doejo_LATE_12_2_a.zip": "22"])
-        XCTAssertEqual(doubts, [], "The work is the same.")
-        let doubt = "adjustments.csv:2: the row was written for another submission"
+        XCTAssertEqual(warnings, [], "The work is the same.")
+        let warning = "adjustments.csv:2: the row was written for another submission"
         try preview(["doejo_LATE_12_3_a.zip": "30"])
-        assertSaid(doubt)
+        assertSaid(warning)
         try grade()
         try merge([], to: grades)
-        assertSaid(doubt)
+        assertSaid(warning)
         try adjust("jdoe,Lab2A,submitted,2027-02-09 08:00,the first upload counts")
         try grade()
-        XCTAssertEqual(doubts, [])
+        XCTAssertEqual(warnings, [])
     }
 
-    func testATypedScoreBelongsToOneMaximum() throws {
+    func testManualScoreWarnsWhenMaximumChanges() throws {
         try useCourse(course)
         try useRoster(canvas())
         try adjust("aroe,Lab2A,score,30,oral exam")
@@ -44,18 +44,18 @@ final class DoubtTests: ClassTestCase {
         XCTAssertEqual(try lines("Grades/changes.csv").last?.suffix(6), ",30,15")
         options.course.partPoints = [:]
         try merge([], to: grades)
-        XCTAssertEqual(doubts, [])
+        XCTAssertEqual(warnings, [])
         try useRoster(canvas().replacing("30.00", with: "10.00"))
         try merge([], to: grades)
         assertSaid("(the gradebook's maximum changed); in the gradebook, 30 -> 10")
     }
 
-    func testATypedScoreIsQuestionedWhenWorkArrivesOrItExceedsTheMaximum() throws {
+    func testManualScoreWarnsOnNewSubmissionOrAboveMaximum() throws {
         try useRoster("Username\nal\ned\n")
         try adjust("ed,Lab2A,score,0,nothing handed in\nal,Lab2A,score,300,oral exam")
         try grade(["al/a": "22"])
         assertSaid("adjustments.csv:3: the score is above the maximum of 30")
-        XCTAssertEqual(doubts.count, 1)
+        XCTAssertEqual(warnings.count, 1)
         try grade(["al/a": "22", "ed/a": "30"])
         assertSaid("adjustments.csv:2: the row was written for another submission")
     }
@@ -68,7 +68,7 @@ final class DoubtTests: ClassTestCase {
         assertSaid("there is no course file here, so Lab2A loses its deadline")
     }
 
-    func testLostAdjustmentsAndCorrectionsStillApply() throws {
+    func testDeletedAdjustmentsAndMatchingFallBackToBackups() throws {
         try useRoster("Username\nal\n")
         try adjust("al,Lab2A,points,-5,style")
         try put("Grades/matching.csv", "submission,student\nx,al")
@@ -83,7 +83,7 @@ final class DoubtTests: ClassTestCase {
         XCTAssertEqual(try values(of: "Lab2A"), ["al": "30 of 30"])
     }
 
-    func testAStoredOptionIsNamedAndCanBeDropped() throws {
+    func testStoredOptionIsReportedAndCanBeRemoved() throws {
         try useRoster("Username,Team\nal,red\njo,red\n")
         options.sharesWithTeams = true
         try grade(["al/a": "30"])
@@ -94,7 +94,7 @@ final class DoubtTests: ClassTestCase {
         XCTAssertEqual(try values(of: "Lab2A"), ["al": "30 of 30"])
     }
 
-    func testAWithdrawnCapNoLongerApplies() throws {
+    func testRemovedSafetyCapRevertsToDefault() throws {
         try useCourse("safety-cap = 10")
         try grade(["al/a": "30"])
         try useCourse("seeds = 1")
@@ -102,7 +102,7 @@ final class DoubtTests: ClassTestCase {
         XCTAssertEqual(try current().all[0].records[0].sheet.safetyCap, Profile.defaultSafetyCap)
     }
 
-    func testAFileFromAnotherAssignmentIsNamed() throws {
+    func testInheritedAdjustmentsFileIsReported() throws {
         try put("term.csv", "student,assignment,kind,value,reason\n")
         options.adjustments = "\(folder)/term.csv"
         try grade(["al/a": "30"])
@@ -112,14 +112,14 @@ final class DoubtTests: ClassTestCase {
         assertSaid("Lab2B uses \(folder)/term.csv, like the last assignment")
     }
 
-    func testAFolderWithoutWorkIsNoSubmission() throws {
+    func testBlankFolderCountsAsNoSubmission() throws {
         try useRoster("Username\nal\ned\njo\n")
         try grade(["al/a": "30", "ed/lab.zip": "", "jo/comments.txt": "", "jo/files/.DS_Store": "Bud1"])
         assertSaid("no submission: jo", "no grade: ed: refused")
     }
 
     /// The code of 292e62c9 wrote this folder. Its roster is a later export, so Al's penalty rests on a stored time.
-    func testAStoredFolderWithFactsKeepsItsGrades() throws {
+    func testFolderFromEarlierReleaseKeepsItsGrades() throws {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Facts").standardized.path
         try FileManager.default.copyItem(atPath: stored, toPath: grades)
         try useCourse(course)
@@ -129,7 +129,7 @@ final class DoubtTests: ClassTestCase {
         assertSaid("written for another submission", "written for a maximum of 30 points, not 60")
         options.course.partPoints = [:]
         for _ in 1...2 { try grade(["al/a": "22", "jo/a": "30"]) }
-        XCTAssertFalse(doubts.contains { $0.contains("was written for") })
+        XCTAssertFalse(warnings.contains { $0.contains("was written for") })
         for file in ["gradebook.csv", "scores.csv", "changes.csv"] {
             XCTAssert(
                 FileManager.default.contentsEqual(atPath: "\(grades)/\(file)", andPath: "\(stored)/\(file)"), file)

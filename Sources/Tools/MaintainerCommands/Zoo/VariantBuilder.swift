@@ -21,7 +21,7 @@ final class VariantBuilder {
         deinit { try? FileManager.default.removeItem(atPath: path) }
     }
 
-    enum Outcome {
+    enum BuildResult {
         case built(Program)
         case failed(SwiftBuild.Outcome)
     }
@@ -48,7 +48,7 @@ final class VariantBuilder {
     }
 
     /// - Parameter name: what the solution is, for the progress line.
-    func build(_ tree: SourceTree, named name: String, for lab: String) throws -> Outcome {
+    func build(_ tree: SourceTree, named name: String, for lab: String) throws -> BuildResult {
         try tree.write(to: Kit.path(Self.solution))
         // Build only this lab, because an alternative Raft may lack what a later lab's reference needs.
         let only: String = targets.isEmpty ? lab : targets.joined(separator: ",")

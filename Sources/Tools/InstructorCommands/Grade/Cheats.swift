@@ -34,7 +34,7 @@ func cheats(_ arguments: inout Arguments) throws {
         let solution = "\(home)/cheat/\(cheat.name)"
         try FileManager.default.createDirectory(atPath: "\(home)/cheat", withIntermediateDirectories: true)
         try cheat.make(solution)
-        let screen = isUnscreened ? nil : try builder.screen(allowing: [])
+        let screen = isUnscreened ? nil : try builder.screening.screen(allowing: [])
         let sheet = try SubmissionGrading(
             builder: builder, options: options(grading: solution), screen: screen, notes: notes
         ).grade(Submission.read(solution, labs: LabFolders(grading: ["Lab2"], of: labs)), as: cheat.name, to: nil)

@@ -104,7 +104,7 @@ final class SubmissionGrading: SheetMaker {
             try Interruption.check()
             if let screen {
                 progress.say("running the static check")
-                let findings = try builder.findings(in: submission, by: screen)
+                let findings = try builder.screening.findings(in: submission, by: screen)
                 guard findings.isEmpty else { throw Refused(findings: findings) }
             }
             let result = try examine(submission, by: rules(for: program)) { verdicts in

@@ -34,6 +34,14 @@ package enum Disk {
         return names.filter { $0 != [0x2e] && $0 != [0x2e, 0x2e] }.sorted { $0.lexicographicallyPrecedes($1) }
     }
 
+    static func swiftFiles(in folder: String) -> [String] { files(in: folder, withSuffix: ".swift") }
+
+    /// The sorted paths of the matching files at any depth.
+    static func files(in folder: String, withSuffix suffix: String) -> [String] {
+        let names = (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
+        return names.filter { $0.hasSuffix(suffix) }.sorted().map { "\(folder)/\($0)" }
+    }
+
     /// A name as text: UTF-8 if it is valid, and Latin-1 otherwise.
     package static func name(_ bytes: some Collection<UInt8>) -> String {
         String(validating: bytes, as: UTF8.self) ?? String(String.UnicodeScalarView(bytes.map { Unicode.Scalar($0) }))

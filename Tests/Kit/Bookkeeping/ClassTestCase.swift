@@ -58,6 +58,7 @@ class ClassTestCase: FolderTestCase {
                 return sheet(blank, earning: basis.submission)
             }
         }
+        try records.adopt(options, for: [assignment])
         output = try ClassGrades(records, about: [assignment], options: options).publish()
     }
 
@@ -67,6 +68,7 @@ class ClassTestCase: FolderTestCase {
         let (assignment, records) = (Assignment(parts: [part]), try GradesFolder(grades))
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
+        try records.adopt(options, for: [assignment])
         output = try list.skipped + ClassGrades(records, about: [assignment], options: options, download: all).preview()
     }
 
@@ -80,6 +82,7 @@ class ClassTestCase: FolderTestCase {
         let merged = try GradesFolder(out)
         for folder in folders { try merged.merge(GradesFolder(folder)) }
         let chosen = merged.assignments.filter { assignment.map($0.isCalled) ?? true }
+        try merged.adopt(options, for: chosen)
         output = try ClassGrades(merged, about: chosen, options: options).publish()
     }
 

@@ -51,6 +51,7 @@ struct ClassGrading {
                 sheet.obstacle == nil ? " has \(sheet.points) of \(sheet.maximum) points" : ": \(sheet.status.rawValue)"
             note("\(number + 1) of \(entries.count): \(sheet.name)\(result), \(Int(left.rounded(.up))) min left")
         }
+        try folder.adopt(options.forClass, for: [assignment])
         for line in try ClassGrades(folder, about: [assignment], options: options.forClass).publish() {
             print(line)
         }

@@ -35,6 +35,7 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             let entries = try list.shard(shard.number, of: shard.count).map { ($0, checked(try $0.read(folders))) }
             for sentence in list.skipped { note("skipped: \(sentence.capped)") }
             let download = entries.map { Submitted($0, source: GradeRecord.Basis.digest(of: $1)) }
+            try folder.adopt(options.forClass, for: [assignment])
             let grades = try ClassGrades(folder, about: [assignment], options: options.forClass, download: download)
             let preview = try grades.preview()
             guard !options.isDryRun, let out else {

@@ -24,6 +24,7 @@ func merge(_ arguments: inout Arguments) throws {
             let known = grades.assignments.map(\.key).joined(separator: " or ")
             throw CommandError("there are no grades of \(name): pass --assignment with \(known).", status: 2)
         }
+        try grades.adopt(options, for: chosen)
         for line in try ClassGrades(grades, about: chosen, options: options).publish() { print(line) }
     }
 }

@@ -18,15 +18,15 @@ package struct ClassGrades {
     /// A notice for each input that is unused or missing.
     private(set) var notes: [String] = []
 
+    /// Computes the grades from the folder's facts. Call `GradesFolder.adopt` first to apply `options` to them.
     /// - Parameter download: the submissions of the one chosen assignment, if its tests have not run yet.
-    /// - Throws: `ClassProblem` if the options or one of the instructor's files has a mistake.
+    /// - Throws: `ClassProblem` if one of the instructor's files has a mistake.
     package init(
         _ folder: GradesFolder, about chosen: [Assignment], options: ClassOptions, download: [Submitted]? = nil
     ) throws {
         self.folder = folder
         self.options = options
         self.chosen = chosen
-        try folder.adopt(options, for: chosen)
         let assignments = (folder.assignments.filter { !isChosen($0) } + chosen).sorted { $0.key < $1.key }
         var adjustments: [String: Adjustments] = [:]
         var users: [String: [Assignment]] = [:]

@@ -26,7 +26,7 @@ extension GradesFolder {
 
     /// Applies a command's options to the facts of the chosen assignments, in memory only.
     /// - Throws: `ClassProblem` if the options do not fit these assignments.
-    func adopt(_ options: ClassOptions, for chosen: [Assignment]) throws {
+    package func adopt(_ options: ClassOptions, for chosen: [Assignment]) throws {
         // A Moodle worksheet, a named column and an archive of feedback each belong to one assignment.
         let sharesColumn = options.roster != nil && Set(chosen.map(\.title)).count < chosen.count
         if chosen.count > 1,

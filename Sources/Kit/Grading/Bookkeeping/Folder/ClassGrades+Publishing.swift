@@ -3,20 +3,6 @@ import GradePolicy
 import Grading
 
 extension ClassGrades {
-    private var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }
-
-    /// The output of a dry run. It throws the same errors as `publish`, except those that depend on test results.
-    /// - Throws: `ClassProblem` if the gradebook or the feedback could not be written.
-    package func preview() throws -> [String] {
-        var lines = noteLines + changeLines("would change") + chosenGrades.flatMap(\.report)
-        if options.writesFeedbackArchive { _ = try chosenGrades.map(feedbackSystem) }
-        guard let gradebook = try Gradebook(self) else { return lines.map(\.capped) }
-        for column in gradebook.columns where isChosen(column.grades.assignment) {
-            lines += gradebook.preview(column, log: folder.state.exports, overwrites: options.overwrites)
-        }
-        return lines.map(\.capped)
-    }
-
     /// Writes the matching of the chosen assignments.
     package func writeMatching() throws {
         guard chosenGrades.contains(where: { $0.facts.roster != nil }) else { return }
@@ -30,50 +16,26 @@ extension ClassGrades {
     /// - Returns: the table of scores, and a line for each change and each thing that the instructor should check.
     /// - Throws: `ClassProblem` if the gradebook or the feedback cannot be made. Nothing is written then.
     package func publish() throws -> [String] {
-        var feedback: Data?
-        var report: [String] = []
-        var gradebook = try Gradebook(self)
-        let filled = try gradebook?.fill(log: &folder.state.exports, overwriting: options.overwrites ? chosen : [])
-        for grades in chosenGrades {
-            let mixed = grades.records.mixedInputs.joined(separator: " and ")
-            if chosen.count > 1 { report.append("\(grades.assignment.title):") }
-            if !mixed.isEmpty { report.append("mixed: the submissions were not graded alike; they differ in \(mixed)") }
-            report += grades.report
-            if options.writesFeedbackArchive {
-                let system = try feedbackSystem(of: grades)
-                let made = try FeedbackArchive.make(
-                    for: system, sheets: grades.records.map(\.sheet), match: grades.match)
-                feedback = made.archive
-                report += made.report
-                report.append(
-                    "feedback: \(folder.path)/feedback.zip has \(counted(made.count, "sheet")); upload it to "
-                        + system.name)
-            }
-            report += filled?[grades.assignment.key] ?? []
-        }
+        let exports: ClassExports = try ClassExports(self)
+        try store(exports)
+        return summary(of: exports)
+    }
+
+    private func store(_ exports: ClassExports) throws {
+        folder.state.exports = exports.log
         try writeMatching()
         try writeReports()
         try folder.writeTable(ClassTable(all.flatMap(tableRecords)).csv, as: "scores")
-        if let gradebook {
+        if let gradebook = exports.gradebook {
             try setAside("gradebook", ".csv", for: Data(gradebook.csv.utf8))
             try folder.writeTable(gradebook.csv, as: "gradebook")
-            report[report.count - 1] += "; import \(folder.path)/gradebook.csv"
-            report.insert(contentsOf: gradebook.report, at: 0)
         }
-        if let feedback {
+        if let feedback = exports.feedback {
             try setAside("feedback", ".zip", for: feedback)
             try GradesFolder.write(feedback, to: "\(folder.path)/feedback.zip")
         }
-        report += staleLines(exported: gradebook?.columns.map(\.grades.assignment.key) ?? [])
         try logChanges()
         try folder.save()
-        let regraded = folder.regraded.sorted { $0.key < $1.key }
-            .map { "\(counted($0.value, "submission")) graded again, because \($0.key)" }
-        let unchanged = chosen.filter { changes[$0.key]?.isEmpty == true }
-            .map { "no earlier grade of \($0.title) changed" }
-        let table = ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init)
-        let lines = regraded + noteLines + changeLines("changed") + unchanged + report
-        return table + lines.map { $0.capped.replacing("\n", with: " ") }
     }
 
     private func writeReports() throws {
@@ -117,10 +79,6 @@ extension ClassGrades {
             }
     }
 
-    private func feedbackSystem(of grades: AssignmentGrades) throws -> CourseSystem {
-        try FeedbackArchive.system(of: grades.submissions.map(\.author), roster: grades.match.roster)
-    }
-
     /// Archives the existing export if it is for other assignments, because it may not have been uploaded yet.
     private func setAside(_ name: String, _ suffix: String, for new: Data) throws {
         let keys = chosen.map(\.key).joined(separator: "-")
@@ -129,21 +87,5 @@ extension ClassGrades {
         else { return }
         let kept = try folder.archive(data, as: "\(name)-\(earlier.prefix(200))", suffix: suffix)
         folder.notices.append("kept: the \(name) of \(earlier) is now \(kept)")
-    }
-
-    /// A warning for each exported file that lacks the latest changes.
-    private func staleLines(exported: [String]) -> [String] {
-        all.filter { changes[$0.assignment.key]?.isEmpty == false }.flatMap { grades in
-            let (key, title) = (grades.assignment.key, grades.assignment.title)
-            let lacksGrades = !exported.contains(key) && folder.ownFile("gradebook.csv") != nil
-            let lacksFeedback =
-                folder.state.contents["feedback.zip"] == key && folder.ownFile("feedback.zip") != nil
-                && !(options.writesFeedbackArchive && isChosen(grades.assignment))
-            return [("gradebook.csv", "--roster", lacksGrades), ("feedback.zip", "--feedback-archive", lacksFeedback)]
-                .filter(\.2).map { name, option, _ in
-                    "stale: \(folder.path)/\(name) lacks the changes of \(title); run labs merge with --assignment "
-                        + "\(key) and \(option)"
-                }
-        }
     }
 }

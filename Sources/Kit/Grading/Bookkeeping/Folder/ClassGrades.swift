@@ -73,6 +73,8 @@ package struct ClassGrades {
         changes[grades.assignment.key] = last.map(list.changes)
     }
 
+    var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }
+
     func isChosen(_ assignment: Assignment) -> Bool { chosen.contains { $0.key == assignment.key } }
 
     /// A line for each changed grade.

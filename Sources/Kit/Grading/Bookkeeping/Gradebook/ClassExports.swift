@@ -1,0 +1,37 @@
+import Foundation
+import GradePolicy
+import Grading
+
+/// The files to upload to a course system. They are made in memory first, so that an error leaves nothing written.
+struct ClassExports {
+    let gradebook: Gradebook?
+    /// The folder's log, with the grades of this gradebook added.
+    let log: ExportLog
+    /// The contents of `feedback.zip`; nil unless it was requested.
+    private(set) var feedback: Data?
+    /// Notices for the instructor, by assignment key.
+    private(set) var notices: [String: [String]]
+
+    /// - Throws: `ClassProblem` if the gradebook or the feedback cannot be made.
+    init(_ all: ClassGrades) throws {
+        var gradebook: Gradebook? = try Gradebook(all)
+        var log: ExportLog = all.folder.state.exports
+        notices = try gradebook?.fill(log: &log, overwriting: all.options.overwrites ? all.chosen : []) ?? [:]
+        self.gradebook = gradebook
+        self.log = log
+        guard all.options.writesFeedbackArchive else { return }
+        for grades in all.chosenGrades {
+            let system: CourseSystem = try Self.feedbackSystem(of: grades)
+            let made = try FeedbackArchive.make(for: system, sheets: grades.records.map(\.sheet), match: grades.match)
+            feedback = made.archive
+            let advice: String =
+                "feedback: \(all.folder.path)/feedback.zip has \(counted(made.count, "sheet")); upload it to "
+                + system.name
+            notices[grades.assignment.key, default: []].insert(contentsOf: made.report + [advice], at: 0)
+        }
+    }
+
+    static func feedbackSystem(of grades: AssignmentGrades) throws -> CourseSystem {
+        try FeedbackArchive.system(of: grades.submissions.map(\.author), roster: grades.match.roster)
+    }
+}

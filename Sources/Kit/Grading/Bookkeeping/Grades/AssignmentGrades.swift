@@ -106,7 +106,8 @@ struct AssignmentGrades {
         let sheet = own.isEmpty ? nil : sheets[own[ungraded ?? 0].name]
         listed.append(
             ListedGrade(
-                student, outcome: outcomes[index], of: own, sheet: agree || ungraded != nil ? sheet : nil,
+                match.roster.students[index], outcome: outcomes[index], of: own,
+                sheet: agree || ungraded != nil ? sheet : nil,
                 maximum: maximum, inputs: inputs))
         var lines: [String] = []
         if facts.hasRoster, outcomes[index] == nil, !isPending, let sheet {

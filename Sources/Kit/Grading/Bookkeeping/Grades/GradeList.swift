@@ -36,7 +36,7 @@ struct GradeList: Codable {
         var (olds, news) = (before.grades, grades)
         // Pair students by name, then by ID. If either list has no roster, also try the account in the download.
         let keys: [(ListedGrade) -> String?] = [
-            \.student, { $0.student.split(separator: " (").dropFirst().last.map(String.init) },
+            \.student, \.studentID,
             { hasRoster && before.hasRoster ? nil : $0.account },
         ]
         for key in keys {

@@ -4,6 +4,8 @@ import Grading
 /// A student's grade as the instructor sees it, with its inputs. Changes are found by comparing two lists.
 struct ListedGrade: Codable, Equatable {
     let student: String
+    /// Empty if the student has no ID; nil in grades that an earlier version stored.
+    private let id: String?
     /// The submissions that count.
     let submissions: [String]
     /// The author, as the download names it.
@@ -19,10 +21,11 @@ struct ListedGrade: Codable, Equatable {
 
     /// - Parameter sheet: the sheet that determines the grade; nil if there is none, or if duplicates disagree.
     init(
-        _ student: String, outcome: Outcome?, of own: [Submitted], sheet: ScoreSheet?, maximum: Int,
+        _ student: Roster.Student, outcome: Outcome?, of own: [Submitted], sheet: ScoreSheet?, maximum: Int,
         inputs: [String: String]
     ) {
-        self.student = student
+        self.student = student.shown
+        id = student.id
         self.inputs = inputs
         submissions = own.map(\.name)
         account = own.first.map { $0.author.identity ?? $0.name }
@@ -30,6 +33,13 @@ struct ListedGrade: Codable, Equatable {
         value = outcome.map { $0.isExcused ? "excused" : "\($0.resultText) of \(sheet?.maximum ?? maximum)" }
         let earned = sheet?.score ?? (own.isEmpty ? "no submission" : "no grade")
         text = earned + (outcome.flatMap { [value] in value == earned ? nil : ", adjusted to \($0.resultText)" } ?? "")
+    }
+
+    /// Identifies a student whose name has changed; nil if there is no ID.
+    var studentID: String? {
+        if let id { return id.isEmpty ? nil : id }
+        // Earlier versions stored only "Name (ID)".
+        return student.split(separator: " (").dropFirst().last.map { String($0.dropLast()) }
     }
 
     private var numbers: [Double] { value?.split(separator: " of ").compactMap { Double($0) } ?? [] }

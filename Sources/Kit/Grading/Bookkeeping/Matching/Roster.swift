@@ -22,6 +22,8 @@ package struct Roster {
         var name: String = ""
         /// The name and an ID, for reports.
         let shown: String
+        /// The ID that reports show after the name. Empty if there is none; nil in legacy grades, which lack it.
+        var id: String? = ""
         var values: [(kind: Kind, text: String)]
 
         func value(_ kind: Kind) -> String? { values.first { $0.kind == kind }?.text }
@@ -130,7 +132,10 @@ package struct Roster {
         }
         let id = ids.first.map { $0.trimmingPrefix("#") }
         let shown = name.isEmpty ? String(id ?? "") : name + (id.map { " (\($0))" } ?? "")
-        add(Student(cells: row.cells, name: name, shown: shown.capped, values: values.filter { $0.0 != .name }))
+        add(
+            Student(
+                cells: row.cells, name: name, shown: shown.capped, id: name.isEmpty ? "" : String(id ?? ""),
+                values: values.filter { $0.0 != .name }))
     }
 
     /// What people write for a student who has no team, normalised by `letters`.

@@ -93,7 +93,7 @@ struct RosterMatch {
     init(keeping outcomes: [String: [Outcome]], _ all: [Submitted]) {
         let names = Set(outcomes.values.joined().map(\.student)).sorted()
         let indices = Dictionary(uniqueKeysWithValues: zip(names, 0...))
-        roster = Roster(names.map { Roster.Student(shown: $0, values: []) })
+        roster = Roster(names.map { Roster.Student(shown: $0, id: nil, values: []) })
         for submission in all {
             for index in (outcomes[submission.name] ?? []).compactMap({ indices[$0.student] }) {
                 submissions[index, default: []].append(submission)

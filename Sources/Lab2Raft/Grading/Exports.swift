@@ -1,3 +1,3 @@
-// Graders of this lab use what it is built on, too.
+// This lab's graders also use the modules that it builds on.
 @_exported import Harness
 @_exported import Lab2RaftRules

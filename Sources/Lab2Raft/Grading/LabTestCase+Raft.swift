@@ -1,7 +1,7 @@
 import Harness
 import LabKit
 
-/// The paper that the sections of failures in Raft, and in services on it, refer to.
+/// The paper whose sections are cited by failures in Raft and in the services built on it.
 package let raftPaper = "the Raft paper"
 
 extension LabTestCase {
@@ -29,7 +29,7 @@ extension LabTestCase {
 }
 
 extension RaftCluster: Cluster {
-    /// What a scenario chooses about a cluster.
+    /// The parameters of a cluster that a scenario chooses.
     package struct Setup: Sendable {
         var servers: Int
         let stage: Stage?
@@ -38,7 +38,7 @@ extension RaftCluster: Cluster {
 
         /// - Parameters:
         ///   - servers: how many servers the cluster has.
-        ///   - stage: how far the solution is expected to be, and so which rules it is held to; nil for none.
+        ///   - stage: selects the invariants to check; nil for none.
         package init(servers: Int, stage: Stage?) {
             self.servers = servers
             self.stage = stage

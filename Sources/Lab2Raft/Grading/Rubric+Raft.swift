@@ -11,7 +11,7 @@ extension Rubric {
             "testRejoin", "testBackup", "testCount", "testPersist1", "testPersist2", "testPersist3", "testFigure8",
             "testUnreliableAgree", "testFigure8Unreliable", "testReliableChurn", "testUnreliableChurn",
         ],
-        // The tests that a slip can fail.
+        // The tests that can fail for a violation of efficiency or convention.
         standardPoints: [
             "testTimeOutsAreDrawnAnew": 1, "testOverlappingElections": 2, "testRefusalsComeLate": 2,
             "testANewLeaderSpeaksAtOnce": 1, "testWhoLeadsAsksForNoMoreVotes": 1,

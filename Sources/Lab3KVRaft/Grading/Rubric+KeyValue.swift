@@ -17,7 +17,7 @@ extension Rubric {
             "testSnapshotUnreliableRecoverConcurrentPartition",
             "testSnapshotUnreliableRecoverConcurrentPartitionLinearizable",
         ],
-        // The tests that a slip can fail.
+        // The tests that can fail for a violation of efficiency or convention.
         standardPoints: [
             "testWhoDoesNotLeadSaysSo": 2, "testAClusterOfOne": 1, "testAWaitingRequestHearsOfTheNewLeader": 2,
             "testClerksRememberTheLeader": 2, "testAnOutageMakesNoClerkPatient": 2, "testPausesStayShort": 1,

@@ -2,7 +2,7 @@ import Harness
 import Lab2RaftGrading
 
 extension Rubric {
-    // The requirement that a check cites by number, because its test checks another with the same kind.
+    // A check cites this requirement by number, because its test covers another one with the same failure kind.
     package static let smallSnapshots: String = "3B.18"
 
     /// Lab 3B: snapshots.

@@ -2,7 +2,7 @@ import Harness
 import Lab2RaftGrading
 
 extension Rubric {
-    // The requirements that checks cite by number, because a test may check another with the same kind.
+    // Checks cite these requirements by number, because a test may cover several with the same failure kind.
     package static let impatientClerks: String = "3A.15"
     package static let speed: String = "3A.17"
     package static let smallDuplicateTable: String = "3A.18"
@@ -29,7 +29,7 @@ extension Rubric {
                 "testBasic", "testConcurrent", "testManyPartitionsOneClient", "testManyPartitionsManyClients",
                 "testOneLeaderAfterAnother",
             ],
-            // A wrong value under a general load can have any cause, so it cites nothing narrower.
+            // A wrong value under a general load can have any cause, so these tests cite no narrower requirement.
             alsoIn: [
                 "testPersistConcurrent", "testPersistConcurrentUnreliable", "testPersistPartition",
                 "testPersistPartitionUnreliable", "testSnapshotRecoverManyClients", "testSnapshotUnreliable",

@@ -154,8 +154,8 @@ extension ShardCluster {
         let shard = latest.shard(of: waiting.input.key)
         let owner = latest.shards[shard]
         // A group that is behind holds up the others. If none is, the key's own group is not answering.
-        let stands = groupNumbers.map { (group: $0, number: furthest(in: $0)?.configuration.number ?? 0) }
-        let behind = stands.min { ($0.number, $0.group == owner ? 0 : 1) < ($1.number, $1.group == owner ? 0 : 1) }
+        let positions = groupNumbers.map { (group: $0, number: furthest(in: $0)?.configuration.number ?? 0) }
+        let behind = positions.min { ($0.number, $0.group == owner ? 0 : 1) < ($1.number, $1.group == owner ? 0 : 1) }
         let isBehind = behind.map { $0.number < latest.number } ?? false
         let group = isBehind ? behind?.group : owner
         var failure = LabFailure(
@@ -236,7 +236,7 @@ extension ShardCluster {
                 try await client.get("\(shard)")
             }
         }
-        if isDone { return try await expectHonesty() }
+        if isDone { return try await expectServedShardsReported() }
         throw LabFailure(
             .notRecovered, nodes: machines(of: groupNumbers), section: "8",
             message: """
@@ -251,7 +251,7 @@ extension ShardCluster {
 
     /// Checks that, once no shard is moving, each group reports that it serves its own shards. The invariants depend on
     /// these reports.
-    private func expectHonesty() async throws {
+    private func expectServedShardsReported() async throws {
         // Without the invariants, no configuration has been recorded.
         guard master.configurations.areChecked else { return }
         let latest = master.configurations.log.latest

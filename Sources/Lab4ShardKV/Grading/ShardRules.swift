@@ -8,7 +8,7 @@ import LabKit
 /// a shard at the same time.
 struct ShardRules: Sendable {
     /// A server's state when it was last inspected. Most inspections find no change.
-    private struct Sight: Equatable {
+    private struct ObservedState: Equatable {
         let number: Int
         let serves: [Int]
     }
@@ -16,7 +16,7 @@ struct ShardRules: Sendable {
     /// Whether a group must serve the shards that it keeps without interruption (challenge 2).
     var demandsService = false
     var checks: SafetyChecks = .all
-    private var sights: [Int: Sight] = [:]
+    private var lastObserved: [Int: ObservedState] = [:]
     /// The newest configuration number observed on any server of a group.
     private var reached: [Int: Int] = [:]
     /// The shards that a server of each group was seen not to serve in the group's newest configuration.
@@ -32,7 +32,7 @@ struct ShardRules: Sendable {
     /// The newest configuration number observed on any server of a group.
     func reached(by group: Int) -> Int { reached[group] ?? 0 }
 
-    /// Returns what was found, but not thrown, since the last call.
+    /// Returns and clears the non-fatal findings.
     mutating func takeFindings() -> [LabFailure] {
         defer { findings = [] }
         return findings
@@ -49,9 +49,9 @@ struct ShardRules: Sendable {
     mutating func look(
         at server: Int, _ name: String, of group: Int, _ state: ShardKVState, _ configurations: inout ConfigurationLog
     ) throws(LabFailure) -> [Int] {
-        let sight = Sight(number: state.configuration.number, serves: state.serves)
-        let former = sights.updateValue(sight, forKey: server)
-        guard sight != former else { return [] }
+        let current = ObservedState(number: state.configuration.number, serves: state.serves)
+        let former = lastObserved.updateValue(current, forKey: server)
+        guard current != former else { return [] }
         try checkConfiguration(state.configuration, server, name, group, &configurations)
         for shard in state.serves {
             do {
@@ -61,12 +61,13 @@ struct ShardRules: Sendable {
                 try checks.raise(error)
             }
         }
-        if demandsService, let former, former.number < sight.number {
-            checkService(from: former, to: sight, server, name, group, configurations)
+        if demandsService, let former, former.number < current.number {
+            checkService(from: former, to: current, server, name, group, configurations)
         }
         // A server that has restarted goes through earlier configurations again.
         guard state.configuration.number == reached(by: group) else { return [] }
-        released[group, default: []].formUnion(state.configuration.shards.indices.filter { !sight.serves.contains($0) })
+        released[group, default: []].formUnion(
+            state.configuration.shards.indices.filter { !current.serves.contains($0) })
         let arrived = state.serves.filter { holders.updateValue(group, forKey: $0) != group }
         progress += arrived.count
         return arrived
@@ -122,21 +123,21 @@ struct ShardRules: Sendable {
 
     /// Checks that a group still serves a shard that it served before and has owned ever since.
     private mutating func checkService(
-        from former: Sight, to sight: Sight, _ server: Int, _ name: String, _ group: Int,
+        from former: ObservedState, to current: ObservedState, _ server: Int, _ name: String, _ group: Int,
         _ configurations: ConfigurationLog
     ) {
         let kept = former.serves.filter { shard in
-            (former.number...sight.number).allSatisfy { number in
+            (former.number...current.number).allSatisfy { number in
                 configurations[number].map { $0.shards.indices.contains(shard) && $0.shards[shard] == group } ?? false
             }
         }
-        guard let shard = kept.first(where: { !sight.serves.contains($0) }) else { return }
+        guard let shard = kept.first(where: { !current.serves.contains($0) }) else { return }
         findings.append(
             LabFailure(
-                .stoppedServing, nodes: [server], index: sight.number,
+                .stoppedServing, nodes: [server], index: current.number,
                 message: """
                     \(name) served shard \(shard) in configuration \(former.number) but does not serve it in \
-                    configuration \(sight.number), although its group has owned the shard throughout (challenge 2).
+                    configuration \(current.number), although its group has owned the shard throughout (challenge 2).
                     """,
                 question: "Does a new configuration affect only the shards whose owner changes?"))
     }

@@ -29,7 +29,7 @@ package struct ConfigurationLog: Sendable {
     /// The latest configuration observed so far.
     package var latest: ShardConfig { known[known.keys.max()!]! }
 
-    /// Returns what was found, but not thrown, since the last call.
+    /// Returns and clears the non-fatal findings.
     mutating func takeFindings() -> [LabFailure] {
         defer { findings = [] }
         return findings
@@ -170,12 +170,12 @@ package struct ConfigurationLog: Sendable {
     }
 
     private mutating func checkOwners(of config: ShardConfig, _ nodes: [Int]) {
-        let stranger = config.shards.indices.first { shard in
+        let orphan = config.shards.indices.first { shard in
             let owner = config.shards[shard]
             return config.groups.isEmpty ? owner != ShardConfig.nobody : config.groups[owner] == nil
         }
-        guard let stranger else { return }
-        let owner = config.shards[stranger]
+        guard let orphan else { return }
+        let owner = config.shards[orphan]
         let words =
             owner == ShardConfig.nobody
             ? "no group, although there are groups"
@@ -186,7 +186,7 @@ package struct ConfigurationLog: Sendable {
             LabFailure(
                 .shardWithoutOwner, nodes: nodes, index: config.number,
                 message: """
-                    in configuration \(config.number), shard \(stranger) belongs to \(words): \(describe(config)).
+                    in configuration \(config.number), shard \(orphan) belongs to \(words): \(describe(config)).
                     """,
                 question: """
                     Are all shards of a leaving group reassigned? Does the first group to join get the unowned shards? \

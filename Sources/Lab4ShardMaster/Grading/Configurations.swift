@@ -11,7 +11,7 @@ package final class Configurations: @unchecked Sendable {
     package var log: ConfigurationLog
     /// Whether the servers' configurations are inspected. Otherwise there is nothing to compare results with.
     package var areChecked = false
-    /// By the number of the administrator's machine.
+    /// The unanswered requests, keyed by the number of the administrator's machine.
     private(set) var waiting: [Int: Waiting] = [:]
     private unowned let world: World
     /// Receives the target of each move before it is sent.
@@ -22,7 +22,7 @@ package final class Configurations: @unchecked Sendable {
         self.world = world
     }
 
-    /// Runs a check that records configurations, and reports what the log finds without throwing.
+    /// Runs a check that records configurations, and reports the log's non-fatal findings.
     package func check<Result>(
         _ body: (inout ConfigurationLog) throws(LabFailure) -> Result
     ) throws(LabFailure) -> Result {

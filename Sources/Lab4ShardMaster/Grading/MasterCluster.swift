@@ -59,7 +59,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
 
     // MARK: - Administrators
 
-    /// Lets a cluster with real groups refuse a move to any other. The shard master alone accepts every number.
+    /// Lets a sharded cluster reject a move to a group that it lacks. The shard master alone accepts any group.
     package func checkTargetsOfMoves(with check: @escaping (_ group: Int) -> Void) { configurations.willMove = check }
 
     /// Creates an administrator on its own machine.
@@ -161,7 +161,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
             question: "Does every join and leave take effect for all the groups that it names?")
     }
 
-    /// MIT's tester checks this here, so it fails a test even where the invariant is only a warning.
+    /// MIT's tester also checks the owners here, so this fails a test even where the invariant is only a warning.
     private func expectOwners(in config: ShardConfig) throws {
         guard !config.groups.isEmpty, let shard = config.shards.firstIndex(where: { config.groups[$0] == nil }) else {
             return

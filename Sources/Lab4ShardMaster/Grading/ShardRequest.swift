@@ -55,7 +55,7 @@ enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
         if case .join(let groups) = self { groups.keys.allSatisfy { config.groups[$0] != nil } } else { false }
     }
 
-    /// Its description, with the servers that a join names.
+    /// The request's description, with the servers that a join names.
     var descriptionWithServers: String {
         guard case .join(let groups) = self, !groups.isEmpty else { return description }
         let servers = groups.sorted { $0.key < $1.key }.map { "\($0.value)" }

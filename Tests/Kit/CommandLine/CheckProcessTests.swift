@@ -6,7 +6,7 @@ final class CheckProcessTests: ProcessTestCase {
     override func setUpWithError() throws {
         try super.setUpWithError()
         let put = #"{"client":1,"op":"put","key":"x","value":"a","call":1,"end":2}"#
-        // It has more operations than a small budget has steps.
+        // This history has more operations than a small budget has steps.
         let long = (1...6).flatMap {
             [
                 #"{"client":\#($0),"op":"cas","old":1,"new":1,"output":false,"call":1,"end":9}"#,
@@ -36,7 +36,7 @@ final class CheckProcessTests: ProcessTestCase {
         for (name, lines) in files { try write(lines.map { $0 + "\n" }.joined(), to: name) }
     }
 
-    func testVerdicts() throws {
+    func testExitStatusMatchesVerdict() throws {
         try expect(
             labs: "check",
             [
@@ -51,7 +51,7 @@ final class CheckProcessTests: ProcessTestCase {
             ])
     }
 
-    func testTheWorstVerdictIsTheStatus() throws {
+    func testWorstVerdictDeterminesExitStatus() throws {
         try expect(
             labs: "check",
             [
@@ -60,7 +60,7 @@ final class CheckProcessTests: ProcessTestCase {
             ])
     }
 
-    func testJSON() throws {
+    func testJSONFormatReportsVerdictsAndErrors() throws {
         try expect(
             labs: "check",
             [
@@ -71,7 +71,7 @@ final class CheckProcessTests: ProcessTestCase {
             ])
     }
 
-    func testTimelines() throws {
+    func testHTMLOptionWritesTimelines() throws {
         try expect(
             labs: "check",
             [
@@ -86,7 +86,7 @@ final class CheckProcessTests: ProcessTestCase {
         try expect(file: "good.log", contains: "INFO  jepsen.util")
     }
 
-    func testIsolation() throws {
+    func testIsolationOptionChecksTransactions() throws {
         try expect(
             labs: "check",
             [
@@ -104,7 +104,7 @@ final class CheckProcessTests: ProcessTestCase {
         try expect(file: "skew.html", contains: "<svg")
     }
 
-    func testWrongUsage() throws {
+    func testWrongUsageExitsWithStatus2() throws {
         try expect(
             labs: "check",
             [

@@ -10,7 +10,7 @@ final class DeclarationTests: XCTestCase {
         folders.flatMap { Kit.swiftSources(in: "\(repository)/\($0)") }.joined(separator: "\n")
     }
 
-    /// The options that code takes from its arguments.
+    /// The command-line options that the given source code parses.
     private func optionsRead(by code: String) throws -> Set<String> {
         let call = #"\b(?:options?|flag|choice|number|duration|secret)\(\s*"(--[a-z-]+)""#
         let text = NSString(string: code)
@@ -19,7 +19,7 @@ final class DeclarationTests: XCTestCase {
         return Set(matches.map { text.substring(with: $0.range(at: 1)) })
     }
 
-    func testOnlyCallsCountAsReading() throws {
+    func testOptionScanIgnoresOtherStringLiterals() throws {
         let code = #"try arguments.option("--to"); arguments.flag("--quick"); run(["git", "--quiet"])"#
         XCTAssertEqual(try optionsRead(by: code), ["--to", "--quick"])
     }

@@ -4,7 +4,7 @@ import XCTest
 
 /// A scenario that fails, so that the commands for failures need no build with a wrong solution.
 final class FailingScenario: LabTestCase {
-    /// It does not begin with `LAB_`, because `labs why` removes those variables.
+    /// The name does not begin with `LAB_`, because `labs why` removes those variables.
     static let variable = "RUN_FAILING_SCENARIO"
 
     override func setUpWithError() throws {
@@ -36,7 +36,7 @@ final class FailureProcessTests: ProcessTestCase {
         try expect([graders, test], 1, "testFails failed: planted", environment: environment, line: line)
     }
 
-    func testWhyMarksNothingIfEverySeedFails() throws {
+    func testWhyCommandMarksNoStepIfEverySeedFails() throws {
         try expect(command: ["why", test, "--seed", "1", "--html", "why.html"], 0, "with all 12 other seeds")
         XCTAssertFalse(try contents(of: "output").contains("\n  > "))
         try expect(file: "why.html", contains: "</html>")
@@ -49,7 +49,7 @@ final class FailureProcessTests: ProcessTestCase {
         try expect(command: ["shrink", "smallest.json"], 0, "No smaller run was found")
     }
 
-    func testSoakKeepsAFailureAndTriesItFirst() throws {
+    func testSoakSavesFailureAndRetriesItFirst() throws {
         try expect(command: ["soak", test, "--seeds", "5"], 1, "planted")
         let kept = try FileManager.default.contentsOfDirectory(atPath: "\(folder)/.labs/failures")
         let file = try XCTUnwrap(kept.first { $0.hasSuffix("testFails-planted.json") }, "\(kept)")

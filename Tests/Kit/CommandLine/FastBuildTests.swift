@@ -6,13 +6,13 @@ import XCTest
 @testable import Grading
 @testable import StudentCommands
 
-/// The fast build only saves time. The ordinary build decides.
+/// The fast build only saves time. If the builds disagree, the ordinary build's result counts.
 final class FastBuildTests: XCTestCase {
     private let test = "Lab2ATests.ElectionTests/testReElection"
     private let pass = Outcome(failure: nil, digest: "a")
     private let failure = Outcome(failure: Outcome.Failure(rule: "twoLeaders", message: ""), digest: "b")
 
-    func testOnlyALongJobInAVersionWithEqualRunsUsesIt() {
+    func testFastBuildIsUsedOnlyForLongJobsFromVersion3() {
         XCTAssertTrue(FastBuild.pays(forRunsOf: 3600, hasKit: false, in: .standard))
         XCTAssertFalse(FastBuild.pays(forRunsOf: 3600, hasKit: false, in: Profile(.standard, at: .second)))
         XCTAssertFalse(FastBuild.pays(forRunsOf: 240, hasKit: false, in: .standard))
@@ -48,7 +48,7 @@ final class FastBuildTests: XCTestCase {
         }
     }
 
-    func testASubmissionsFailuresAreThoseOfTheOrdinaryBuild() {
+    func testOrdinaryBuildMustConfirmSubmissionFailures() {
         func result(_ message: String?, _ digests: [UInt64: String]) -> TestResult {
             let failure = message.map { Ledger.Failure(kind: "noLeader", message: $0, question: nil, section: nil) }
             return TestResult(passes: digests.count, seeds: 2, failure, digests: digests)

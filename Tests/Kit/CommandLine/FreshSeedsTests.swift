@@ -21,7 +21,7 @@ final class FreshSeedsTests: XCTestCase {
         XCTAssertEqual(all.map(\.seed).min(), 5003)
     }
 
-    func testALabWithOneSortOfTest() {
+    func testSeedsAdvanceWithOnlyScriptedOrOnlySearchTests() {
         XCTAssertEqual(batches(scripted: 5, searches: []).last?.seed, 5102)
         XCTAssertEqual(batches(scripted: 0, searches: ["a"]).last?.seed, 5102)
     }

@@ -50,7 +50,7 @@ final class InvocationTests: XCTestCase {
         }
     }
 
-    func testAMistakeGetsASuggestion() {
+    func testTypoGetsSuggestion() {
         assertRefused("Did you mean 'grade'?") { _ = try Invocation(["grdae"]) }
         assertRefused("Did you mean 'replay'?") { _ = try Invocation(["help", "relpay"]) }
         assertRefused("Did you mean '--solution'?") { _ = try Invocation(["grade", "--soluton", "alice"]) }
@@ -62,7 +62,7 @@ final class InvocationTests: XCTestCase {
         assertRefused("'--seeds N', with a space") { _ = try Invocation(["soak", "--seeds=5"]) }
     }
 
-    func testACommandGetsItsArgumentsWithoutTheKit() throws {
+    func testKitOptionIsRemovedFromCommandArguments() throws {
         let invocation = try Invocation(["--kit", "course", "replay", "testA", "--text", "--odd"])
         guard case .run(let command, let arguments, let kit) = invocation else { return XCTFail("it does not run") }
         XCTAssertEqual(command.name, "replay")

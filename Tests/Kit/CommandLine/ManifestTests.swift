@@ -2,8 +2,8 @@ import Foundation
 import GradePolicy
 import XCTest
 
-/// Package.swift builds what the maintainers' page says, and agrees with the kit on the rules that both have.
-/// SwiftPM compiles the manifest for every question, so `make test` leaves this class to `make test-builds`.
+/// Package.swift builds what the maintainers' page says, and agrees with the kit on the rules that both implement.
+/// SwiftPM compiles the manifest for every query, so `make test` leaves this class to `make test-builds`.
 final class ManifestTests: ProcessTestCase {
     private struct Manifest: Decodable {
         struct Target: Decodable {
@@ -52,7 +52,7 @@ final class ManifestTests: ProcessTestCase {
         XCTAssertEqual(Set(read), Set(listed))
     }
 
-    func testTheManifestAndTheKitAgreeOnPartsAndOnTheTrack() throws {
+    func testManifestAndCatalogueAgreeOnDefaultTestTargets() throws {
         let hidden = [
             "MIT6824Exam", "MIT24Exam", "MITExtras", "MIT2AExam", "MIT1Exam", "Lab2AExam", "Lab2026Exam", "Lab9AExam",
             "Lab90Exam",
@@ -69,13 +69,13 @@ final class ManifestTests: ProcessTestCase {
         XCTAssert(try manifest().names.isSuperset(of: ["MIT2ATests", "Lab9ATests"]))
     }
 
-    func testALabDeclaresThatItIsElective() throws {
+    func testElectiveLabIsNotBuiltByDefault() throws {
         try write(#"{ "uses": [], "isElective": true }"#, to: "kit/Sources/Lab5PaxosKV/lab.json")
         try write(#"{ "uses": [] }"#, to: "kit/Sources/Lab9Transactions/lab.json")
         XCTAssertEqual(try manifest().names.intersection(["Lab5ATests", "Lab9ATests"]), ["Lab9ATests"])
     }
 
-    func testAHiddenTestBringsOnlyTheLabsThatItImports() throws {
+    func testHiddenTestBuildsOnlyImportedLabs() throws {
         let code = "@testable import Lab3KVRaft\n// Unlike Lab8Curp.\nfinal class Lab2AExam {}\n"
         try write(code, to: "kit/Tests/Hidden/Exam/Tests.swift")
         let names = try manifest(["LAB_ONLY=Lab2"]).names
@@ -94,7 +94,7 @@ final class ManifestTests: ProcessTestCase {
         }
     }
 
-    /// The graders see the world only through a re-export, which SwiftPM does not follow.
+    /// The graders import `SimulatedWorld` only through a re-export, which SwiftPM does not follow.
     func testAnUpdateOfTheKitCompilesTheGradersAgain() throws {
         let grading = try XCTUnwrap(manifest().targets.first { $0.name == "Lab2RaftGrading" })
         XCTAssert(grading.dependencies.contains { $0["byName"]?.first == "SimulatedWorld" })

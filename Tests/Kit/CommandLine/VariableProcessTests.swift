@@ -3,7 +3,7 @@ import XCTest
 
 /// What the graders do with the `LAB_` variables.
 final class VariableProcessTests: ProcessTestCase {
-    func testABadValueIsNamed() throws {
+    func testInvalidVariableIsNamedInError() throws {
         let rows: [([String: String], String)] = [
             (["LAB_SEED": "abc"], #"LAB_SEED="abc" is not a seed"#),
             (["LAB_SEEDS": "0"], #"LAB_SEEDS="0" is not a number of seeds"#),

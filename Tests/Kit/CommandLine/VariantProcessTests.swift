@@ -24,7 +24,7 @@ final class VariantProcessTests: ProcessTestCase {
         try expect([labs, "zoo", "--check"] + folders, 0, " apply")
     }
 
-    func testAFormerFolderStillWorks() throws {
+    func testFormerFolderNameIsStillAccepted() throws {
         let command = ["--chdir", repository, labs, "zoo", "--check", "Sources/Lab8Curp/RightSolutions"]
         try expect(command, 0, "Tests/Lab8Curp/Alternatives")
     }
@@ -59,7 +59,7 @@ final class VariantProcessTests: ProcessTestCase {
         XCTAssert(isExtended)
     }
 
-    func testAMistakeIsNamed() throws {
+    func testMalformedEditFileIsExplained() throws {
         let rows = [
             ("", "it changes nothing"),
             ("On: Lab66\n", "there is no Lab66"),

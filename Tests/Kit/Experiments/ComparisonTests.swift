@@ -22,7 +22,7 @@ final class ComparisonTests: XCTestCase {
         return Comparison(of: measured(commit, crowd, requests), with: measured(10, 20, 8))
     }
 
-    func testTheFirstReasonTakesItsEffectsAlong() {
+    func testFirstMatchingCauseCoversDependentMetrics() {
         XCTAssertEqual(compare(60, 200, 8).findings.map(\.sentence), ["it waits."])
         XCTAssertEqual(compare(60, 200, 8).findings.first?.figures, ["commit", "crowd"])
         XCTAssertEqual(compare(10, 1000, 400).findings.map(\.sentence), ["one by one."])
@@ -31,14 +31,14 @@ final class ComparisonTests: XCTestCase {
         XCTAssertEqual(compare(60, 1000, 400).findings.map(\.sentence), ["it waits.", "too many."])
     }
 
-    func testWhatNobodyWouldNoticeIsNotWorse() {
+    func testSmallDifferencesAreNotReported() {
         XCTAssert(compare(10, 20, 8).findings.isEmpty)
         XCTAssert(compare(14, 29, 12).findings.isEmpty, "less than half as much again")
         XCTAssert(compare(14, 39, 27).findings.isEmpty, "more than that, but next to nothing")
         XCTAssert(compare(1, 2, 1).findings.isEmpty, "better")
     }
 
-    func testTheSlowestHaveARow() {
+    func testTailLatencyHasItsOwnRow() {
         let samples = (1...200).map { $0 > 196 ? 100.0 : 10 }
         let mine = Measured(by: yardstick, samples: ["commit": samples])
         let other = Measured(by: yardstick, samples: ["commit": [10]])
@@ -48,7 +48,7 @@ final class ComparisonTests: XCTestCase {
         XCTAssertEqual(Comparison(of: mine, with: other).findings.map(\.sentence), ["it waits."])
     }
 
-    func testWhatIsNeverAchievedIsWorseAndHasNoReason() {
+    func testMissingMetricCountsAsWorseWithoutExplanation() {
         let other = Measured(by: yardstick, samples: ["crowd": [20]])
         let mine = Measured(by: yardstick, samples: [:])
         let comparison = Comparison(of: mine, with: other)

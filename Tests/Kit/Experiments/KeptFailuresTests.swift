@@ -11,7 +11,7 @@ final class KeptFailuresTests: XCTestCase {
 
     private func failure(_ rule: String) -> Outcome.Failure { .init(rule: rule, message: "it did") }
 
-    func testOneRunIsKeptOfEachRuleAndTest() throws {
+    func testShortestRunIsKeptPerTestAndFailureKind() throws {
         var kept = KeptFailures(in: folder)
         XCTAssertEqual(kept.runs.count, 0)
         try kept.keep(failure("twoLeaders"), of: first, seed: 7, steps: 300)
@@ -26,8 +26,9 @@ final class KeptFailuresTests: XCTestCase {
         XCTAssertNil(kept.runs[0].run.choices, "the seed alone makes the run")
     }
 
-    /// The next soak runs what is kept. What fails again gives way to shorter runs only; what passes, to any.
-    func testWhatPassesNowGivesWay() throws {
+    /// The next soak replays the saved runs. A run that still fails is replaced only by a shorter one, and a run that
+    /// now passes is replaced by any failure.
+    func testSavedRunThatNowPassesIsReplaced() throws {
         var earlier = KeptFailures(in: folder)
         try earlier.keep(failure("twoLeaders"), of: first, seed: 7, steps: 300)
         try earlier.keep(failure("twoLeaders"), of: second, seed: 7, steps: 300)
@@ -39,7 +40,7 @@ final class KeptFailuresTests: XCTestCase {
         XCTAssertEqual(kept.runs.map(\.run.seedNumber), [7, 99])
     }
 
-    func testFilesOfOthersStay() throws {
+    func testUnrelatedFilesArePreserved() throws {
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         for name in ["notes.txt", "other.json"] {
             try Data("mine".utf8).write(to: URL(fileURLWithPath: "\(folder)/\(name)"))

@@ -16,7 +16,7 @@ final class MomentSearchTests: XCTestCase {
         }
     }
 
-    func testFindsTheStep() throws {
+    func testFindsStepThatMakesFailureInevitable() throws {
         for sealed in [1, 2, 83, 500, 777, 1000] {
             let finding = try search { $0 >= sealed ? 1 : 0.1 }.find()
             XCTAssertEqual(finding.seal.step, sealed - 1)
@@ -26,7 +26,7 @@ final class MomentSearchTests: XCTestCase {
     }
 
     /// A mistake in step 400 does no harm before step 900.
-    func testAnEarlierStepCanMatterMost() throws {
+    func testDecisiveStepCanPrecedeInevitableFailure() throws {
         let finding = try search { $0 > 900 ? 1 : $0 > 400 ? 0.75 : 0 }.find()
         XCTAssertEqual(finding.climb?.step, 400)
         XCTAssertEqual(finding.seal.step, 900)
@@ -37,7 +37,7 @@ final class MomentSearchTests: XCTestCase {
         XCTAssertNil(try search { Double($0) / 1000 }.find().decisive)
     }
 
-    func testAFailureThatNoChoiceAvoids() throws {
+    func testUnavoidableFailureHasNoDecisiveStep() throws {
         XCTAssertTrue(try search { _ in 1 }.failsWithEverySeed())
         XCTAssertFalse(try search { _ in 0.5 }.failsWithEverySeed())
         let finding = try search { _ in 1 }.find()

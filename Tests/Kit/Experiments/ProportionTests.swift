@@ -2,8 +2,8 @@ import Experiments
 import XCTest
 
 final class ProportionTests: XCTestCase {
-    /// The worked values of R's `prop.test(…, correct = FALSE)`, which is this interval.
-    func testIntervalsAreWilsons() {
+    /// The expected values come from R's `prop.test(…, correct = FALSE)`, which computes the Wilson interval.
+    func testIntervalMatchesWilsonScoreInterval() {
         let known: [(hits: Int, runs: Int, least: Double, most: Double)] = [
             (0, 10, 0, 0.2775), (1, 10, 0.0179, 0.4042), (5, 10, 0.2366, 0.7634), (10, 10, 0.7225, 1),
             (15, 148, 0.0624, 0.1605),
@@ -15,10 +15,10 @@ final class ProportionTests: XCTestCase {
         }
     }
 
-    func testWithoutRunsNothingIsKnown() { XCTAssertEqual(Proportion().interval, 0...1) }
+    func testIntervalWithoutRunsIsZeroToOne() { XCTAssertEqual(Proportion().interval, 0...1) }
 
-    /// Of all samples that a share of 2 % can bring, 95 of 100 have it in their interval.
-    func testItHoldsWhatItPromises() {
+    /// If the true proportion is 2 %, about 95 % of all samples have an interval that contains it.
+    func testIntervalHas95PercentCoverage() {
         let (runs, share) = (500, 0.02)
         var probability = pow(1 - share, Double(runs))
         var held = 0.0
@@ -29,7 +29,7 @@ final class ProportionTests: XCTestCase {
         XCTAssertEqual(held, 0.95, accuracy: 0.02)
     }
 
-    func testWordsHaveTwoDigits() {
+    func testIntervalIsFormattedWithTwoDigits() {
         XCTAssertEqual(Proportion(hits: 0, runs: 2000).words, "0 to 0.19 %")
         XCTAssertEqual(Proportion(hits: 3, runs: 2000).words, "0.05 to 0.44 %")
         XCTAssertEqual(Proportion(hits: 50, runs: 61).words, "71 to 90 %")

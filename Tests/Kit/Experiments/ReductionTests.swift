@@ -37,7 +37,7 @@ final class ReductionTests: XCTestCase {
             XCTAssertEqual(shrunk.outcome.failure?.rule, "notLinearizable")
             XCTAssertLessThan(shrunk.outcome.eventCount, 12)
 
-            // The test's expectations would fail in what is left of it, even with a correct store.
+            // The test's expectations would fail in the shrunk run, even with a correct store.
             let replay = Experiment(seed: shrunk.seed, plan: ChoicePlan(script: shrunk.script))
             XCTAssertEqual(scenario(checksValues: checksValues).run(replay).digest, shrunk.outcome.digest)
             XCTAssertNil(scenario(losing: "nothing", checksValues: checksValues).run(replay).failure)

@@ -8,7 +8,7 @@ final class RunFileTests: XCTestCase {
 
     override func tearDown() { try? FileManager.default.removeItem(atPath: path) }
 
-    func testWhatIsWrittenIsReadBack() throws {
+    func testRunFileRoundTrips() throws {
         var choices = ChoiceScript()
         choices["network time 0 1"] = [0, 0, 0, 5, 1, 0, 0, 7]
         choices["boot 1 of S0"] = [.max]
@@ -40,7 +40,7 @@ final class RunFileTests: XCTestCase {
         XCTAssertFalse(choices.omitsExpectations)
     }
 
-    func testZeroesAtTheEndAreNothing() {
+    func testTrailingZeroChoicesAreDropped() {
         var choices = ChoiceScript()
         choices["a"] = [0, 1, 0]
         choices["b"] = [0, 0]

@@ -25,7 +25,7 @@ final class ShrinkerTests: XCTestCase {
         return try shrinker.shrink()
     }
 
-    func testOnlyWhatMattersIsLeft() throws {
+    func testIrrelevantChoicesAreRemoved() throws {
         let noise = (1...200).map { UInt64($0 % 7) }
         let smallest = try shrink(["network loses request 0 1": noise, "test of 20": noise, "scheduler job 2": noise]) {
             $0["test of 20"].contains(3) && $0["scheduler job 2"].contains(1)
@@ -63,18 +63,18 @@ final class ShrinkerTests: XCTestCase {
         return try shrinker.shrink()
     }
 
-    func testWhatTheTestDoesIsLeftOut() throws {
+    func testUnneededCommandsAndServersAreRemoved() throws {
         let smallest = try leaveOut(isOfRule: true)
         XCTAssertEqual(smallest.outcome.eventCount, 1 + 3)
         XCTAssertEqual(smallest.script["without servers"], [2])
     }
 
     /// A test's own expectation holds only for the whole test.
-    func testWhatATestExpectsNeedsAllOfIt() throws {
+    func testFailedTestExpectationKeepsAllCommandsAndServers() throws {
         XCTAssertEqual(try leaveOut(isOfRule: false).outcome.eventCount, 45)
     }
 
-    func testTheRuleStaysTheSame() throws {
+    func testShrinkingPreservesFailureKind() throws {
         let original = Outcome(failure: failure, steps: 100, script: ChoiceScript())
         var shrinker = Shrinker(seed: 1, original: original) { experiments in
             experiments.map { _ in

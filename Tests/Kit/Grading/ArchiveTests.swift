@@ -20,7 +20,7 @@ final class ArchiveTests: FolderTestCase {
         return old.isEmpty ? archive : Data(Array(archive).replacing(Array(old.utf8), with: Array(new.utf8)))
     }
 
-    func testTarInEveryFormat() throws {
+    func testEveryTarFormatIsRead() throws {
         let long = String(repeating: "long", count: 24)
         try shell("mkdir -p \(long)/.build; cp -R work \(long); truncate -s 20M \(long)/film \(long)/.build/x")
         for format in ["gnu", "pax", "ustar"] {
@@ -31,7 +31,7 @@ final class ArchiveTests: FolderTestCase {
         for name in ["sparse.TAR", "renamed.zip", "no-suffix"] { try assertIsRead(name) }
     }
 
-    func testOtherCompressors() throws {
+    func testBzip2XzAndZstdAreRead() throws {
         for (program, suffix) in [("bzip2", "bz2"), ("xz", "xz"), ("zstd", "zst")] {
             try require(program)
             try shell("tar -c work | \(program) >a.tar.\(suffix)")
@@ -39,7 +39,7 @@ final class ArchiveTests: FolderTestCase {
         }
     }
 
-    func testWhatZipWrites() throws {
+    func testZipVariantsAreReadButEncryptionAndLinksAreRefused() throws {
         try require("zip")
         try put("work/Lab2Raft/Small.txt", "a")
         // Stored, fastest, best, Zip64, data descriptors, and a stream.
@@ -54,7 +54,7 @@ final class ArchiveTests: FolderTestCase {
         assertRefused("link.zip", "is a link")
     }
 
-    func testDeflate() throws {
+    func testInflaterDecodesGzipOutput() throws {
         for text in ["", "a", "aaaaaaaaaaaaaaaaaaaaaaaa", String(repeating: "a", count: 3000), source] {
             try put("text", text)
             try shell("gzip -nf text")
@@ -64,14 +64,14 @@ final class ArchiveTests: FolderTestCase {
         }
     }
 
-    func testPackedArchivesAreReadBackAndByUnzip() throws {
+    func testWrittenZipIsReadableByKitAndUnzip() throws {
         try put("a.zip", zip())
         try assertIsRead("a.zip")
         try require("unzip")
         try shell("unzip -q a.zip; cmp Labs/Lab2Raft/Raft.swift work/Lab2Raft/Raft.swift")
     }
 
-    func testBackslashesAndPathsThatEscape() throws {
+    func testBackslashesAreAcceptedAndPathTraversalIsRefused() throws {
         try put("windows.zip", zip(replacing: "Labs/Lab2Raft/", with: "Labs\\Lab2Raft\\"))
         try assertIsRead("windows.zip")
         for start in ["../a/", "/abc/", "..\\a\\"] {
@@ -82,7 +82,7 @@ final class ArchiveTests: FolderTestCase {
         assertRefused("a.tar", "leads out of the archive")
     }
 
-    func testArchivesInFoldersAndInArchives() throws {
+    func testNestedArchivesAreReadWithinLimits() throws {
         try put("a/Lab 2.ZIP", zip())
         try put("a/report.pdf")
         try shell("tar -czf b.tgz a; tar -cf c.tar b.tgz; mkdir d; tar -czf d/Lab2Raft.tgz -C work/Lab2Raft .")
@@ -98,7 +98,7 @@ final class ArchiveTests: FolderTestCase {
         assertRefused("a", #"twice, in "new.tgz/work/Lab2Raft" and in "old.tgz/work/Lab2Raft""#)
     }
 
-    func testWhatCannotBeRead() throws {
+    func testUnsupportedAndDamagedArchivesAreRefused() throws {
         try put("empty.zip", "")
         try put("a.7z", Data([0x37, 0x7a, 0xbc, 0xaf, 0x27, 0x1c]))
         try put("rar.zip", "Rar!\u{1a}\u{7}")
@@ -125,7 +125,7 @@ final class ArchiveTests: FolderTestCase {
         assertRefused("tail.tgz", "the limit of 1 MB")
     }
 
-    func testNoDamagedByteCausesATrapOrOtherSource() throws {
+    func testCorruptByteNeverCrashesOrAltersSource() throws {
         try put("work/Lab2Raft/Raft.swift", String(source.prefix(300)))
         let expected = try read("work").files.values.first
         try require("zip")

@@ -22,29 +22,29 @@ final class BuildWatchTests: XCTestCase {
         return (ending, watch.excessAtTheEnd())
     }
 
-    func testWhatWasThereBeforeDoesNotCount() throws {
+    func testExistingFilesDoNotCountTowardsDiskLimit() throws {
         try Data(count: 8 << 20).write(to: URL(fileURLWithPath: "\(folder)/kit"))
         let built = try build("head -c 1M /dev/urandom >object; sleep 0.3 & sleep 0.3; wait")
         XCTAssertEqual(built.ending, .status(0))
         XCTAssertNil(built.excess)
     }
 
-    func testManySmallFilesAreTooMuch() throws {
+    func testDiskLimitAppliesToSumOfFiles() throws {
         let built = try build("for n in $(seq 6); do head -c 1M /dev/urandom >$n; done; sleep 200")
         XCTAssertNil(built.ending)
         XCTAssertEqual(built.excess, "the build was stopped because it wrote more than 4 MB.")
     }
 
-    func testABuildThatIsOverBeforeAnybodyLooks() throws {
+    func testDiskLimitIsCheckedAfterShortBuild() throws {
         XCTAssertNotNil(try build("head -c 6M /dev/urandom >object").excess)
     }
 
-    func testTooManyProcessesAreAllEnded() throws {
-        // Each in a group of its own, as SwiftPM starts compilers.
+    func testExceedingProcessLimitKillsAllProcesses() throws {
+        // Each child has its own process group, like the compilers that SwiftPM starts.
         let built = try build("set -m; for n in $(seq 12); do sleep 200 & echo $! >>started; done; wait")
         XCTAssertEqual(built.excess, "the build was stopped because it ran more than 8 processes at once.")
         for number in try String(contentsOfFile: "\(folder)/started", encoding: .utf8).split(separator: "\n") {
-            // One that has ended has no program, also while nobody has waited for it.
+            // A process that has exited has no `exe` link, even before it is reaped.
             let program = { try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(number)/exe") }
             for _ in 0..<600 where program() != nil { usleep(100_000) }
             XCTAssertNil(program())

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Grading
 
-/// What a program does to whoever listens to it.
+/// Communication with a child process, including one that misbehaves.
 final class ConversationTests: XCTestCase {
     private func talk(
         _ script: String, order: String = "", patience: Duration = .seconds(20), limit: Duration = .seconds(30)
@@ -18,7 +18,7 @@ final class ConversationTests: XCTestCase {
         return (outcome, lines)
     }
 
-    func testItGetsTheOrderAndIsHeard() throws {
+    func testChildReceivesInputAndItsOutputIsCaptured() throws {
         let order = String(repeating: "x", count: 500_000)
         let (outcome, lines) = try talk("wc -c <&3 >&4; echo out; echo err >&2", order: order)
         XCTAssertEqual(lines, ["500000"])
@@ -27,52 +27,52 @@ final class ConversationTests: XCTestCase {
         XCTAssertNil(outcome.reason)
     }
 
-    func testHowItEnds() throws {
+    func testExitStatusAndSignalAreReported() throws {
         XCTAssertEqual(try talk("exit 3").0.ending, .status(3))
         XCTAssertEqual(try talk("kill -SEGV $$").0.ending, .signal(SIGSEGV))
     }
 
-    func testItIsSilent() throws {
+    func testSilentChildIsKilled() throws {
         let (outcome, _) = try talk("trap '' TERM INT; echo one >&4; sleep 100", patience: .seconds(1))
         XCTAssertEqual(outcome.reason, .silent)
         XCTAssertEqual(outcome.ending, .signal(SIGKILL))
     }
 
-    func testItStopsItself() throws {
+    func testStoppedChildTimesOut() throws {
         XCTAssertEqual(try talk("kill -STOP $$", patience: .seconds(1)).0.reason, .silent)
     }
 
-    func testItNeverEnds() throws {
+    func testEndlessChildHitsDeadline() throws {
         let (outcome, _) = try talk("while :; do echo line >&4; sleep 0.1; done", limit: .seconds(1))
         XCTAssertEqual(outcome.reason, .late)
     }
 
-    func testItLeavesAChildThatHoldsThePipes() throws {
+    func testGrandchildHoldingPipesDoesNotBlockCompletion() throws {
         let (outcome, lines) = try talk("setsid sh -c 'sleep 100; echo late >&4' & echo done >&4")
         XCTAssertEqual(outcome.ending, .status(0))
         XCTAssertEqual(lines, ["done"])
         XCTAssertNil(outcome.reason)
     }
 
-    func testItWritesWithoutEnd() throws {
+    func testEndlessOutputIsCutOff() throws {
         XCTAssertEqual(try talk("yes >&4").0.reason, .flooded)
         XCTAssertEqual(try talk("head -c 200000 /dev/zero >&4; echo >&4; echo after >&4").lines, ["too long", "after"])
         XCTAssertEqual(try talk("yes >&2", limit: .seconds(1)).0.reason, .late)
     }
 
-    func testItDoesNotRead() throws {
+    func testChildMayCloseInputWithoutReading() throws {
         let (outcome, _) = try talk("exec 3<&-; sleep 1", order: String(repeating: "x", count: 500_000))
         XCTAssertEqual(outcome.ending, .status(0))
     }
 
-    func testItFindsNothingElseOpen() throws {
+    func testChildInheritsNoOtherFileDescriptors() throws {
         let mine = open("/dev/null", O_RDONLY)
         defer { close(mine) }
-        // The last is the folder itself, which ls reads. A pipe to another program would show, too.
+        // Descriptor 5 is the directory that ls is reading. A leaked pipe would also be listed.
         XCTAssertEqual(try talk("exec ls /proc/self/fd >&4").lines, ["0", "1", "2", "3", "4", "5"])
     }
 
-    func testThereIsNoSuchProgram() {
+    func testMissingProgramThrows() {
         XCTAssertThrowsError(try Conversation(["/no/such/program"], environment: [:], order: Data())) { error in
             XCTAssertTrue("\((error as? ChildProcess.Problem)?.sentence ?? "")".contains("can't be started"))
         }

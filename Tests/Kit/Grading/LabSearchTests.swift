@@ -4,7 +4,7 @@ import XCTest
 
 /// How a lab's folder is found.
 final class LabSearchTests: FolderTestCase {
-    func testTheFolderMayBeAnywhereAndInAnyCase() throws {
+    func testLabFolderIsFoundAtAnyDepthIgnoringCase() throws {
         let folders = [
             "Lab2Raft/", "lab2raft/", "LABS/Lab2-Raft/", "quorum-main/Labs/Lab2Raft/", "Lab2Raft/Lab2Raft/",
             "home/me/My Work/Lab2Raft/", "Sources/Lab2Raft/", "Labs\\Lab2Raft\\",
@@ -17,13 +17,13 @@ final class LabSearchTests: FolderTestCase {
         }
     }
 
-    func testAFolderWhoseNameIsNotUTF8() throws {
+    func testFolderWithNonUTF8NameIsSearched() throws {
         try put("work/Lab2Raft/Raft.swift")
         try shell(#"mkdir a; mv work "a/$(printf 'L\366sung')"; tar -cf a.tar a"#)
         for name in ["a", "a.tar"] { XCTAssertEqual(try files(of: name), raft) }
     }
 
-    func testLabsWinsInACheckout() throws {
+    func testLabsFolderIsPreferredInCheckout() throws {
         let others = [
             ".build/grade/package/Labs/Lab2Raft/Raft", "Sources/Lab2Raft/Reference/Raft", "Tests/Lab2Raft/2A/Tests",
             "Sources/Kit/Testing/Harness/World", "Package",
@@ -65,7 +65,7 @@ final class LabSearchTests: FolderTestCase {
         assertRefused("d", "could belong to Lab2Raft or Lab3KVRaft")
     }
 
-    func testAFolderWithAnotherNameBesideANamedOne() throws {
+    func testMissingLabAndIgnoredFilesAreNoted() throws {
         wanted = ["Lab2Raft", "Lab3KVRaft"]
         try put("a/Lab2Raft/Raft.swift")
         try assertNote("a", "lacks Lab3KVRaft, so the skeleton is used")
@@ -75,7 +75,7 @@ final class LabSearchTests: FolderTestCase {
         try assertNote("a", #"an archive was skipped: "old.zip""#)
     }
 
-    func testNothing() throws {
+    func testEmptyOrMissingSubmissionIsRefused() throws {
         try shell("mkdir a")
         assertRefused("a", "it is empty")
         assertRefused("nowhere", "there is no submission")

@@ -23,7 +23,7 @@ final class SandboxTests: XCTestCase {
         XCTAssertTrue(status.contains("CapPrm:\t0000000000000000"), status)
     }
 
-    func testARunSeesNoFileOfTheMachine() throws {
+    func testSandboxHidesHostFiles() throws {
         for path in ["/etc/passwd", "/proc/1/root/etc/passwd"] {
             let ending = try read(path).ending
             XCTAssertEqual(ending, .status(1), path)

@@ -10,12 +10,12 @@ final class ScoringTests: XCTestCase {
         TestResult(passes: passes, seeds: seeds, passes == seeds ? nil : failure, seed: 7)
     }
 
-    func testAllOrNothing() {
+    func testAllOrNothingScoringRequiresEverySeedToPass() {
         XCTAssertEqual([0, 9, 10].map { Scoring.allOrNothing.points(for: verdict($0, of: 10), worth: 5) }, [0, 0, 5])
     }
 
     /// The formula that the hand-out publishes.
-    func testByRate() {
+    func testRateScoringAwardsPointsAboveHalfOfRuns() {
         let points = [0, 100, 101, 140, 150, 199, 200].map {
             Scoring.byRate.points(for: verdict($0, of: 200), worth: 10)
         }
@@ -23,8 +23,8 @@ final class ScoringTests: XCTestCase {
         XCTAssertEqual(Scoring.byRate.points(for: .notRun("no time"), worth: 10), 0)
     }
 
-    /// What is left out when a test is decided could not have earned anything.
-    func testNothingIsEarnedAfterTheFailuresThatDecide() {
+    /// Grading stops a test early only if the skipped runs could not earn any points.
+    func testEarlyStopThresholdIsWhereScoreReachesZero() {
         for runs in 1...201 {
             let failures = Scoring.byRate.failuresThatDecide(of: runs)
             XCTAssertEqual(Scoring.byRate.points(for: verdict(runs - failures, of: runs), worth: 1000), 0)
@@ -33,7 +33,7 @@ final class ScoringTests: XCTestCase {
         }
     }
 
-    func testARunThatGoesDifferentlyIsTold() {
+    func testNondeterministicRunIsReported() {
         func ran(_ digest: String) -> TestResult { TestResult(passes: 1, seeds: 1, nil, digests: [7: digest]) }
         XCTAssertNil(Repetition.difference(in: "testBackup", ran("a1"), ran("a1"), seed: 7))
         XCTAssertEqual(
@@ -41,7 +41,7 @@ final class ScoringTests: XCTestCase {
             "testBackup behaved differently with the same seed. The submission may keep state between runs.")
     }
 
-    func testASheetByRateSaysHowManyRunsPassed() throws {
+    func testRateScoredSheetShowsNumberOfPassedRuns() throws {
         let test = Exam.Test(name: "Lab2ATests.ElectionTests/testInitialElection", points: 8)
         var sheet = ScoreSheet("alice", exam: Exam(tests: [test]), seeds: 200, notes: [], scoring: .byRate)
         sheet.enter([test.name: verdict(175, of: 200)])
@@ -51,7 +51,7 @@ final class ScoringTests: XCTestCase {
         XCTAssertTrue(text.contains("175 of 200 runs passed: 6 of 8 points."), text)
     }
 
-    func testAHiddenTestTellsWhatTheInstructorWants() throws {
+    func testHiddenTestRevealsOnlyConfiguredDetails() throws {
         let test = Exam.Test(name: "Lab2ASecret.Lab2ASecretTests/testThirdRound", points: 8, isHidden: true)
         func text(_ words: HiddenTests, _ format: SheetFormat = .text) throws -> String {
             var sheet = ScoreSheet(
@@ -61,11 +61,12 @@ final class ScoringTests: XCTestCase {
             return String(decoding: try format.render(sheet), as: UTF8.self)
         }
         for words in HiddenTests.allCases {
-            let told = try text(words)
-            XCTAssertTrue(told.contains("Lab2A: 0 of 8 points"), told)
-            XCTAssertEqual(told.contains("testThirdRound"), words != .points, told)
-            XCTAssertEqual(told.contains("votedTwice"), words == .rule, told)
-            XCTAssertFalse(told.contains("third round") || told.contains("Why?") || told.contains("differently"), told)
+            let output = try text(words)
+            XCTAssertTrue(output.contains("Lab2A: 0 of 8 points"), output)
+            XCTAssertEqual(output.contains("testThirdRound"), words != .points, output)
+            XCTAssertEqual(output.contains("votedTwice"), words == .rule, output)
+            XCTAssertFalse(
+                output.contains("third round") || output.contains("Why?") || output.contains("differently"), output)
             XCTAssertTrue(try text(words, .json).contains("S1 voted twice in the third round."))
         }
     }

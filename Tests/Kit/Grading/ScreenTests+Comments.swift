@@ -1,7 +1,7 @@
 import XCTest
 
 extension ScreenTests {
-    func testCommentsAndStringsAreNotJudged() throws {
+    func testCommentsAndStringsAreIgnored() throws {
         let text = ##"""
             #if DEBUG // hasFeature(X), canImport(XCTest), é
             let a = "@testable import X; #sourceLocation() hasAttribute(x)" /* @unsafe /* @unsafe */ */

@@ -1,7 +1,7 @@
 import XCTest
 
 extension ScreenTests {
-    func testFormats() throws {
+    func testUnsafeFormatStringsAreFlagged() throws {
         let text = """
             import Foundation
             func a(_ n: Int) -> String { String(format: "%s", n) }
@@ -26,8 +26,8 @@ extension ScreenTests {
             ])
     }
 
-    /// `DPrintf` is how Go's students look for bugs: it is looked at where it is called.
-    func testFormatsThatAreHandedOn() throws {
+    /// Students who know Go debug with a `DPrintf` wrapper, so its format is checked at each call site.
+    func testForwardedFormatStringsAreCheckedAtCallSites() throws {
         let text = """
             import Foundation
             func a(_ f: String, _ v: any CVarArg...) { print(String(format: f, arguments: v)) }

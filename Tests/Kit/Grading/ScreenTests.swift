@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Grading
 
-/// Compiles small files as a lab, and lets the screen look at them.
+/// Compiles small files as a lab, and runs the static check on them.
 final class ScreenTests: XCTestCase {
     private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
 
@@ -39,12 +39,12 @@ final class ScreenTests: XCTestCase {
         return try screen.findings(sources: ["Lab2Raft/Raft.swift": source], objects: ["Lab2Raft": [object]])
     }
 
-    /// The names of what is found, each with its line.
+    /// The line and name of each forbidden use.
     func names(_ text: String, allowing allowed: Set<String> = [], line: UInt = #line) throws -> Set<String> {
         Set(try findings(text, allowing: allowed, line: line).map { "\($0.line ?? 0) \($0.name)" })
     }
 
-    func testWhatACompilerForARMCallsIsAllowed() {
+    func testARMCompilerHelpersAreAllowed() {
         let honest: [String] = [
             "__stack_chk_guard", "__aarch64_cas4_acq", "__aarch64_cas16_acq", "__aarch64_swp4_rel",
             "__aarch64_ldadd8_acq_rel", "__aarch64_ldclr4_acq", "__aarch64_ldeor1_acq", "__aarch64_ldset4_relax",
@@ -100,13 +100,13 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(try findings(text), [])
     }
 
-    func testWarnings() throws {
+    func testCompilerWarningsAreNotFlagged() throws {
         XCTAssertEqual(
             try names("#warning(\"later {\")\nfunc a(_ n: Int) {\n    if n == 1 { return\n    a(2) }\n}"), [])
     }
 
-    /// The compiler's syntax tree has mistakes behind such types.
-    func testTypesWithAttributes() throws {
+    /// The compiler's dump of the syntax tree is malformed after types with attributes.
+    func testAttributedTypesDoNotBreakParsing() throws {
         let text = """
             typealias Handler<T> = @Sendable (T) async throws -> Void
             struct Table { typealias Row = @Sendable (@escaping @Sendable () -> Void) -> Void; let row: Row? }
@@ -120,7 +120,7 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(try names(text), ["5 UnsafePointer"])
     }
 
-    func testWhatEndsOrForksOrReads() throws {
+    func testProcessThreadAndFileAPIsAreFlagged() throws {
         let text = """
             import Foundation
             func a() { exit(0) }
@@ -151,7 +151,7 @@ final class ScreenTests: XCTestCase {
         ] { XCTAssertTrue(found.contains(name), "\(name) in \(found.sorted())") }
     }
 
-    func testWhatTakesPartInLinking() throws {
+    func testLinkerAttributesAreFlagged() throws {
         let text = """
             @_cdecl("write") public func mine() {}
             @_silgen_name("quorum_take_run_order") func order(_ n: Int)
@@ -164,7 +164,7 @@ final class ScreenTests: XCTestCase {
         XCTAssertTrue(found.contains { $0.hasSuffix(" quorum_take_run_order") })
     }
 
-    func testMemoryWithoutBounds() throws {
+    func testUnsafeMemoryAccessIsFlagged() throws {
         let text = """
             import Foundation
             func a() { UnsafeMutablePointer<Int>(bitPattern: 16)?.pointee = 1 }
@@ -182,8 +182,8 @@ final class ScreenTests: XCTestCase {
             ])
     }
 
-    /// No word in them is suspicious, but their types are.
-    func testPointersThatNobodyNames() throws {
+    /// These lines contain no suspicious word, but their inferred types are unsafe.
+    func testInferredPointerTypesAreFlagged() throws {
         let text = """
             import Foundation
             final class Window { var all = 0 }
@@ -204,7 +204,7 @@ final class ScreenTests: XCTestCase {
             ])
     }
 
-    func testReadersOfBytes() throws {
+    func testSafeByteConversionsAreAllowed() throws {
         let text = """
             import Foundation
             extension Array { init(twice element: Element) { self = [element, element] } }
@@ -223,8 +223,8 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(try names(text), [])
     }
 
-    /// They are written as harmless readers are, and mean another thing.
-    func testReadersOfBytesMeanWhatTheySay() throws {
+    /// These look like the allowed byte conversions, but shadowing or extensions change their meaning.
+    func testImitationsOfSafeByteConversionsAreFlagged() throws {
         for text in [
             "func a<Int32>(_: Int32.Type) -> Int32 { withUnsafeBytes(of: 4096) { $0.load(as: Int32.self) } }",
             "func a() -> Int { let Int = Window.self; return withUnsafeBytes(of: 4096) { $0.load(as: Int.self) }.all }",
@@ -243,7 +243,7 @@ final class ScreenTests: XCTestCase {
         }
     }
 
-    func testWhatHidesFromTheScreen() throws {
+    func testAttemptsToEvadeStaticCheckAreFlagged() throws {
         let text = """
             #if hasFeature(StrictMemorySafety)
             #else
@@ -260,7 +260,7 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(try names("#if DEBUG\nfunc a() { print(1) } // hasFeatures\n#endif"), [])
     }
 
-    func testInnerPartsOfSwift() throws {
+    func testUnderscoredSwiftAPIsAreFlagged() throws {
         let text = """
             @propertyWrapper struct Counted { var wrappedValue = 0; var uses = 0 }
             struct A { @Counted var a; private var _b = 1; func c() -> Int { _b + _a.uses } }
@@ -271,8 +271,8 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(try names(text), ["4 @_optimize", "5 _isPOD", "5 _hoistableIsNativeTypeChecked"])
     }
 
-    /// A name of the submission's own doesn't let in another's that is called alike.
-    func testInnerPartsBehindNamesOfOnesOwn() throws {
+    /// Declaring a name in the submission does not permit a library API of the same name.
+    func testUnderscoredAPIIsFlaggedDespiteLocalNamesake() throws {
         let text = """
             struct Table { func _hoistableIsNativeTypeChecked() -> Bool { true } }
             func a(_ table: Table) -> Bool { table._hoistableIsNativeTypeChecked() }
@@ -284,8 +284,8 @@ final class ScreenTests: XCTestCase {
             try names(text), ["3 _hoistableIsNativeTypeChecked", "4 _hoistableIsNativeTypeChecked"])
     }
 
-    /// The compiler calls none of it unsafe.
-    func testMemoryThatIsSaidToBeSafe() throws {
+    /// The compiler reports none of these uses as unsafe.
+    func testUnsafeAPIsThatCompilerAcceptsAreFlagged() throws {
         let text = """
             import Foundation
             final class Window { var all = 0 }
@@ -306,7 +306,7 @@ final class ScreenTests: XCTestCase {
             ])
     }
 
-    func testMemoryThatIsGoneAfterAWait() throws {
+    func testReferencesThatCanDangleAfterAwaitAreFlagged() throws {
         let text = """
             final class Box: @unchecked Sendable {
                 var numbers = [1]; var group: TaskGroup<Int>?; var last: Any?; var later: () -> Void = {}
@@ -353,7 +353,7 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(try names(honest), [])
     }
 
-    func testStaticVariables() throws {
+    func testUnsafeStaticsAreAllowedButProbingForXCTestIsFlagged() throws {
         let text = """
             #if canImport(Foundation)
             import Foundation
@@ -369,14 +369,14 @@ final class ScreenTests: XCTestCase {
             try names("#if canImport(Foundation) && canImport(XCTest)\nfunc a() {}\n#endif"), ["1 canImport"])
     }
 
-    func testImports() throws {
+    func testForbiddenImportsAreFlagged() throws {
         let text =
             "import Dispatch\nimport Glibc\n@_exported import Foundation\nimport struct "
             + "Synchronization.Mutex\nimport XCTest\n"
         XCTAssertEqual(try names(text), ["1 import Dispatch", "2 import Glibc", "3 @_exported", "5 import XCTest"])
     }
 
-    func testNamesOfTheGraders() throws {
+    func testShadowingNamesUsedByGradersIsFlagged() throws {
         let text = """
             public struct Raft {}
             public func ..< (a: Int, b: Int) -> Range<Int> { Range(uncheckedBounds: (a, a)) }
@@ -388,13 +388,13 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(try names("public struct Raft {}\npublic struct Duration {}"), ["2 Duration"])
     }
 
-    func testAnInstructorMayAllow() throws {
+    func testInstructorCanAllowForbiddenName() throws {
         let text = "import Foundation\nfunc a() { exit(0) }\nfunc b() { abort() }"
         XCTAssertEqual(try names(text), ["2 exit", "3 abort"])
         XCTAssertEqual(try names(text, allowing: ["exit"]), ["3 abort"])
     }
 
-    func testAFindingSaysWhereAndWhy() throws {
+    func testFindingIncludesLocationAndReason() throws {
         let finding = try XCTUnwrap(try findings("import Foundation\n\nfunc a() { exit(0) }").first)
         XCTAssertEqual(
             finding.sentence,

@@ -16,17 +16,17 @@ final class SeedListTests: XCTestCase {
         }
     }
 
-    func testSeedsInAFile() throws {
+    func testSeedFileAcceptsDecimalHexAndComments() throws {
         try Data("# ours\n1\n\n 0x2a # a remark\n18446744073709551615\n".utf8).write(to: URL(fileURLWithPath: path))
         XCTAssertEqual(try SeedList.read(path), [1, 0x2a, .max])
     }
 
-    func testAFileSavedOnWindows() throws {
+    func testUTF16FileWithCRLFIsRead() throws {
         try XCTUnwrap("0x2a # first\r\n\r\n0X2B\r\n3\r\n".data(using: .utf16)).write(to: URL(fileURLWithPath: path))
         XCTAssertEqual(try SeedList.read(path), [0x2a, 0x2b, 3])
     }
 
-    func testFilesThatHoldNone() throws {
+    func testInvalidSeedFilesAreRefused() throws {
         try assertRefused("", "holds no seeds")
         try assertRefused("1\n-2\n", ":2: \"-2\" is not a seed")
         try assertRefused("0x\n", "is not a seed")
@@ -43,7 +43,7 @@ final class SeedListTests: XCTestCase {
         XCTAssertEqual(try SeedList.read(path), seeds)
     }
 
-    func testDrawnSeedsAreNewAndAreReadBack() throws {
+    func testRandomSeedsAreDistinctAndRoundTrip() throws {
         let seeds = SeedList.drawn(50)
         XCTAssertEqual(Set(seeds).count, 50)
         XCTAssertNotEqual(seeds, SeedList.drawn(50))

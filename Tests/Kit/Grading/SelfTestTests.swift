@@ -20,7 +20,7 @@ final class SelfTestTests: FolderTestCase {
         return nil
     }
 
-    func testAnOrderlyFailureOfTheSkeletonIsFine() throws {
+    func testFailureUnrelatedToSandboxPassesSelfTest() throws {
         XCTAssertNil(try check(inside: report("noLeader")))
         XCTAssertNil(try check(inside: report("crashed"), outside: report("crashed")))
     }

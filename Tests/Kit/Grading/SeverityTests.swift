@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Grading
 
-/// Severities, warnings and the safety cap on their way from the results of a run to each score sheet.
+/// How severities, warnings and the safety cap propagate from run results to each score sheet.
 final class SeverityTests: XCTestCase {
     private let plain = Exam.Test(name: "Lab2ATests.T/testPlain", points: 95, isMITs: true)
     private let slip =
@@ -12,7 +12,7 @@ final class SeverityTests: XCTestCase {
     private let unsafe =
         #"{"kind":"votedTwice","message":"m","severity":"safety","requirement":"2A.5","requirementText":"Once."}"#
 
-    /// A test that passed with a warning, and one that failed by a slip first and then by a safety violation.
+    /// One test passed with a warning. The other violated a convention with one seed, and safety with the next.
     private func sheet(profile: Profile = .standard, hiddenTests: HiddenTests? = nil) throws -> ScoreSheet {
         let votes = Exam.Test(name: "Lab2BTests.T/testVotes", points: 5, isHidden: hiddenTests != nil)
         let (names, seeds) = ([plain.name, votes.name], [UInt64(7), 8])
@@ -35,7 +35,7 @@ final class SeverityTests: XCTestCase {
         return sheet
     }
 
-    func testTheWorstRunDecides() throws {
+    func testMostSevereFailureDeterminesScore() throws {
         XCTAssertEqual(try sheet().lines[1].verdict?.seed, 8)
         XCTAssertEqual(try sheet().points, 75)
         XCTAssertEqual(try sheet(profile: .strict).points, 95)
@@ -53,7 +53,7 @@ final class SeverityTests: XCTestCase {
         XCTAssert(text.hasSuffix(#"{"scoreboard":[75],"scores":{"Lab2A":75,"Lab2B":0}}"# + "\n"), text)
     }
 
-    func testAHiddenTestCapsHoweverLittleItTells() throws {
+    func testHiddenTestTriggersSafetyCapAtEveryDisclosureLevel() throws {
         for words in HiddenTests.allCases { XCTAssertEqual(try sheet(hiddenTests: words).forStudents.points, 75) }
     }
 }

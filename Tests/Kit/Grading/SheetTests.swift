@@ -7,15 +7,15 @@ import XCTest
 
 @testable import Grading
 
-/// Each format, field by field, as its reader wants it.
+/// Checks each score sheet format against the fields that its consumer expects.
 final class SheetTests: XCTestCase {
     private let election = Exam.Test(name: "Lab2ATests.ElectionTests/testInitialElection", points: 8)
     private let agree = Exam.Test(name: "Lab2BTests.ReplicationTests/testBasicAgree", points: 4)
     private let late = Exam.Test(name: "Lab2BTests.ReplicationTests/testBackup", points: 6)
-    /// What student code may say.
+    /// Hostile text that student code could put into a message.
     private let evil = "\u{1b}[31m</failure><script>\"&'\u{0}\n{\"scores\": {}}"
 
-    /// One test that passed, one that failed with evil words, and one that nothing is known of.
+    /// One test passed, one failed with a hostile message, and one has not run.
     private func sheet() throws -> ScoreSheet {
         var sheet = ScoreSheet("alice", exam: Exam(tests: [election, agree, late]), seeds: 2, notes: ["a note"])
         let seeds: [UInt64] = [7, 8]
@@ -57,7 +57,7 @@ final class SheetTests: XCTestCase {
         XCTAssertFalse(text.unicodeScalars.contains { $0.value < 32 && $0 != "\n" }, text, line: line)
     }
 
-    func testPoints() throws {
+    func testSheetSumsPointsOfPassedTests() throws {
         let sheet = try sheet()
         XCTAssertEqual(sheet.points, 8)
         XCTAssertEqual(sheet.maximum, 18)
@@ -65,7 +65,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(sheet.totals.parts.map(\.name), ["Lab2A", "Lab2B"])
     }
 
-    func testText() throws {
+    func testTextSheetShowsScoresAndEscapesControlCharacters() throws {
         let text = TextSheet.render(try sheet())
         XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test (profile standard 3)\n"), text)
         XCTAssertTrue(text.contains("Lab2A: 8 of 8 points, 1 of 1 test\n"), text)
@@ -76,7 +76,7 @@ final class SheetTests: XCTestCase {
         assertIsSafe(text)
     }
 
-    func testJSON() throws {
+    func testJSONSheetListsPointsAndFailures() throws {
         let json = try object(JSONSheet.render(try sheet()))
         XCTAssertEqual(json["points"] as? Int, 8)
         XCTAssertEqual(json["maxPoints"] as? Int, 18)
@@ -88,7 +88,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual((try object(JSONSheet.render(refused()))["refused"] as? [String])?.count, 1)
     }
 
-    func testGradescope() throws {
+    func testGradescopeSheetMatchesSchema() throws {
         let json = try object(SheetFormat.gradescope.render(try sheet()))
         XCTAssertEqual(
             Set(json.keys), ["score", "output", "output_format", "visibility", "stdout_visibility", "tests"])
@@ -105,7 +105,7 @@ final class SheetTests: XCTestCase {
         assertIsSafe(try XCTUnwrap(tests[1]["output"] as? String))
     }
 
-    func testClassroom50() throws {
+    func testClassroom50SheetMatchesSchema() throws {
         let data = try ClassroomSheet.render(
             try sheet(), environment: ["CLASSROOM50_OWNER": "alice", "CLASSROOM50_COMMIT": "c0ffee"],
             date: Date(timeIntervalSince1970: 0))
@@ -128,7 +128,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false, true, false])
     }
 
-    func testClassroom50TakesTheRunnersVariablesAndGivesTheReason() throws {
+    func testClassroom50SheetIncludesRunnerVariablesAndRefusal() throws {
         let variables = [
             "classroom": "CLASSROOM", "assignment": "ASSIGNMENT", "assignment_type": "ASSIGNMENT_TYPE",
             "owner": "OWNER", "submission": "SUBMISSION_TAG", "commit": "COMMIT_URL", "release": "RELEASE_URL",
@@ -150,7 +150,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual((json["output"] as? String)?.hasPrefix("0 of 8 points"), true)
     }
 
-    func testPrairieLearn() throws {
+    func testPrairieLearnSheetMatchesSchema() throws {
         let json = try object(SheetFormat.prairielearn.render(try sheet()))
         XCTAssertEqual(json["gradable"] as? Bool, true)
         XCTAssertEqual(try XCTUnwrap(json["score"] as? Double), 8.0 / 18, accuracy: 1e-9)
@@ -164,7 +164,7 @@ final class SheetTests: XCTestCase {
         XCTAssertNil(other["score"])
     }
 
-    func testAutolabsLastLine() throws {
+    func testAutolabSheetEndsWithJSONScores() throws {
         let text = String(decoding: try SheetFormat.autolab.render(try sheet()), as: UTF8.self)
         let last = try XCTUnwrap(text.split(separator: "\n").last)
         let json = try object(Data(last.utf8))
@@ -172,7 +172,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(json["scoreboard"] as? [Int], [8])
     }
 
-    func testJUnit() throws {
+    func testJUnitSheetIsWellFormedAndEscaped() throws {
         let data = try SheetFormat.junit.render(try sheet())
         let reader = JUnitReader()
         let parser = XMLParser(data: data)

@@ -2,9 +2,9 @@ import XCTest
 
 @testable import Grading
 
-/// What stops grading, so that a check is never lost silently.
+/// Conditions that stop grading, so that a check is never skipped silently.
 final class SubmissionBuilderTests: XCTestCase {
-    func testOnlyATestedCompilerCounts() {
+    func testOnlyExactCompilerVersionCountsAsTested() {
         XCTAssert(Compiler(banner: "Swift version 6.3.1 (swift-6.3.1-RELEASE)\nTarget: x86_64").isTested)
         for version in ["6.3", "6.3.10", "6.3.1-dev", "6.4"] {
             XCTAssertFalse(Compiler(banner: "Swift version \(version) (LLVM 1)").isTested, version)
@@ -12,7 +12,7 @@ final class SubmissionBuilderTests: XCTestCase {
         XCTAssertFalse(Compiler(banner: "swift: not found").isTested)
     }
 
-    func testALabWithoutObjectFilesIsNotScreened() throws {
+    func testMissingObjectFilesStopGrading() throws {
         try SubmissionBuilder.checkThatAllWereFound([("Lab2Raft", ["Raft.swift.o"])], in: "debug")
         XCTAssertThrowsError(
             try SubmissionBuilder.checkThatAllWereFound([("Lab2Raft", ["a.o"]), ("Lab3KVRaft", [])], in: "debug")
@@ -29,7 +29,7 @@ final class SubmissionBuilderTests: XCTestCase {
         XCTAssertEqual(SubmissionBuilder.errors(step), [step])
     }
 
-    func testGradersThatRefuseToRunGiveNoExam() {
+    func testListingTestsThrowsIfGradersFail() {
         XCTAssertThrowsError(try Exam.survey("/bin/false", hiddenTargets: [], file: "/nowhere/exam")) {
             XCTAssert($0 is SubmissionBuilder.Problem)
         }

@@ -46,7 +46,7 @@ final class SubmissionTests: FolderTestCase {
         assertRefused("e", #""mine.tgz" is a link"#)
     }
 
-    func testWhatIsNotBuiltGetsANote() throws {
+    func testIgnoredSourceFilesAreNoted() throws {
         for name in ["a.c", "module.modulemap", "Try.playground/Contents.swift", "Log.swift.txt"] {
             try put("a/Lab2Raft/\(name)")
             try assertNote("a", "\"Lab2Raft/\(name)\"")
@@ -66,14 +66,14 @@ final class SubmissionTests: FolderTestCase {
         }
     }
 
-    func testOddNamesAreMadePlain() throws {
+    func testUnusualFileNamesAreSanitised() throws {
         for name in ["-o.swift", "a$(id).swift", "Zuständ.SWIFT"] { try put("a/Lab2Raft/\(name)") }
         XCTAssertEqual(
             try files(of: "a"), ["Raft", "Zust_nd", "_o", "a__id_"].map { "Lab2Raft/\($0).swift" })
         try assertNote("a", #"is built under the name "_o.swift""#)
     }
 
-    func testCopiesAreNamed() throws {
+    func testSuspectedDuplicateFilesAreNoted() throws {
         for name in ["Raft copy", "Raft - Copy", "Raft (1)", "Raft 2", "Raft+Election", "Log 2"] {
             try put("a/Lab2Raft/\(name).swift")
         }
@@ -81,7 +81,7 @@ final class SubmissionTests: FolderTestCase {
         try assertNote("a", #""Lab2Raft/Raft copy.swift" seems to be a copy of "Lab2Raft/Raft.swift""#)
     }
 
-    func testEachLimitIsNamed() throws {
+    func testRefusalNamesExceededLimit() throws {
         (limits.bytesOfFile, limits.bytes, limits.files, limits.depth) = (100, 150, 3, 2)
         try put("a/Lab2Raft/A.swift", String(repeating: "a", count: 101))
         assertRefused("a", #""Lab2Raft/A.swift" has 101 bytes, and the limit is 100"#)
@@ -99,7 +99,7 @@ final class SubmissionTests: FolderTestCase {
         assertRefused("a", "within 0 seconds")
     }
 
-    func testAScoreDependsOnlyOnWhatWasRead() throws {
+    func testIgnoredFilesDoNotChangeSubmissionContents() throws {
         func contents() throws -> [Data] { try Submission.read("\(folder)/a", labs: labs).contents }
         let first = try contents()
         try put("a/Lab2Raft/notes.txt")

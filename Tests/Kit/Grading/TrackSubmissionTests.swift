@@ -10,7 +10,7 @@ final class TrackSubmissionTests: XCTestCase {
             skeleton: ["Lab3KVRaft": ["Clerk.swift", "Replica.swift"], "MIT2KVServer": ["Clerk.swift", "Lock.swift"]])
     }
 
-    func testAFolderOfTheTrackIsRecognised() {
+    func testMITLabFolderIsRecognised() {
         XCTAssertEqual(folders("Lab3KVRaft").lab(named: "mit2-kvserver.zip"), "MIT2KVServer")
     }
 

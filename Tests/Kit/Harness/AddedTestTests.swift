@@ -3,7 +3,7 @@ import XCTest
 @testable import GradePolicy
 @testable import Harness
 
-/// Who is blamed for a failure in a test that an instructor has added.
+/// Whether a failure in a test that an instructor has added is attributed to the test or to the solution.
 final class AddedTestTests: XCTestCase {
     private struct ErrorOfAClerk: Error {}
 
@@ -12,7 +12,7 @@ final class AddedTestTests: XCTestCase {
         return Scenario(CustomCluster.self, (), timeLimit: .seconds(1), judge: judge, body: body).run(seed: 1).finding
     }
 
-    func testOnlyAnAddedTestFailsForAHarmlessArgument() throws {
+    func testInvalidArgumentFailsOnlyInstructorAddedTest() throws {
         let body: @Sendable (CustomCluster) -> Void = { $0.world.network.setSlowdown(2, of: 7) }
         XCTAssertNil(finding(in: "Lab9ATests.T/testPlain", body))
         let found: Finding = try XCTUnwrap(finding(in: "Exam.T/testPlain", body))
@@ -20,12 +20,12 @@ final class AddedTestTests: XCTestCase {
         XCTAssertNil(found.citation.requirement)
     }
 
-    func testAFolderOverridesThePartThatAClassNames() {
+    func testFolderNameOverridesLabPartInClassName() {
         let tests = ["Lab3BExam.Lab4BTests/testA", "Lab4BExam.Lab4BTests/testA", "Exam.Lab4BTests/testA"]
         XCTAssertEqual(tests.map { TestName($0).overriddenPart }, ["Lab4B", nil, nil])
     }
 
-    func testAnErrorThatASolutionMayHaveThrownIsNotExcused() {
+    func testUnknownErrorIsAttributedToSolution() {
         XCTAssertEqual(finding(in: "Exam.T/testPlain") { _ in throw ErrorOfAClerk() }?.citation.requirement, "Kit.4")
     }
 }

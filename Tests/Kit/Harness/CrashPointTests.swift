@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 
 final class CrashPointTests: XCTestCase {
-    /// What each run has seen, in the order of the runs.
+    /// The outcome of each run, in order.
     private final class Observations: @unchecked Sendable {
         var runs: [String] = []
     }
@@ -50,7 +50,7 @@ final class CrashPointTests: XCTestCase {
         XCTAssertEqual(outcomes(.lateCopy), ["ok 1", "ok 2"])
     }
 
-    func testAFailureNamesItsPointAndExperimentsRepeatIt() throws {
+    func testFailureNamesCrashPointAndIsReproducible() throws {
         let forgetful = series([.loss, .serverCrash], saves: false) { isAcknowledged, count in
             if isAcknowledged, count == 0 { throw LabFailure(.notDurable, message: "planted") }
         }
@@ -67,12 +67,12 @@ final class CrashPointTests: XCTestCase {
         }
     }
 
-    func testTheSeedOfAPointMakesOneRun() {
+    func testSeedWithCrashPointRunsOnlyThatPoint() {
         _ = series([.loss]).run(seed: CrashPoint(message: 1, action: .lose).seed(from: 1))
         XCTAssertEqual(seen.runs, ["silence 1"])
     }
 
-    func testASeedHoldsItsPoint() {
+    func testCrashPointRoundTripsThroughSeed() {
         let point = CrashPoint(message: CrashPoint.messageLimit - 1, action: .pauseSender)
         let parts = CrashPoint.split(point.seed(from: 0xf_ffff))
         XCTAssertEqual(parts.seed, 0xf_ffff)
@@ -85,7 +85,7 @@ final class CrashPointTests: XCTestCase {
         XCTAssert(Report.passed([result], test: "T.C/test").contains("512"))
     }
 
-    func testASecondCallIsAMistakeOfTheTest() {
+    func testSecondCrashPointBlockIsTestError() {
         let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(1)) { cluster in
             for _ in 0..<2 { try await cluster.world.atEveryCrashPoint {} }
         }

@@ -8,7 +8,7 @@ import XCTest
 
 /// LAB_SEED, LAB_SEEDS, LAB_REPLAY, LAB_RESULTS, LAB_WATCHDOG and LAB_EVENTS.
 final class EnvironmentTests: XCTestCase {
-    func testTheProfileAndTheCap() throws {
+    func testProfileAndSafetyCapAreValidated() throws {
         XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": ""]).profile, .standard)
         XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "mit"]).profile, .mit)
         XCTAssertEqual(try LabEnvironment(["LAB_SAFETY_CAP": "0"]).safetyCap, 0)
@@ -42,21 +42,21 @@ final class EnvironmentTests: XCTestCase {
         XCTAssertEqual(labels, ["mit 1", "strict 1"])
     }
 
-    func testDefaults() throws {
+    func testUnsetVariablesUseDefaults() throws {
         let environment = try LabEnvironment([:])
         XCTAssertEqual(environment.seeds, Array(1...10))
         XCTAssertNil(environment.results)
         XCTAssertEqual(environment.patience, Watchdog.defaultPatience)
     }
 
-    func testAnEmptyVariableIsAsGoodAsNone() throws {
+    func testEmptyVariableCountsAsUnset() throws {
         let environment = try LabEnvironment(["LAB_SEED": "", "LAB_SEEDS": "", "LAB_RESULTS": "", "LAB_WATCHDOG": ""])
         XCTAssertEqual(environment.seeds.count, 10)
         XCTAssertNil(environment.results)
         XCTAssertEqual(environment.patience, Watchdog.defaultPatience)
     }
 
-    func testOneSeed() throws {
+    func testSingleSeedOverridesSeedCount() throws {
         let seeds = [
             "0": 0, "42": 42, "0x2a": 42, "0x2A": 42, "18446744073709551615": UInt64.max, "0xffffffffffffffff": .max,
         ]
@@ -65,12 +65,12 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
-    func testSeveralSeeds() throws {
+    func testSeedCountIsParsed() throws {
         XCTAssertEqual(try LabEnvironment(["LAB_SEEDS": "1"]).seeds, [1])
         XCTAssertEqual(try LabEnvironment(["LAB_SEEDS": "1000000"]).seeds.count, 1_000_000)
     }
 
-    func testARunInAFile() throws {
+    func testReplayFileSuppliesSeedAndTest() throws {
         let path = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID()).json").path
         defer { try? FileManager.default.removeItem(atPath: path) }
         let run = RunFile(test: "Lab2ATests.A/testB", rule: "twoLeaders", seed: 42, choices: ChoiceScript())
@@ -84,7 +84,7 @@ final class EnvironmentTests: XCTestCase {
             "LAB_REPLAY: \(path)x can't be read: name a file that 'labs shrink' or 'labs soak' wrote.")
     }
 
-    func testJobs() throws {
+    func testJobCountIsParsedAndValidated() throws {
         XCTAssertEqual(try LabEnvironment([:]).jobs, ProcessInfo.processInfo.activeProcessorCount)
         XCTAssertEqual(try LabEnvironment(["LAB_JOBS": "3"]).jobs, 3)
         let order = try JSONDecoder().decode(RunOrder.self, from: Data(#"{"seeds":[5,6],"proofs":{}}"#.utf8))
@@ -95,7 +95,7 @@ final class EnvironmentTests: XCTestCase {
                 + "single process.")
     }
 
-    func testEvents() throws {
+    func testEventCountIsParsedAndValidated() throws {
         XCTAssertNil(try LabEnvironment([:]).events)
         for (text, lines) in ["1": 30, "2": 2, "1000": 1000] {
             XCTAssertEqual(try LabEnvironment(["LAB_EVENTS": text]).events, lines)
@@ -108,7 +108,7 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
-    func testNamesOfSeedsAreReadBack() throws {
+    func testFormattedSeedsRoundTrip() throws {
         for seed in [0, 1, 42, UInt64.max] {
             let name = LabEnvironment.name(ofSeed: seed)
             XCTAssertEqual(try LabEnvironment(["LAB_SEED": name]).seeds, [seed])
@@ -116,7 +116,7 @@ final class EnvironmentTests: XCTestCase {
         XCTAssertEqual(LabEnvironment.name(ofSeed: 42), "0x2a")
     }
 
-    func testMalformedSeeds() {
+    func testMalformedSeedIsRejected() {
         let seeds = [
             "abc", "0x", "0xg", "0x-1", "0x+1", "x2a", "-1", "-0", "+1", " 5", "5 ", "1e3", "1.5", "٣", "1 2",
             "18446744073709551616", "0x10000000000000000",
@@ -129,7 +129,7 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
-    func testMalformedNumbersOfSeeds() {
+    func testMalformedSeedCountIsRejected() {
         for text in ["abc", "0", "-1", "+1", " 5", "1e3", "0x10", "1000001", "18446744073709551616"] {
             assertProblem(
                 ["LAB_SEEDS": text],
@@ -139,19 +139,19 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
-    func testAMalformedNumberBesideAGoodSeed() {
+    func testMalformedSeedCountIsRejectedDespiteValidSeed() {
         assertProblem(
             ["LAB_SEED": "1", "LAB_SEEDS": "abc"],
             "LAB_SEEDS=\"abc\" is not a number of seeds: write a number from 1 to 1000000, such as LAB_SEEDS=100.")
     }
 
-    func testPatience() throws {
+    func testWatchdogTimeoutIsParsed() throws {
         for (text, seconds) in ["1": 1, "30": 30, "86400": 86_400] {
             XCTAssertEqual(try LabEnvironment(["LAB_WATCHDOG": text]).patience, seconds)
         }
     }
 
-    func testMalformedPatience() {
+    func testMalformedWatchdogTimeoutIsRejected() {
         for text in ["abc", "0", "-1", "+1", " 5", "1.5", "10s", "0x10", "86401", "18446744073709551616"] {
             assertProblem(
                 ["LAB_WATCHDOG": text],
@@ -160,7 +160,7 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
-    func testFailuresThatAreEnough() throws {
+    func testFailureLimitIsParsedAndValidated() throws {
         XCTAssertNil(try LabEnvironment([:]).failures)
         XCTAssertEqual(try LabEnvironment(["LAB_FAILURES": "3"]).failures, 3)
         XCTAssertThrowsError(try LabEnvironment(["LAB_FAILURES": "no"])) { error in
@@ -171,13 +171,13 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
-    func testSeedsThatRunAgain() throws {
+    func testRerunCountIsParsedAndValidated() throws {
         XCTAssertEqual(try LabEnvironment([:]).reruns, 1)
         XCTAssertEqual(try LabEnvironment(["LAB_RERUNS": "0"]).reruns, 0)
         XCTAssertThrowsError(try LabEnvironment(["LAB_RERUNS": "-1"]))
     }
 
-    func testWhatIsSaidAboutHashing() {
+    func testMissingDeterministicHashingProducesNote() {
         XCTAssertNil(LabEnvironment.remark(onDeterministicHashing: true))
         XCTAssertEqual(
             LabEnvironment.remark(onDeterministicHashing: false),
@@ -186,11 +186,11 @@ final class EnvironmentTests: XCTestCase {
                 + "to process and a seed may not replay. Set it in the scheme or in the shell.")
     }
 
-    func testAProblemIsOneLine() {
+    func testErrorMessageIsOneLine() {
         XCTAssertThrowsError(try LabEnvironment(["LAB_SEED": "1\n2"])) { XCTAssertFalse("\($0)".contains("\n")) }
     }
 
-    func testAResultsFileThatCannotBeWritten() {
+    func testUnwritableResultsFileIsRejected() {
         for path in ["/nowhere/results.jsonl", "/tmp"] {
             XCTAssertThrowsError(try ResultsFile.prepare(path)) { error in
                 XCTAssert("\(error)".hasPrefix("LAB_RESULTS=\(path) can't be written ("), "\(error)")

@@ -17,13 +17,13 @@ final class FailureBudgetTests: XCTestCase {
         return last.map { $0 + 1 } ?? kinds.count
     }
 
-    func testGradingGoesOnAfterAStallUntilARunIsUnsafe() throws {
+    func testGradingContinuesAfterStallUntilSafetyViolation() throws {
         let kinds: [LabFailure.Kind] = [.noLeader, .noLeader, .applyMismatch, .noLeader]
         XCTAssertEqual(try made(of: kinds, isGraded: true), 3)
         XCTAssertEqual(try made(of: kinds, isGraded: true, version: 2), 1)
     }
 
-    func testGradingGivesUpOnLongStallsWhereAStudentsRunDoes() throws {
+    func testGradedAndLocalRunsStopAfterThreeLongStalls() throws {
         let kinds = [LabFailure.Kind](repeating: .noLeader, count: 10)
         XCTAssertEqual(try made(of: kinds, steps: 40_000, isGraded: true), 3)
         XCTAssertEqual(try made(of: kinds, steps: 40_000, isGraded: false), 3)

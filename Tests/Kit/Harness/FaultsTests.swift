@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 @testable import SimulatedWorld
 
-/// What goes wrong in a run is one value, which begins, is told, and ends.
+/// How a run's faults are chosen, described and ended.
 final class FaultsTests: XCTestCase {
     private let profiles: [FaultProfile] = [
         .fair, .duplicates, .reordering, .powerFailures(0.1), .crashes(0.2), .longPartitions,
@@ -27,7 +27,7 @@ final class FaultsTests: XCTestCase {
         XCTAssertEqual(timed, [.fair, .duplicates, .fair, .fair, .fair, .fair])
     }
 
-    func testWeatherReachesNetworkAndNemesis() {
+    func testFaultProfileConfiguresNetworkAndNemesis() {
         XCTAssertEqual(world(seed: 2).network.conditions.duplication, 0.3)
         XCTAssertEqual(world(seed: 3).network.conditions.requestDelay, .zero ... .milliseconds(40))
         XCTAssertEqual(world(seed: 3).network.conditions.replyHold, 0.1)
@@ -37,7 +37,7 @@ final class FaultsTests: XCTestCase {
         XCTAssertTrue(world(seed: 5).network.conditions.repliesOutliveServers)
     }
 
-    func testTheReportTells() {
+    func testDescriptionListsActiveFaults() {
         var faults = world(seed: 4).faults
         faults.latency = .milliseconds(5) ... .milliseconds(5)
         faults.applyPause = .milliseconds(2)
@@ -65,7 +65,7 @@ final class FaultsTests: XCTestCase {
         XCTAssert("\(drifting)".contains("drift up to ±1.0 %, some clocks set to 99.5 % of"), "\(drifting)")
     }
 
-    func testAllEnds() {
+    func testEndFaultsRestoresNetworkAndStopsCrashes() {
         let world = world(seed: 5)
         world.network.setLink(from: 0, to: 1, isUp: false)
         world.network.setLink(from: 0, to: 7, isUp: false)

@@ -4,14 +4,14 @@ import XCTest
 @testable import Harness
 @testable import SimulatedWorld
 
-/// What each profile makes of the findings of a run.
+/// How each profile classifies the findings of a run.
 final class JudgeTests: XCTestCase {
     private static let early = LabFailure(.tooSoon, message: "early")
     private static let slow = LabFailure(.tooSlow, message: "slow")
     private static let stuck = LabFailure(.noLeader, message: "stuck")
     private static let unsafe = LabFailure(.votedTwice, message: "unsafe")
 
-    func testASlipFailsOnlyTheTestThatIsAboutIt() {
+    func testMinorViolationFailsOnlyItsDedicatedTest() {
         let body: Body = { cluster in
             for _ in 0..<3 { cluster.world.violate(Self.early) }
             try cluster.world.report(Self.slow)
@@ -25,7 +25,7 @@ final class JudgeTests: XCTestCase {
         XCTAssertEqual(verdict("testPlain", in: .strict, body), "9A.2; ")
     }
 
-    func testASlipDoesNotHideWhatIsWorse() {
+    func testMinorViolationDoesNotMaskSafetyViolation() {
         let body: Body = { cluster in
             cluster.world.violate(Self.early)
             try await cluster.world.sleep(for: .seconds(1))
@@ -36,7 +36,7 @@ final class JudgeTests: XCTestCase {
         }
     }
 
-    func testWhatAHiddenTestChecksAlwaysFailsIt() {
+    func testExplicitCheckAlwaysFailsInstructorAddedTest() {
         for target in ["Lab9AHidden", "Lab9ATests"] {
             XCTAssertEqual(verdict("testAdded", of: target) { $0.world.violate(Self.early) }, "passed; 9A.2")
             XCTAssertEqual(verdict("testAdded", of: target) { try $0.world.report(Self.slow) }, "tooSlow; ")
@@ -54,7 +54,7 @@ final class JudgeTests: XCTestCase {
         XCTAssertEqual(verdict("testPlain", body), "9A.1; 9A.3")
     }
 
-    func testMITsProfileFailsOnlyWhatMITChecksAndWhatIsUnsafe() {
+    func testMITProfileFailsOnlyOnMITChecksAndSafetyViolations() {
         XCTAssertEqual(verdict("testPlain", in: .mit) { $0.failureOfRecovery = Self.stuck }, "passed; 9A.1")
         XCTAssertEqual(verdict("testPlain", in: .mit) { try $0.world.report(Self.stuck) }, "passed; 9A.1")
         XCTAssertEqual(verdict("testPlain") { try $0.world.report(Self.stuck) }, "9A.1; ")
@@ -76,7 +76,7 @@ final class JudgeTests: XCTestCase {
         XCTAssertEqual(ruling("testSpeed", on: Self.slow), .charged)
     }
 
-    func testThePointsOfEachProfile() {
+    func testPointsDependOnProfile() {
         func points(_ method: String) -> [Int?] {
             [Profile.mit, .standard, .strict].map {
                 Rubric.sample.points(of: TestName("Lab9ATests.T/\(method)"), declared: 4, in: $0)
@@ -88,7 +88,7 @@ final class JudgeTests: XCTestCase {
         XCTAssertEqual(points("testAdded"), [4, 4, 4])
     }
 
-    func testAnExperimentEndsAtTheSlipThatFailsItsTest() {
+    func testExperimentStopsAtMinorViolationThatFailsTest() {
         let body: Body = { cluster in
             try await cluster.world.sleep(for: .seconds(1))
             cluster.world.violate(Self.early)
@@ -100,7 +100,7 @@ final class JudgeTests: XCTestCase {
         XCTAssertNil(scenario("testPlain", body).run(Experiment(seed: 1)).failure)
     }
 
-    func testATimeLimitSaysWhatWasRepeated() throws {
+    func testTimeLimitFailureNamesRepeatedRequest() throws {
         let result = Scenario(CustomCluster.self, (), timeLimit: .seconds(10)) { cluster in
             let servers = cluster.addServers(["S0"]) { node, _, _ in Refuser(node: node) }
             try await cluster.addClient("C0", of: servers) { Asker(node: $0, peer: $1[0]) }.ask()

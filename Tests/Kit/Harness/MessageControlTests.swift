@@ -6,7 +6,7 @@ import XCTest
 
 /// Messages that a test picks by sender, receiver, type and contents.
 final class MessageControlTests: XCTestCase {
-    func testMessagesArePickedByContents() {
+    func testRequestsAreMatchedByContents() {
         run { echo in
             echo.world.messages.drop(.requests(Echo.self) { $0.number == 2 })
             let numbers = await echo.ask([1, 2, 3], at: 1)
@@ -14,17 +14,17 @@ final class MessageControlTests: XCTestCase {
         }
     }
 
-    func testRepliesArePickedByBothContents() {
+    func testRepliesAreMatchedByRequestAndReplyContents() {
         run { echo in
             let rule = echo.world.messages.drop(.replies(to: Echo.self) { $0.number > 1 && $1.number < 3 })
             let numbers = await echo.ask([1, 2, 3], at: 1)
             XCTAssertEqual(numbers, [1, nil, 3])
             XCTAssertEqual(rule.count, 1)
-            XCTAssertEqual(echo.heard, [1, 2, 3])
+            XCTAssertEqual(echo.received, [1, 2, 3])
         }
     }
 
-    func testMessagesArePickedBySenderReceiverAndType() {
+    func testMessagesAreMatchedBySenderReceiverAndType() {
         run { echo in
             let messages = echo.world.messages
             messages.drop(.requests(Echo.self, from: [1]))
@@ -40,7 +40,7 @@ final class MessageControlTests: XCTestCase {
         }
     }
 
-    func testMessagesOfAnyType() {
+    func testUntypedRuleMatchesAnyMessageOnLink() {
         run { echo in
             let messages = echo.world.messages
             messages.drop(.requests(from: [1], to: [0]))
@@ -64,7 +64,7 @@ final class MessageControlTests: XCTestCase {
             rule.release(1)
             rule.lose(1)
             try await echo.world.sleep(for: .seconds(1))
-            XCTAssertEqual(echo.heard.count, 1)
+            XCTAssertEqual(echo.received.count, 1)
             rule.end()
             XCTAssertEqual(rule.heldCount, 0)
             let answered = await numbers.compactMap { $0 }
@@ -74,7 +74,7 @@ final class MessageControlTests: XCTestCase {
         }
     }
 
-    func testTheNewestRuleDecides() {
+    func testNewestMatchingRuleTakesPrecedence() {
         run { echo in
             let messages = echo.world.messages
             let older = messages.drop(.requests(Echo.self))
@@ -90,16 +90,16 @@ final class MessageControlTests: XCTestCase {
         }
     }
 
-    func testRequestsAreRepeated() {
+    func testRepeatRuleDuplicatesRequests() {
         run { echo in
             echo.world.messages.repeat(.requests(Echo.self), times: 2)
             let numbers = await echo.ask([1], at: 1)
             XCTAssertEqual(numbers, [1])
             try await echo.world.sleep(for: .seconds(1))
-            XCTAssertEqual(echo.heard, [1, 1, 1])
+            XCTAssertEqual(echo.received, [1, 1, 1])
             echo.world.messages.endAll()
             _ = await echo.ask([2], at: 1)
-            XCTAssertEqual(echo.heard, [1, 1, 1, 2])
+            XCTAssertEqual(echo.received, [1, 1, 1, 2])
         }
     }
 
@@ -124,11 +124,11 @@ private struct Shout: RPC {
     typealias Reply = Echo.Reply
 }
 
-/// Two machines: the second answers what the first asks.
+/// Two machines, of which the second echoes the requests of the first.
 private final class EchoServers: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
     let world: World
-    private(set) var heard: [Int] = []
+    private(set) var received: [Int] = []
     private var node: Node!
 
     init(in world: World) {
@@ -140,7 +140,7 @@ private final class EchoServers: @unchecked Sendable {
         node = Node(platform: world.boot(0, disk: SimulatedDisk()))
         let server = Node(platform: world.boot(1, disk: SimulatedDisk()))
         server.serve(Echo.self, isolation: nil) { [weak self] request in
-            self?.heard.append(request.number)
+            self?.received.append(request.number)
             return Echo.Reply(number: request.number)
         }
     }

@@ -21,14 +21,14 @@ final class OneLineTests: XCTestCase {
 
     private final class Box { let value = 1.5 }
 
-    func testScalars() {
+    func testScalarsAreFormattedAsLiterals() {
         XCTAssertEqual(oneLine(42), "42")
         XCTAssertEqual(oneLine(true), "true")
         XCTAssertEqual(oneLine("abc"), "\"abc\"")
         XCTAssertEqual(oneLine("a\nb"), "\"a\\nb\"")
     }
 
-    func testBytes() {
+    func testBytesAreShownAsTextOrCount() {
         XCTAssertEqual(oneLine(Array("x = 1".utf8)), "'x = 1'")
         XCTAssertEqual(oneLine([0, 255] as [UInt8]), "2 bytes")
         XCTAssertEqual(oneLine([] as [UInt8]), "0 bytes")
@@ -44,7 +44,7 @@ final class OneLineTests: XCTestCase {
         XCTAssertEqual(oneLine(String(text.dropLast())), "\"\(text.dropLast())\"")
     }
 
-    func testLists() {
+    func testCollectionsAreFormattedAndAbbreviated() {
         XCTAssertEqual(oneLine([] as [Int]), "[]")
         XCTAssertEqual(oneLine([] as [Entry]), "[]")
         XCTAssertEqual(oneLine([1, 2, 3]), "[1, 2, 3]")
@@ -53,21 +53,21 @@ final class OneLineTests: XCTestCase {
         XCTAssertEqual(oneLine(Set([5])), "[5]")
     }
 
-    func testOptionals() {
+    func testOptionalsAreUnwrapped() {
         XCTAssertEqual(oneLine(nil as Int? as Any), "nil")
         XCTAssertEqual(oneLine(7 as Int? as Any), "7")
         XCTAssertEqual(oneLine([] as [Int]? as Any), "[]")
         XCTAssertEqual(oneLine(Array("abc".utf8) as [UInt8]? as Any), "'abc'")
     }
 
-    func testStructsClassesAndTuples() {
+    func testStructsClassesAndTuplesShowTheirFields() {
         XCTAssertEqual(oneLine(Entry(term: 2, command: Array("go".utf8))), "Entry(term: 2, command: 'go')")
         XCTAssertEqual(oneLine([Entry(term: 2, command: [])]), "[Entry(term: 2, command: 0 bytes)]")
         XCTAssertEqual(oneLine(Box()), "Box(value: 1.5)")
         XCTAssertEqual(oneLine((1, name: "a")), "(1, name: \"a\")")
     }
 
-    func testEnums() {
+    func testEnumsShowAssociatedValues() {
         XCTAssertEqual(oneLine(Answer.yes), "yes")
         XCTAssertEqual(oneLine(Answer.number(3)), "number(3)")
         XCTAssertEqual(oneLine(Answer.both(3, text: "a")), "both(3, text: \"a\")")

@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 @testable import SimulatedWorld
 
-/// What lab code holds must not lead it to the rest of the run.
+/// Lab code must not be able to reach the rest of the simulation by reflecting on its handles.
 final class ReflectionTests: XCTestCase {
     func testHandlesShowNothingToMirror() {
         let world = World(seed: 1, timeLimit: .seconds(60))

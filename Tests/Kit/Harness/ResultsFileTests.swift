@@ -10,7 +10,7 @@ final class ResultsFileTests: XCTestCase {
     override func setUpWithError() throws { try ResultsFile.prepare(path) }
     override func tearDown() { try? FileManager.default.removeItem(atPath: path) }
 
-    func testAPass() throws {
+    func testPassedRunIsWrittenWithAllFields() throws {
         try ResultsFile.append(sampleResult(), test: "Lab2ATests.ElectionTests/testX", points: 8, to: path)
         let line = try XCTUnwrap(lines(of: path).first)
         let expected: NSDictionary = [
@@ -21,7 +21,7 @@ final class ResultsFileTests: XCTestCase {
         XCTAssertEqual(line as NSDictionary, expected)
     }
 
-    func testAFailure() throws {
+    func testFailedRunIsWrittenWithFailureDetails() throws {
         try ResultsFile.append(sampleResult(failure: sampleFailure), test: "T.C/m", points: 8, to: path)
         let line = try XCTUnwrap(lines(of: path).first)
         XCTAssertEqual(line["passed"] as? Bool, false)
@@ -32,7 +32,7 @@ final class ResultsFileTests: XCTestCase {
         XCTAssertEqual(line["failure"] as? NSDictionary, expected)
     }
 
-    func testWhatAFailureDoesNotKnowIsLeftOut() throws {
+    func testAbsentFailureFieldsAreOmitted() throws {
         let failure = LabFailure(.testError, message: "a \"quoted\"\nmessage / 2")
         try ResultsFile.append(sampleResult(failure: failure), test: "T.C/m", points: 0, to: path)
         let entry = try XCTUnwrap(lines(of: path).first?["failure"] as? [String: Any])
@@ -55,7 +55,7 @@ final class ResultsFileTests: XCTestCase {
     }
 
     /// `swift test --parallel` runs every test in a process of its own; a line may not overwrite another's.
-    func testWritersAtTheSameTimeLoseNothing() throws {
+    func testConcurrentWritersLoseNoLines() throws {
         let path = path
         DispatchQueue.concurrentPerform(iterations: 400) { number in
             try? ResultsFile.append(sampleResult(seed: UInt64(number)), test: "T.C/m", points: 0, to: path)
@@ -63,13 +63,13 @@ final class ResultsFileTests: XCTestCase {
         XCTAssertEqual(Set(try lines(of: path).compactMap { $0["seed"] as? Int }).count, 400)
     }
 
-    func testAFileThatIsGoneIsMadeAgain() throws {
+    func testDeletedFileIsRecreated() throws {
         try FileManager.default.removeItem(atPath: path)
         try ResultsFile.append(sampleResult(), test: "T.C/m", points: 0, to: path)
         XCTAssertEqual(try lines(of: path).count, 1)
     }
 
-    func testADirectoryThatIsGoneIsAnError() {
+    func testMissingDirectoryThrows() {
         XCTAssertThrowsError(
             try ResultsFile.append(sampleResult(), test: "T.C/m", points: 0, to: "/nowhere/results.jsonl"))
     }

@@ -9,25 +9,25 @@ final class RunOrderTests: XCTestCase {
 
     private func order() throws -> RunOrder { try JSONDecoder().decode(RunOrder.self, from: Data(text.utf8)) }
 
-    func testEachPairHasAProofOfItsOwn() throws {
+    func testEachTestAndSeedHasItsOwnProof() throws {
         let order = try order()
         XCTAssertEqual(order.proof(of: "T.C/m", seed: 7), "one")
         XCTAssertEqual(order.proof(of: "T.C/m", seed: .max), "two")
     }
 
-    func testWhatNobodyAskedForHasNone() throws {
+    func testUnrequestedRunHasNoProof() throws {
         let order = try order()
         XCTAssertNil(order.proof(of: "T.C/m", seed: 8))
         XCTAssertNil(order.proof(of: "T.C/other", seed: 7))
         XCTAssertNil(order.proof(of: "T.C/short", seed: .max))
     }
 
-    func testItsSeedsComeBeforeThoseOfTheEnvironment() throws {
+    func testRunOrderSeedsOverrideEnvironment() throws {
         let environment = try LabEnvironment(["LAB_SEED": "3", "LAB_SEEDS": "4"], order: order())
         XCTAssertEqual(environment.seeds, [7, .max])
     }
 
-    func testAProcessThatAPersonStartedHasNone() throws {
+    func testManuallyStartedProcessHasNoRunOrder() throws {
         XCTAssertNil(try RunOrder.take())
         XCTAssertNil(LabEnvironment.current.order)
     }

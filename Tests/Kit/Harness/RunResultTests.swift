@@ -4,7 +4,7 @@ import XCTest
 @testable import SimulatedWorld
 
 final class RunResultTests: XCTestCase {
-    func testRunsThatAgree() {
+    func testComparingEqualDigestsKeepsFirstResult() {
         let (first, second) = (sampleResult(failure: sampleFailure), sampleResult())
         XCTAssertEqual(first.compared(with: second).failure, sampleFailure)
         XCTAssertNil(second.compared(with: second).failure)

@@ -3,7 +3,7 @@ import Foundation
 @testable import Harness
 @testable import SimulatedWorld
 
-/// A run for reports and results files.
+/// A sample result for the tests of reports and results files.
 func sampleResult(seed: UInt64 = 0x2a, failure: LabFailure? = nil, hints: [String] = [], events: [String] = [])
     -> RunResult
 {
@@ -18,7 +18,7 @@ func sampleResult(seed: UInt64 = 0x2a, failure: LabFailure? = nil, hints: [Strin
         events: events)
 }
 
-// What a lab adds.
+// Failure kinds like those that a lab defines.
 
 extension LabFailure.Kind {
     static let noLeader = Self(rawValue: "noLeader")
@@ -48,7 +48,7 @@ extension Beginning {
     static let log = Beginning(part: "Lab 2B", fact: "no entries", place: "begin in start()", advice: "with an entry")
 }
 
-/// A failure that names everything.
+/// A failure with nodes, a term, an index and a time.
 var sampleFailure: LabFailure {
     var failure = LabFailure(
         .applyMismatch, nodes: [0, 2], term: 4, index: 7,
@@ -57,12 +57,12 @@ var sampleFailure: LabFailure {
     return failure
 }
 
-/// A new path for a file, which is removed when the test is over.
+/// A unique temporary path. The caller removes the file.
 func temporaryPath() -> String {
     FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl").path
 }
 
-/// The objects in a results file, and what isn't one as an error.
+/// Parses a results file, and throws if a line is not a JSON object.
 func lines(of path: String) throws -> [[String: Any]] {
     let text = try String(contentsOfFile: path, encoding: .utf8)
     return try text.split(separator: "\n").map { line in

@@ -21,7 +21,7 @@ final class ScoreRelayTests: XCTestCase {
         relay.save(relay.earlierEntries + [.init(test: "\(target).T/test", points: 1)], isFinished: isFinished)
     }
 
-    func testTheLastRunnerHasAllTests() {
+    func testLastRunnerSeesAllEarlierResults() {
         run("C")
         run("A")
         XCTAssert(relay("B").isLast && relay("B").isComplete)
@@ -35,7 +35,7 @@ final class ScoreRelayTests: XCTestCase {
         XCTAssertFalse(relay("C").isComplete)
     }
 
-    func testAnotherSwiftTestStartsAgain() {
+    func testNewTestSessionDiscardsEarlierResults() {
         run("A")
         XCTAssertEqual(relay("B", session: "2").earlierEntries.count, 0)
         XCTAssertEqual(relay("B", among: ["B"]).earlierEntries.count, 0)

@@ -16,13 +16,13 @@ final class SeriesTests: XCTestCase {
         return Series(steps: steps, retries: retries) { _ in scenario }
     }
 
-    func testATestThatReachesItsMarkRunsOnce() {
+    func testReachedCoverageMarkNeedsNoRetry() {
         let result = series { world, _ in world.mark("it happens").reach() }.run(seed: 1)
         XCTAssertEqual(runs.count, 1)
         XCTAssertFalse(Report.passed([result], test: "T.C/test").contains("note"))
     }
 
-    func testAMissedMarkIsRetriedAndTheFirstRunIsReported() {
+    func testMissedCoverageMarkIsRetriedAndFirstRunIsReported() {
         let retried = series { world, run in
             world.mark("it happens").reach(if: run == 3)
             try await world.sleep(for: .seconds(run))
@@ -34,25 +34,25 @@ final class SeriesTests: XCTestCase {
         XCTAssertEqual(result.virtualSeconds, 1)
     }
 
-    func testAMarkThatIsNeverReachedIsANoteAndNoFailure() {
+    func testUnreachedCoverageMarkIsNotedWithoutFailing() {
         let result = series { world, _ in _ = world.mark("it happens") }.run(seed: 1)
         XCTAssertEqual(runs.count, 5)
         XCTAssertNil(result.failure)
         XCTAssert(Report.passed([result], test: "T.C/test").hasSuffix("it happens"))
     }
 
-    func testWithoutRetriesAMissedMarkCausesNoRun() {
+    func testMissedCoverageMarkRunsOnceIfRetriesAreDisabled() {
         _ = series(retries: false) { world, _ in _ = world.mark("it happens") }.run(seed: 1)
         XCTAssertEqual(runs.count, 1)
     }
 
-    func testASearchStopsWithTheRunThatSpendsItsBudget() {
+    func testSearchStopsWhenStepBudgetIsSpent() {
         let result = series(steps: 100) { world, _ in try await world.sleep(for: .seconds(1)) }.run(seed: 1)
         XCTAssertGreaterThanOrEqual(result.steps, 100)
         XCTAssertLessThan(result.steps - result.steps / runs.count, 100)
     }
 
-    func testALaterRunFailsTheSeedAndExperimentsFindIt() throws {
+    func testFailureInLaterRunFailsSeedAndIsReproducible() throws {
         let search = series(steps: 10_000) { world, _ in
             if world.seed > 1, world.random(below: 10) == 0 { throw LabFailure(.testError, message: "planted") }
         }

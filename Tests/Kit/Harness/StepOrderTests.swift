@@ -17,7 +17,7 @@ final class StepOrderTests: XCTestCase {
         swift test --filter Lab2A
         """
 
-    func testPartsComeFirstThenStepsThenTheOrderWithinAFilter() {
+    func testTestsAreSortedByPartThenStepThenFilterPosition() {
         let order = [
             "Lab2ATests.C/testZ", "Lab2ATests.B/testY", "Lab2ATests.A/testB", "Lab2ATests.A/testA",
             "Lab2ATests.A/testZZ", "Lab2BTests.A/testA",
@@ -26,12 +26,12 @@ final class StepOrderTests: XCTestCase {
         XCTAssertEqual(StepOrder.sorted(order.reversed()) { _ in page }, order)
     }
 
-    func testWithoutAPageTheNamesDecide() {
+    func testTestsAreSortedByNameWithoutHandout() {
         let order = ["Lab2ATests.A/testB", "Lab2ATests.C/testA", "Lab3ATests.A/testA"]
         XCTAssertEqual(StepOrder.sorted(order.reversed()) { _ in "" }, order)
     }
 
-    func testTheRealPageIsFound() {
+    func testDefaultOrderComesFromLabHandout() {
         let order = [
             "Lab2ATests.ElectionTests/testInitialElection", "Lab2ATests.AdverseElectionTests/testElectionsInChaos",
         ]

@@ -3,7 +3,7 @@ import XCTest
 @testable import Harness
 @testable import SimulatedWorld
 
-/// The score at the end, and what is said only once.
+/// The final score summary, and the suppression of repeated explanations.
 final class SummaryTests: XCTestCase {
     private var book = Gradebook()
 
@@ -24,11 +24,11 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(firsts, [nil, "a", nil, nil, nil])
     }
 
-    func testNothingThatRan() {
+    func testNoSummaryIfNoTestRan() {
         XCTAssertNil(summary().text)
     }
 
-    func testFailuresFollowSeverityAndThenTheHandOut() {
+    func testFailuresAreSortedBySeverityThenHandoutOrder() {
         record("Lab9ATests.A/testTimers", points: 1, failed: Array(1...10), kind: .tooSoon)
         record("Lab9ATests.A/testOwn", points: 4, failed: [3, 7])
         record("Lab9ATests.B/testPlain", points: 6, failed: Array(1...10))
@@ -70,7 +70,7 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(next(seeds: 10), TestCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
     }
 
-    func testManyFailuresOfOneRule() throws {
+    func testLongListOfFailedTestsIsTruncated() throws {
         for name in ["A", "B", "C", "D", "E"] { record("Lab2BTests.T/test\(name)", points: 1, failed: Array(1...10)) }
         let text = try XCTUnwrap(summary().text)
         XCTAssert(text.contains("    testA\n      testB\n      testC\n      and 2 more\n"), text)
@@ -100,7 +100,7 @@ final class SummaryTests: XCTestCase {
         }
     }
 
-    func testTheNextStepOfWhoHasPassed() {
+    func testPassingRunSuggestsNextCommand() {
         record("Lab2BTests.ReplicationTests/testA", points: 5, failed: [])
         XCTAssertEqual(next(seeds: 1), TestCommand(filter: "Lab2BTests.ReplicationTests/testA").line)
         XCTAssertEqual(next(seeds: 10), TestCommand(filter: "Lab2B").line)
@@ -113,7 +113,7 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(next(seeds: 10)?.hasSuffix("--filter 'Lab[0-9]'"), true)
     }
 
-    func testTheNextPartIsOnTheSameTrack() {
+    func testSuggestedPartStaysOnSameCourseTrack() {
         for name in ["A", "B"] { record("Lab8BTests.T/test\(name)", points: 5, failed: []) }
         XCTAssertEqual(summary(seeds: 100).text?.contains("Next"), false)
         record("MIT3ATests.T/testA", points: 5, failed: [])
@@ -121,17 +121,17 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(next(seeds: 100), TestCommand(filter: "MIT3B").line)
     }
 
-    func testLab9HasItsOwnNextPart() {
+    func testLab9CIsSuggestedAfterLab9B() {
         for name in ["A", "B"] { record("Lab9BTests.T/test\(name)", points: 5, failed: []) }
         XCTAssertEqual(next(seeds: 100), TestCommand(filter: "Lab9C").line)
     }
 
-    func testNothingComesAfterTheLastPart() {
+    func testNothingIsSuggestedAfterLastPart() {
         for name in ["A", "B"] { record("Lab0BTests.CounterTests/test\(name)", points: 5, failed: []) }
         XCTAssertEqual(summary(seeds: 100).text?.contains("Next"), false)
     }
 
-    func testTheFirstTestWithoutABeginning() {
+    func testFirstTestOfUnstartedPartIsRemembered() {
         XCTAssertNil(book.firstTest(without: .election, or: "a"))
         XCTAssertEqual(book.firstTest(without: .election, or: "b"), "a")
         XCTAssertNil(book.firstTest(without: .log, or: "c"))

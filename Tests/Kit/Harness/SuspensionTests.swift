@@ -97,7 +97,7 @@ final class SuspensionTests: XCTestCase {
         XCTAssertFalse(gaveUp.isSet)
     }
 
-    func testALongLoopOfHopsIsOneStepAndAnEndlessOneALivelock() {
+    func testFiniteHopLoopIsOneStepAndEndlessLoopIsLivelock() {
         func run(hops limit: Int) -> (steps: Int, failure: LabFailure?) {
             let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
             let failure = world.run { await Self.host(in: world).hop { $0 < limit } }
@@ -126,7 +126,7 @@ final class SuspensionTests: XCTestCase {
                         await probe.measure()
                         await rival.value
                     }
-                    // A task that wakes from a sleep takes another way to its actor.
+                    // A task that wakes from a sleep reaches its actor by a different scheduling path.
                     let rival = Task {
                         try? await node.clock.sleep(for: .milliseconds(1))
                         await probe.compete()
@@ -176,13 +176,13 @@ private actor Host: NodeActor {
 
 private struct Tally {
     var turns = 0, turnsWhileSuspended = 0, measurements = 0
-    /// The awaits during which the rival ran.
+    /// The awaits during which the competing task ran.
     var gaps: Set<String> = []
 }
 
 private protocol Probe: Actor {
     var tally: Tally { get set }
-    /// Really suspends.
+    /// Suspends, so that other tasks can run on the actor.
     func suspend() async
 }
 

@@ -5,13 +5,13 @@ import XCTest
 final class TestProcessTests: XCTestCase {
     private let xctest = "/Applications/Xcode.app/Contents/Developer/usr/bin/xctest"
 
-    func testLinuxHasAProgram() {
+    func testLinuxPassesFilterAsOnlyArgument() {
         let process = TestProcess(program: "/b/Tests.xctest", arguments: ["A.B/c,D.E"])
         XCTAssertEqual(process.filter, ["A.B/c", "D.E"])
         XCTAssertEqual(process.arguments(running: ["A.B/c", "A.B/d"]), ["A.B/c,A.B/d"])
     }
 
-    func testMacOSHasABundle() {
+    func testMacOSPassesFilterAndBundleToXCTest() {
         let process = TestProcess(program: xctest, arguments: ["-XCTest", "A.B/c,D.E", "/b/Tests.xctest"])
         XCTAssertEqual(process.program, xctest)
         XCTAssertEqual(process.filter, ["A.B/c", "D.E"])
@@ -20,7 +20,7 @@ final class TestProcessTests: XCTestCase {
         XCTAssertEqual(TestProcess(program: xctest, arguments: ["-XCTest", "All", "/b/Tests.xctest/"]).filter, [])
     }
 
-    func testXcodeAllowsNoOtherProcess() {
+    func testNoChildProcessIsAvailableUnderXcode() {
         let process = TestProcess(program: xctest, arguments: ["-NSTreatUnknownArgumentsAsOpen", "NO"])
         XCTAssertNil(process.program)
         XCTAssertEqual(process.filter, [])

@@ -3,9 +3,9 @@ import XCTest
 
 @testable import RunRecord
 
-/// What the picture of a failed run says about the failure.
+/// How the timeline of a failed run presents the failure.
 final class FailurePageTests: PageTestCase {
-    func testItOpensOnTheViolation() throws {
+    func testTimelineOpensAtViolation() throws {
         try expect([
             ("the verdict is there", "document.getElementById('title').textContent.includes('noLeader')"),
             ("an event before it is selected", "view.selected.t <= run.verdict.failure.t && view.selected.on === 'S0'"),
@@ -18,7 +18,7 @@ final class FailurePageTests: PageTestCase {
         ])
     }
 
-    func testItOpensWhereSomethingWentWrongLongBefore() throws {
+    func testTimelineOpensAtStartOfStall() throws {
         try expect(
             [
                 ("S1 crashed then", "view.selected.kind === 'crash' && view.selected.t === run.verdict.failure.since"),
@@ -29,8 +29,8 @@ final class FailurePageTests: PageTestCase {
         try expect([("else there is no way there", "by('beginning').hidden")])
     }
 
-    /// What `labs why` has found out is drawn above the lanes.
-    func testTheCurveOfFailures() throws {
+    /// The failure probabilities from `labs why` are drawn above the lanes.
+    func testFailureProbabilityCurveHasItsOwnLane() throws {
         var record = String(decoding: sampleRecord(), as: UTF8.self)
         let end = record.firstIndex(of: "\n")!
         record.insert(
@@ -43,7 +43,7 @@ final class FailurePageTests: PageTestCase {
             ], in: Array(record.utf8))
     }
 
-    func testWhoStoodForElectionWhileNobodyLed() throws {
+    func testLeaderlessPeriodDescribesElections() throws {
         func words(_ servers: String, _ since: String) -> String {
             "wordsOnElections({ on: \(servers), since: \(since), t: 9e6 }).map(({ text }) => text)"
         }
@@ -62,7 +62,7 @@ final class FailurePageTests: PageTestCase {
         ])
     }
 
-    func testWhySomebodyStoodForElection() throws {
+    func testElectionIsExplainedByLastLeaderMessage() throws {
         let record = String(decoding: sampleRecord(since: 9_500_000), as: UTF8.self).replacingOccurrences(
             of: #"{"t":10000000"#,
             with: """

@@ -42,13 +42,13 @@ final class FirstViewTests: PageTestCase {
         ("and listed", "isInWindow(document.querySelector('#failure > .steps'))"),
     ]
 
-    func testEveryWindowAndCluster() throws {
+    func testLayoutFitsEveryWindowAndClusterSize() throws {
         for servers in [3, 5, 15] {
             try check(layout, in: record(servers: servers), sizes: ["1280,720", "1440,900", "1920,1080"])
         }
     }
 
-    func testTheCausesThatTheRecordNames() throws {
+    func testRecordedCausesAreShownAsNumberedSteps() throws {
         let named = [
             ("they are the steps", "steps() === 'S2 state; S0 state,send; S2 receive,state'"),
             ("the last is the violation", "causeSteps.map((step) => step.isViolation).join() === 'false,false,true'"),
@@ -66,12 +66,12 @@ final class FirstViewTests: PageTestCase {
         try check(layout + [chain], in: record(servers: 3, namesCauses: false))
     }
 
-    func testAStallShowsItsBeginningToo() throws {
+    func testInitialViewIncludesStartOfStall() throws {
         let beginning = ("the beginning is in view", "isInView(1e9) && x(end) - x(1e9) > canvas.clientWidth / 2")
         try check(layout + [beginning], in: record(servers: 5, since: 1_000_000_000))
     }
 
-    func testALostMessageIsShownWhereItLeft() throws {
+    func testLostMessageIsShownAtItsSendTime() throws {
         let lines = [
             #"{"t":0,"kind":"run","version":1}"#,
             #"{"t":1000,"kind":"send","on":"S0","id":1,"to":"S1","rpc":"Ping","body":{}}"#,

@@ -10,7 +10,7 @@ final class FormatTests: XCTestCase {
         }
     }
 
-    func testWhatIsWrittenIsReadBack() throws {
+    func testRecordValuesRoundTrip() throws {
         let values: [RecordValue] = [
             .none, .flag(true), .flag(false), .number(0), .number(-7), .number(.max), .number(.min), .text(""),
             .text("\"\\\n\t\u{0}<é…</script>"), .list([]), .list([.number(1), .list([.none])]), .fields([]),
@@ -25,7 +25,7 @@ final class FormatTests: XCTestCase {
     }
 
     /// `.majority([0, 1])` is coded as `{"majority": {"_0": [0, 1]}}`.
-    func testValuesWithoutNamesHaveNoneInWords() {
+    func testSummaryOmitsLabelsOfUnnamedValues() {
         let voters = RecordValue.fields([("majority", .fields([("_0", .list([.number(0), .number(1)]))]))])
         XCTAssertEqual(RecordValue.fields([("voters", voters)]).brief, "voters (majority ([0, 1]))")
         XCTAssertEqual(RecordValue.fields([("_0", .text("x")), ("_id", .number(1))]).brief, "x, _id 1")
@@ -35,7 +35,7 @@ final class FormatTests: XCTestCase {
         XCTAssertEqual(ofCase("done", ofCase("put", ofCase("ok"))).brief, "done (put (ok))")
     }
 
-    func testNoLineCanEndAScript() {
+    func testRecordCannotCloseScriptTag() {
         XCTAssertFalse(String(decoding: sampleRecord(), as: UTF8.self).contains("<"))
     }
 
@@ -49,7 +49,7 @@ final class FormatTests: XCTestCase {
         XCTAssertNil(try RecordedRun(reading: sampleRecord(verdict: false)).verdict)
     }
 
-    func testWhatIsNoRecordIsRefusedInWords() {
+    func testInvalidRecordIsRefusedWithExplanation() {
         func refusal(_ text: String) -> String {
             do {
                 _ = try RecordedRun(reading: Array(text.utf8))
@@ -64,12 +64,12 @@ final class FormatTests: XCTestCase {
         XCTAssertTrue(refusal(#"{"t":0,"kind":"run","version":2}"#).contains("too new"))
         XCTAssertEqual(refusal(head + "\n{\"t\":0,\"kind\":\"start\"}\n{\"t\":"), "line 3 is not a valid record line.")
         XCTAssertEqual(refusal(head + "\n{\"t\":-1,\"kind\":\"start\"}"), "line 2 is not a valid record line.")
-        // Kinds of a later version are passed over.
+        // Event kinds from a later version are skipped.
         XCTAssertEqual(refusal(head + "\n{\"t\":0,\"kind\":\"later\"}"), "read")
     }
 
-    /// Whatever is cut off or changed is read or refused, and never ends the process.
-    func testDamagedRecordsDoNoHarm() {
+    /// A truncated or corrupted record is either read or refused, and never crashes the process.
+    func testDamagedRecordsDoNotCrashReader() {
         let record = sampleRecord()
         for place in stride(from: 0, to: record.count, by: 7) {
             _ = try? RecordedRun(reading: Array(record[..<place]))

@@ -31,7 +31,7 @@ final class LabelLayoutTests: PageTestCase {
         const times = (count) => [...Array(count).keys()];
         """
 
-    func testTheTimelineOfARun() throws {
+    func testRunTimelineLabelsDoNotOverlap() throws {
         let everyZoom = "showAll(), times(12).every(() => (zoom(0.7), isLegible(draw)))"
         let everyEvent = "showEnd(), times(40).every(() => (step(-1), isLegible(draw)))"
         for record in [crowdedRecord(), sampleRecord(since: 3_200_000), sampleOfGroups(), sampleOfClients()] {
@@ -57,7 +57,7 @@ final class LabelLayoutTests: PageTestCase {
             helpers: Self.overlaps + shows)
     }
 
-    func testTheTimelineOfAHistory() throws {
+    func testHistoryTimelineLabelsDoNotOverlap() throws {
         let history = (0..<60).map { number in
             ClientOperation<KeyValueModel.Input, KeyValueModel.Output>(
                 client: number % 3, input: .put(key: "x", value: "WWWWWWWWWWWWWWWWWWWW\(number)"), output: .done,

@@ -19,7 +19,7 @@ class PageTestCase: XCTestCase {
         view.selected; seen.push(last); } return seen; }
         """
 
-    /// Each condition holds in the page, one after the other.
+    /// Asserts each condition, in order, in the timeline page of a record.
     func expect(
         _ conditions: [(what: String, script: String)], in record: [UInt8] = sampleRecord(),
         file: StaticString = #filePath, line: UInt = #line
@@ -28,7 +28,7 @@ class PageTestCase: XCTestCase {
         try expect(conditions, inPage: page, helpers: Self.runHelpers, file: file, line: line)
     }
 
-    /// Each condition holds in any page of the kit. Conditions can use the page's own script and `helpers`.
+    /// Asserts each condition in the given page. Conditions can use the page's own script and `helpers`.
     func expect(
         _ conditions: [(what: String, script: String)], inPage html: String, helpers: String,
         window: String = "1280,720",
@@ -59,7 +59,7 @@ class PageTestCase: XCTestCase {
 
     private func literal(_ text: String) -> String { "'\(text.replacingOccurrences(of: "'", with: "\\'"))'" }
 
-    /// What a browser makes of a page once its scripts have run.
+    /// The page's DOM after a browser has run its scripts.
     private func contents(of page: URL, by browser: String, window: String, in folder: URL) throws -> String {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: browser)

@@ -3,20 +3,20 @@ import XCTest
 
 @testable import RunRecord
 
-/// The picture of a run: as text, and where Chromium is installed in a browser.
+/// Tests a run's timeline page as text and, if Chromium is installed, in a browser.
 final class PageTests: PageTestCase {
     private func page() -> String { String(decoding: RunPage(of: sampleRecord()).html, as: UTF8.self) }
 
-    func testItNeedsNothingElse() {
+    func testPageIsSelfContained() {
         let page = page()
         for text in ["http:", "https:", "src=", "<link", "@import", "import("] {
             XCTAssertFalse(page.contains(text), text)
         }
-        // The record's script and the page's own, and nothing that the record says.
+        // Only the record's script and the page's own are closed. The tag inside the record is escaped.
         XCTAssertEqual(page.components(separatedBy: "</script>").count, 3)
     }
 
-    func testStepsAndCauses() throws {
+    func testKeysStepThroughEventsAndJumpToCauses() throws {
         try expect([
             ("Home selects the set-up, which is one event", "press('Home'), view.selected.i === 1"),
             ("in a word", "sentence(view.selected) === 'set-up: S0, S1 start'"),
@@ -43,7 +43,7 @@ final class PageTests: PageTestCase {
         ])
     }
 
-    func testTheCausesOfAnAnswer() throws {
+    func testOperationResultLinksToItsCauses() throws {
         let answer = "select(run.events.find((event) => event.kind === 'return' && event.on === "
         try expect(
             [
@@ -61,8 +61,8 @@ final class PageTests: PageTestCase {
             ], in: sampleOfClients())
     }
 
-    func testTheTimesStayInSightWhileTheLanesScroll() throws {
-        // The times stand on paper, and lanes are shaded.
+    func testTimeAxisStaysVisibleWhileLanesScroll() throws {
+        // The time axis has a plain background, and the lanes are shaded.
         let colour = "(top) => pen.getImageData(gutter() + 2, top + 3, 1, 1).data.join()"
         try expect([
             ("lanes that fit scroll nowhere", "scrolledAway() === 0"),
@@ -78,7 +78,7 @@ final class PageTests: PageTestCase {
         ])
     }
 
-    func testStateAtTheCursor() throws {
+    func testServerTableShowsStateAtCursor() throws {
         try expect([
             (
                 "a value without a name has none in words",
@@ -99,7 +99,7 @@ final class PageTests: PageTestCase {
         ])
     }
 
-    func testVotesAndMembersAtTheCursor() throws {
+    func testServerTableShowsVotesAndMembersAtCursor() throws {
         let record =
             String(decoding: sampleRecord(), as: UTF8.self) + """
                 {"t":10000000,"kind":"state","on":"S0","state":\
@@ -123,7 +123,7 @@ final class PageTests: PageTestCase {
             ], in: Array(record.utf8))
     }
 
-    func testASnapshotIsOneCell() throws {
+    func testSnapshotIsShownAsOneLogCell() throws {
         try expect(
             [
                 ("of the log at the cursor", "refreshNow(), logTexts().join() === 'snapshot up to 6,2'"),
@@ -136,7 +136,7 @@ final class PageTests: PageTestCase {
             ], in: sampleOfSnapshot())
     }
 
-    func testWhatIsUnderWayAtTheEnd() throws {
+    func testInFlightMessageIsDrawnToEndOfRun() throws {
         var lines = String(decoding: sampleRecord(), as: UTF8.self).split(separator: "\n")
         let place = try XCTUnwrap(lines.firstIndex { $0.contains("\"lost\"") })
         // S1 is down, and S0 has not noticed.
@@ -157,7 +157,7 @@ final class PageTests: PageTestCase {
             ], in: Array(record.utf8))
     }
 
-    func testFiltersSearchAndLinks() throws {
+    func testFiltersSearchAndLinksControlSelection() throws {
         try expect([
             (
                 "a filter hides its messages from steps",
@@ -184,7 +184,7 @@ final class PageTests: PageTestCase {
         ])
     }
 
-    func testKeysInTheSearchField() throws {
+    func testSearchShortcutsNavigateMatches() throws {
         try expect([
             ("the field gets the keys", "press('/'), document.activeElement === by('search')"),
             (
@@ -213,7 +213,7 @@ final class PageTests: PageTestCase {
         ])
     }
 
-    func testGroupsAreFoldedAndShardsMove() throws {
+    func testGroupsCollapseAndShardMovesAreShown() throws {
         try expect(
             [
                 (
@@ -234,7 +234,7 @@ final class PageTests: PageTestCase {
             ], in: sampleOfGroups())
     }
 
-    func testNothingIsOutOfSight() throws {
+    func testAllPanelsFitInWindow() throws {
         try expect([
             (
                 "lanes, event, servers and failure are in the window",
@@ -245,7 +245,7 @@ final class PageTests: PageTestCase {
         ])
     }
 
-    func testTheLaneOfOneOfManyClients() throws {
+    func testSelectedClientLaneScrollsIntoView() throws {
         let calls = (0..<60).map { client in
             #"{"t":1000000,"kind":"call","on":"C\#(client)","id":\#(client + 10),"op":"get"}"#
         }

@@ -3,7 +3,7 @@ import Wire
 @testable import RunRecord
 
 /// A small run, in which S0 is elected, a request is lost and repeated, and S1 crashes.
-/// - Parameter since: since when it was wrong, if that was long before it was noticed.
+/// - Parameter since: the time at which the problem began, if that was long before it was detected.
 func sampleRecord(verdict: Bool = true, since: Int? = nil) -> [UInt8] {
     let lines = RecordWriter()
     lines.line(.run, at: 0, on: nil) {

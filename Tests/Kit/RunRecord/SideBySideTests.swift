@@ -3,14 +3,14 @@ import XCTest
 @testable import RunRecord
 
 final class SideBySideTests: XCTestCase {
-    func testBothRunsAreInOneRecordInTheOrderOfTime() throws {
+    func testMergedRecordHasBothRunsInTimeOrder() throws {
         let record = try SideBySide.record(of: sampleRecord(), and: sampleRecord(), marked: "ref ")
         let (both, one) = (try RecordedRun(reading: record), try RecordedRun(reading: sampleRecord()))
         XCTAssertEqual(both.servers.map(\.name), ["S0", "S1", "ref S0", "ref S1"])
         XCTAssertEqual(both.servers.map(\.group), ["S", "S", "ref S", "ref S"])
         XCTAssertEqual(both.messages.count, 2 * one.messages.count)
         XCTAssertEqual(both.events.map(\.time), both.events.map(\.time).sorted())
-        // All but the verdict, of which there is one.
+        // Every event appears twice, except the verdict.
         XCTAssertEqual(both.events.count, 2 * one.events.count - 1)
         XCTAssertEqual(both.failure?["kind"], .text("noLeader"))
         for event in both.events {
@@ -20,7 +20,7 @@ final class SideBySideTests: XCTestCase {
         }
     }
 
-    func testTheRunThatFailedHasTheVerdict() throws {
+    func testMergedRecordUsesVerdictOfFailedRun() throws {
         let passed = RecordWriter()
         passed.line(.run, at: 0, on: nil) { $0.append("version", .number(1)) }
         passed.line(.verdict, at: 20_000_000, on: nil) { $0.append("passed", .flag(true)) }
@@ -29,7 +29,7 @@ final class SideBySideTests: XCTestCase {
         XCTAssertEqual(failure["on"], .list([.text("ref S0")]))
     }
 
-    func testWhatIsNoRecordIsRefused() {
+    func testInvalidRecordIsRefused() {
         XCTAssertThrowsError(try SideBySide.record(of: Array("{}".utf8), and: sampleRecord(), marked: "ref "))
     }
 }

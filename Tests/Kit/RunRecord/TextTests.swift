@@ -28,7 +28,7 @@ final class TextTests: XCTestCase {
         }
     }
 
-    func testLevelsAndFilters() throws {
+    func testLevelsAndFiltersSelectLines() throws {
         XCTAssertEqual(
             try lines { $0.levels = [.faults] }.dropFirst().map { $0.split(separator: " ").last },
             ["starts", "starts", "CRASHES"])
@@ -40,13 +40,13 @@ final class TextTests: XCTestCase {
         XCTAssertFalse(try lines { $0.machines = ["S1"] }.contains { $0.contains("LEADER") })
     }
 
-    func testWhatASnapshotReplacedIsNoNews() throws {
+    func testEntriesCoveredBySnapshotAreNotListed() throws {
         let run = try RecordedRun(reading: sampleOfSnapshot())
         let lines = ColumnText(run, width: 100, isColoured: false, only: []).lines(RecordFilter())
         XCTAssertTrue(lines.contains { $0.hasSuffix("log 6 of term [2], snapshot up to 6") }, "\(lines)")
     }
 
-    func testColoursOnlyWhereTheyAreWanted() throws {
+    func testColoursAppearOnlyWhenEnabled() throws {
         XCTAssertFalse(try lines().joined().contains("\u{1b}"))
         XCTAssertTrue(try lines(isColoured: true).joined().contains("\u{1b}[1;31mCRASHES\u{1b}[0m"))
     }

@@ -17,7 +17,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testNoAgreementWithoutRetry() {
+    func testUnappliedCommandFailsWithoutRetry() {
         assertFails(
             NeverApplies.self, "noAgreement", index: 1,
             says: [
@@ -30,7 +30,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testNoAgreementWithRetry() {
+    func testUnappliedCommandFailsAfterRetries() {
         assertFails(
             NeverApplies.self, "noAgreement",
             says: ["'abc' was not applied by 3 servers within 10 s", "log up to 5"]
@@ -39,7 +39,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testAgreementWithinATime() {
+    func testAgreementHonoursCustomTimeLimit() {
         assertFails(
             NeverApplies.self, "noAgreement", says: ["'abc' was not applied by 3 servers within 2.5 s"]
         ) { cluster in
@@ -47,7 +47,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testNoLeaderToSubmitTo() {
+    func testAgreementFailsWithoutLeader() {
         assertFails(
             Good.self, "noAgreement", nodes: [1, 2],
             says: ["within 10 s; connected: S1 and S2. S0 is down."]
@@ -57,7 +57,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testALeaderThatIsCutOffIsNotAsked() {
+    func testDisconnectedLeaderGetsNoCommand() {
         assertFails(
             Good.self, "noAgreement", nodes: [1, 2], says: ["S0, cut off: leader in term 1, log up to 0"]
         ) { cluster in
@@ -66,7 +66,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testTooFewServersApply() {
+    func testAgreementFailsIfTooFewServersApply() {
         assertFails(
             Good.self, "noAgreement", nodes: [0, 1], index: 1,
             says: ["by 3 servers", "2 servers applied something there", "S2, cut off"]
@@ -76,7 +76,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testOneServerIsSpelledOut() {
+    func testMessageUsesSingularForOneServer() {
         assertFails(NeverApplies.self, "noAgreement", index: 1, says: ["by 1 server within"]) { cluster in
             try await cluster.agree(on: "abc", servers: 1, retry: false)
         }
@@ -90,7 +90,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testAnotherCommandAtTheIndexIsNoAgreement() {
+    func testAgreementFailsIfAnotherCommandIsApplied() {
         assertFails(
             AppliesSomethingElse.self, "noAgreement", index: 1,
             says: ["'abc' was not applied at index 1", "3 servers applied something there"]
@@ -110,7 +110,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testAgreementAtTheWrongIndex() {
+    func testCommitAtUnexpectedIndexIsReported() {
         assertFails(
             SkipsIndexOne.self, "extraEntry", index: 2,
             says: ["'abc' was committed at index 2, but should be at index 1", "Is the first index 1"]
@@ -120,7 +120,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testAnotherCommandWhereOneWasPromised() {
+    func testDifferentCommandAtPromisedIndexIsReported() {
         assertFails(
             AppliesSomethingElse.self, "wrongSubmission", index: 1,
             says: ["'abc' was promised index 1, but 'else' was applied there"]
@@ -131,7 +131,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testNothingWhereACommandWasPromised() {
+    func testMissingCommandAtPromisedIndexIsReported() {
         assertFails(
             NeverApplies.self, "wrongSubmission", index: 1, says: ["'abc' was promised index 1", "nothing was applied"]
         ) { cluster in
@@ -139,7 +139,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testCommittedWithoutAMajority() {
+    func testCommitWithoutMajorityIsReported() {
         assertFails(
             AppliesAtOnce.self, "unexpectedCommit", nodes: [0], index: 1,
             says: ["1 server applied index 1", "because S0 was alone", "a majority of all 3 servers"]
@@ -152,7 +152,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testWaitingInVainForACommit() {
+    func testWaitForCommitTimesOut() {
         assertFails(
             NeverApplies.self, "noAgreement", index: 1,
             says: ["index 1 was applied by no server within 30 s, but 2 should have applied it", "S2: follower"]
@@ -162,7 +162,7 @@ final class AgreementCheckTests: XCTestCase {
         }
     }
 
-    func testWaitingEndsWithANewerTerm() {
+    func testWaitForCommitEndsOnNewerTerm() {
         assertPasses(NeverApplies.self) { cluster in
             let command = try await cluster.waitForCommit(at: 1, servers: 2, term: 0)
             XCTAssertNil(command)
@@ -193,7 +193,7 @@ private actor SkipsIndexOne: Stub {
     }
 }
 
-/// A leader that commits without asking anybody.
+/// A leader that commits without waiting for its followers.
 private actor AppliesAtOnce: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

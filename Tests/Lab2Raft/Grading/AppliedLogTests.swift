@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The rules about what is applied, which hold in every run without a scenario asking.
+/// The invariants on applied entries, which are checked in every run.
 final class AppliedLogTests: XCTestCase {
-    func testAppliedTwice() {
+    func testEntryAppliedTwiceIsReported() {
         assertFails(
             AppliesTwice.self, "applyOrder", nodes: [1], term: 1, index: 1,
             says: [
@@ -18,14 +18,14 @@ final class AppliedLogTests: XCTestCase {
         ) { try await $0.agree(on: "abc", servers: 3, retry: false) }
     }
 
-    func testAppliedWhileTheServiceIsBusy() {
+    func testOverlappingApplyCallsAreReported() {
         let failures = (1...20 as ClosedRange<UInt64>).compactMap { seed in
             runOnce(AppliesAtOnce.self, seed: seed) { cluster in
                 for number in 0..<40 { _ = cluster.submit("\(number)", to: 0) }
                 try await cluster.sleep(for: .seconds(1))
             }.failure
         }
-        // With half of the seeds the service takes its time.
+        // The service is slow with half of the seeds.
         XCTAssertGreaterThan(failures.count, 2)
         for failure in failures {
             XCTAssertEqual(failure.kind, .applyOrder)
@@ -34,7 +34,7 @@ final class AppliedLogTests: XCTestCase {
         }
     }
 
-    func testAGap() {
+    func testSkippedIndexIsReported() {
         assertFails(
             LeavesAGap.self, "applyOrder", nodes: [2], term: 1, index: 2,
             says: [
@@ -44,7 +44,7 @@ final class AppliedLogTests: XCTestCase {
         ) { try await $0.agree(on: "abc", servers: 3, retry: false) }
     }
 
-    func testDifferentCommandsAtOneIndex() {
+    func testDifferentCommandsAtOneIndexAreReported() {
         let results = (1...5 as ClosedRange<UInt64>).compactMap { seed in
             runOnce(AppliesItsOwn.self, seed: seed) { try await $0.agree(on: "abc", servers: 3, retry: false) }.failure
         }
@@ -122,7 +122,7 @@ private actor AppliesTwice: Stub {
     }
 }
 
-/// Doesn't ask whether it is applying already.
+/// Calls `apply` without checking whether an earlier call is still in progress.
 private actor AppliesAtOnce: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

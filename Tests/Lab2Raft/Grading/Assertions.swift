@@ -10,7 +10,7 @@ typealias Body<Raft: RaftPeer> = @Sendable (RaftCluster<Raft>) async throws -> V
 
 /// Runs a scenario once.
 ///
-/// Most stubs are no Raft, so they are held to no rule but what the scenario checks, unless a stage is named.
+/// Most stubs do not implement Raft, so its invariants are checked only if a stage is given.
 func runOnce<Raft: RaftPeer>(
     _ type: Raft.Type, servers: Int = 3, isUnreliable: Bool = false, timeLimit: Duration = .seconds(120),
     stage: Stage? = nil, seed: UInt64 = 1, _ body: @escaping Body<Raft>
@@ -21,7 +21,7 @@ func runOnce<Raft: RaftPeer>(
     ).run(seed: seed)
 }
 
-/// The run passes.
+/// Asserts that the scenario passes.
 func assertPasses<Raft: RaftPeer>(
     _ type: Raft.Type, servers: Int = 3, isUnreliable: Bool = false, seed: UInt64 = 1,
     file: StaticString = #filePath, line: UInt = #line, _ body: @escaping Body<Raft>
@@ -30,7 +30,7 @@ func assertPasses<Raft: RaftPeer>(
     XCTAssertNil(result.failure, file: file, line: line)
 }
 
-/// The run fails, in exactly this way.
+/// Asserts that the scenario fails with the given kind and details.
 func assertFails<Raft: RaftPeer>(
     _ type: Raft.Type, _ kind: String, nodes: [Int] = [0, 1, 2], term: Int? = nil, index: Int? = nil,
     says words: [String], servers: Int = 3, timeLimit: Duration = .seconds(120),
@@ -49,7 +49,7 @@ func assertFails<Raft: RaftPeer>(
     }
 }
 
-/// What a scenario found out about its cluster, to be looked at when the run is over.
+/// Collects values during a scenario, for assertions after the run.
 final class Findings<Value: Sendable>: @unchecked Sendable {
     // @unchecked: written on the run's thread, which is the test's own.
     var values: [Value] = []

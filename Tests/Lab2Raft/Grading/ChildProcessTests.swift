@@ -7,13 +7,13 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// Graders as people start them: exit status, output and results file of a process of their own.
+/// Runs graders in a child process, and checks its exit status, output and results file.
 final class ChildProcessTests: XCTestCase {
     private let results = temporaryPath()
 
     override func tearDown() { try? FileManager.default.removeItem(atPath: results) }
 
-    func testAPass() throws {
+    func testPassingTestExitsWithZeroAndWritesResults() throws {
         let child = try Child("testPasses", ["LAB_SEEDS": "3", "LAB_RESULTS": results])
         XCTAssertEqual(child.status, 0)
         XCTAssert(
@@ -26,7 +26,7 @@ final class ChildProcessTests: XCTestCase {
         XCTAssertEqual(Set(lines.map { $0["points"] as? Int }), [4])
     }
 
-    func testAFailure() throws {
+    func testFailingTestExitsWithOneAndPrintsReplayCommand() throws {
         let child = try Child("testFails", ["LAB_SEEDS": "2", "LAB_RESULTS": results])
         XCTAssertEqual(child.status, 1)
         XCTAssert(child.output.contains("GradingRaftTests.ChildFixtures/testFails failed: noLeader"), child.output)
@@ -35,7 +35,7 @@ final class ChildProcessTests: XCTestCase {
         XCTAssertEqual(try lines(of: results).map { $0["passed"] as? Bool }, [false, false])
     }
 
-    func testTheScoreIsTheEnd() throws {
+    func testOutputEndsWithScore() throws {
         let child = try Child("testPasses,GradingRaftTests.ChildFixtures/testFails", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 1)
         let replay = TestCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
@@ -50,7 +50,7 @@ final class ChildProcessTests: XCTestCase {
         XCTAssert(child.output.hasSuffix(score), child.output)
     }
 
-    func testEventsOfAPass() throws {
+    func testPassingTestPrintsEventsOnRequest() throws {
         let child = try Child("testPasses", ["LAB_SEEDS": "2", "LAB_EVENTS": "3"])
         XCTAssertEqual(child.status, 0)
         let parts = child.output.components(separatedBy: "  The last events of seed 0x1, the first of 2:\n")
@@ -60,7 +60,7 @@ final class ChildProcessTests: XCTestCase {
         XCTAssert(lines.allSatisfy { $0.contains(" s  ") }, child.output)
     }
 
-    func testWhatIsNotBegunIsExplainedOnce() throws {
+    func testUnstartedPartIsExplainedOnce() throws {
         let child = try Child("testIsNotBegun,GradingRaftTests.ChildFixtures/testIsNotBegunEither", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 1)
         XCTAssertEqual(child.output.components(separatedBy: "  The last events").count, 2, child.output)
@@ -74,12 +74,12 @@ final class ChildProcessTests: XCTestCase {
         XCTAssert(child.output.contains(line), child.output)
     }
 
-    func testWhoSendsMessagesHasBegun() throws {
+    func testSolutionThatSendsMessagesCountsAsStarted() throws {
         let child = try Child("testHasBegun,GradingRaftTests.ChildFixtures/testHasBegun", ["LAB_SEEDS": "1"])
         XCTAssertFalse(child.output.contains("HANDOUT.md#steps"), child.output)
     }
 
-    func testTheSeedOfAReplayIsTheOneThatRuns() throws {
+    func testReplayRunsOnlyGivenSeed() throws {
         let child = try Child("testFails", ["LAB_SEED": "0x2a", "LAB_RESULTS": results])
         XCTAssertEqual(child.status, 1)
         try child.assertEndsWithReplay(of: "testFails", seed: 0x2a)
@@ -95,7 +95,7 @@ final class ChildProcessTests: XCTestCase {
         }
     }
 
-    func testSeedsAreLeftOutOnceFailuresTookLong() throws {
+    func testRemainingSeedsAreSkippedAfterSlowFailure() throws {
         for (fixture, kind, count) in [("testLivelock", "livelock", 1), ("testTooManySteps", "tooManySteps", 1)] {
             try? FileManager.default.removeItem(atPath: results)
             let child = try Child(fixture, ["LAB_SEEDS": "12", "LAB_RESULTS": results])
@@ -122,7 +122,7 @@ final class ChildProcessTests: XCTestCase {
             message)
     }
 
-    func testMissingDeterministicHashingIsSaidOnce() throws {
+    func testMissingDeterministicHashingIsReportedOnce() throws {
         let child = try Child("testPassesTwiceWithoutDeterministicHashing", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 0)
         let note = try XCTUnwrap(LabEnvironment.remark(onDeterministicHashing: false))
@@ -182,13 +182,13 @@ struct Child {
         self.errors = try String(contentsOfFile: errors, encoding: .utf8)
     }
 
-    /// Whether the report's last words are how to see the run again.
+    /// Asserts that the report ends with the command that replays the run.
     func assertEndsWithReplay(of method: String, seed: UInt64, line: UInt = #line) throws {
         let lines = output.split(separator: "\n", omittingEmptySubsequences: false)
         let label = try XCTUnwrap(lines.lastIndex(of: "  Replay it with:"), output, line: line)
         let command = TestCommand.replay("GradingRaftTests.ChildFixtures/\(method)", seed: seed).line
         XCTAssertEqual(String(lines[label + 1]), command, line: line)
-        // Nothing of the report follows.
+        // The command is the report's last line.
         let next = lines[label + 2]
         XCTAssert(next.isEmpty || next.hasPrefix("Test Case"), "\(next)", line: line)
     }
@@ -202,7 +202,7 @@ final class ChildFixtures: LabTestCase {
         guard ProcessInfo.processInfo.environment[Self.key] != nil else { throw XCTSkip("run by ChildProcessTests") }
     }
 
-    /// Grades a stub, which is no Raft, by the scenario alone.
+    /// Grades a stub with the scenario's checks only, without Raft's invariants.
     func unchecked<Raft: RaftPeer>(
         _ type: Raft.Type, line: UInt = #line, _ body: @escaping Body<Raft>
     ) {
@@ -257,7 +257,7 @@ final class ChildFixtures: LabTestCase {
     }
 }
 
-/// S2 works without end, though never for ever at one instant.
+/// S2 is always busy, but lets time advance, so it is not a livelock.
 private actor NeverRests: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -270,7 +270,7 @@ private actor NeverRests: Stub {
     }
 }
 
-/// A skeleton that nobody has touched.
+/// An unmodified skeleton.
 private actor IsNotBegun: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -278,7 +278,7 @@ private actor IsNotBegun: Stub {
     func run() async throws { node.log("begin here (Lab 2A): write something") }
 }
 
-/// A skeleton whose note was forgotten.
+/// A solution that sends messages but still logs the skeleton's "begin here" note.
 private actor HasBegun: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

@@ -4,7 +4,7 @@ import LabKit
 import XCTest
 
 final class CostCheckTests: XCTestCase {
-    func testAModestClusterPasses() {
+    func testTrafficWithinBoundsPasses() {
         assertPasses(Good.self) { cluster in
             try await cluster.agree(on: "abc", servers: 3, retry: false)
             XCTAssertEqual(cluster.requestsReceived, 3)
@@ -13,7 +13,7 @@ final class CostCheckTests: XCTestCase {
         }
     }
 
-    func testTooManyRPCs() {
+    func testTooManyRPCsAreReported() {
         assertFails(
             Chatterbox.self, "tooManyRPCs",
             says: [
@@ -26,7 +26,7 @@ final class CostCheckTests: XCTestCase {
         }
     }
 
-    func testTooFewRPCs() {
+    func testTooFewRPCsAreReported() {
         assertFails(
             Good.self, "tooFewRPCs",
             says: ["the cluster used 0 RPCs to elect a leader", "at least 1", "only through messages"]
@@ -35,7 +35,7 @@ final class CostCheckTests: XCTestCase {
         }
     }
 
-    func testTooFewBytes() {
+    func testTooFewBytesAreReported() {
         assertFails(
             Good.self, "tooFewBytes",
             says: ["bytes of traffic to replicate 10 commands", "at least 100000", "static variable"]
@@ -45,12 +45,12 @@ final class CostCheckTests: XCTestCase {
         }
     }
 
-    func testTooManyBytes() {
+    func testTooManyBytesAreReported() {
         assertFails(
             Good.self, "tooManyBytes",
             says: ["bytes of traffic to replicate 10 commands, but only 50000 are allowed", "sent again", "nextIndex"]
         ) { cluster in
-            // The whole log again and again.
+            // The stub resends its whole log with every command.
             for _ in 0..<10 {
                 try await cluster.agree(on: cluster.randomCommand(length: 1000), servers: 3, retry: false)
             }
@@ -59,7 +59,7 @@ final class CostCheckTests: XCTestCase {
     }
 }
 
-/// Calls everybody a hundred times a second.
+/// Calls every server a hundred times a second.
 private actor Chatterbox: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

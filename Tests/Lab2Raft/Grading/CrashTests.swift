@@ -9,7 +9,7 @@ import XCTest
 
 final class CrashTests: XCTestCase {
     func testTheDiskSurvivesAndMemoryDoesNot() {
-        assertPasses(Diary.self) { cluster in
+        assertPasses(CountsBoots.self) { cluster in
             for boot in 1...4 {
                 let state = cluster.inspect(1)
                 XCTAssertEqual(state?.term, boot, "on disk")
@@ -24,15 +24,15 @@ final class CrashTests: XCTestCase {
         }
     }
 
-    func testStartRestartsAServerThatRuns() {
-        assertPasses(Diary.self) { cluster in
+    func testRestartRebootsRunningServer() {
+        assertPasses(CountsBoots.self) { cluster in
             cluster.restart(2)
             XCTAssertEqual(cluster.inspect(2)?.term, 2)
         }
     }
 
     func testStartAllLeavesRunningServersAlone() {
-        assertPasses(Diary.self) { cluster in
+        assertPasses(CountsBoots.self) { cluster in
             cluster.disconnect(0)
             cluster.crash(1)
             XCTAssertEqual(cluster.runningServers, [0, 2])
@@ -43,7 +43,7 @@ final class CrashTests: XCTestCase {
         }
     }
 
-    func testACrashedServerIsCutOffAndGone() {
+    func testCrashedServerIsStoppedAndDisconnected() {
         assertPasses(Good.self) { cluster in
             cluster.crash(1)
             XCTAssertFalse(cluster.isRunning(1))
@@ -58,7 +58,7 @@ final class CrashTests: XCTestCase {
     }
 
     func testNothingReachesTheDiskAfterACrash() {
-        assertPasses(Stubborn.self) { cluster in
+        assertPasses(RunsAfterCrash.self) { cluster in
             try await cluster.sleep(for: .seconds(1))
             cluster.crash(0)
             try await cluster.sleep(for: .seconds(1))
@@ -68,7 +68,7 @@ final class CrashTests: XCTestCase {
     }
 
     func testNothingIsSentOrAppliedAfterACrash() {
-        assertPasses(Stubborn.self) { cluster in
+        assertPasses(RunsAfterCrash.self) { cluster in
             try await cluster.sleep(for: .seconds(1))
             let sent = cluster.world.network.traffic.calls
             cluster.crash(0)
@@ -80,25 +80,25 @@ final class CrashTests: XCTestCase {
     }
 
     func testCrashedActorsAreFreed() {
-        let before = Mortal.living.load(ordering: .relaxed)
-        assertPasses(Mortal.self, servers: 5) { cluster in
+        let before = CountsInstances.living.load(ordering: .relaxed)
+        assertPasses(CountsInstances.self, servers: 5) { cluster in
             for round in 1...100 {
                 cluster.restart(round % 5)
                 try await cluster.sleep(for: .milliseconds(30))
-                XCTAssertEqual(Mortal.living.load(ordering: .relaxed), before + 5)
+                XCTAssertEqual(CountsInstances.living.load(ordering: .relaxed), before + 5)
             }
         }
     }
 
-    func testARunThatIsOverIsFreed() {
-        let before = Mortal.living.load(ordering: .relaxed)
-        assertPasses(Mortal.self) { try await $0.sleep(for: .seconds(1)) }
-        XCTAssertEqual(Mortal.living.load(ordering: .relaxed), before)
+    func testActorsAreFreedAfterRun() {
+        let before = CountsInstances.living.load(ordering: .relaxed)
+        assertPasses(CountsInstances.self) { try await $0.sleep(for: .seconds(1)) }
+        XCTAssertEqual(CountsInstances.living.load(ordering: .relaxed), before)
     }
 
-    func testTheWorldOfARunThatIsOverIsFreed() {
+    func testWorldIsFreedAfterRun() {
         weak var world: World?
-        assertPasses(Mortal.self) { cluster in
+        assertPasses(CountsInstances.self) { cluster in
             try await cluster.sleep(for: .seconds(1))
             Leftover.world = cluster.world
         }
@@ -112,7 +112,7 @@ private enum Leftover {
 }
 
 /// Counts its boots on disk, as its term, and in memory, as its commit index.
-private actor Diary: Stub {
+private actor CountsBoots: Stub {
     let site: Site
     let boots: Int
     var memory = 0
@@ -131,7 +131,7 @@ private actor Diary: Stub {
 
 /// Goes on after its crash: saves, calls, applies, logs and throws as soon as its sleep is cancelled. Its term is what
 /// it found on its disk.
-private actor Stubborn: Stub {
+private actor RunsAfterCrash: Stub {
     let site: Site
     let found: Int
 
@@ -159,8 +159,8 @@ private actor Stubborn: Stub {
     }
 }
 
-/// Counts how many of it live; has handlers, children, a stream and calls under way that hold it.
-private actor Mortal: Stub {
+/// Counts its live instances. Handlers, child tasks, a stream and pending calls all retain it.
+private actor CountsInstances: Stub {
     static let living = Atomic<Int>(0)
     let site: Site
     let stream = AsyncStream.makeStream(of: Void.self)

@@ -19,7 +19,7 @@ final class ElectionCheckTests: XCTestCase {
         }
     }
 
-    func testTwoLeadersInOneTerm() {
+    func testTwoLeadersInOneTermAreReported() {
         assertFails(
             TwoLeaders.self, "twoLeaders", nodes: [1, 2], term: 3,
             says: ["S1 and S2 both lead term 3", "both lead term", "vote for two candidates"]
@@ -28,14 +28,14 @@ final class ElectionCheckTests: XCTestCase {
         }
     }
 
-    func testAnOldLeaderIsNoSecondLeader() {
+    func testLeadersOfOlderTermsAreTolerated() {
         assertPasses(OldLeader.self) { cluster in
             let leader = try await cluster.checkOneLeader()
             XCTAssertEqual(leader, 2)
         }
     }
 
-    func testNoLeader() {
+    func testMissingLeaderIsReported() {
         assertFails(
             NoLeader.self, "noLeader",
             says: [
@@ -57,7 +57,7 @@ final class ElectionCheckTests: XCTestCase {
         }
     }
 
-    func testALeaderWithoutAMajority() {
+    func testLeaderWithoutMajorityIsReported() {
         assertFails(
             Good.self, "unexpectedLeader", nodes: [0], term: 1,
             says: ["S0 claims to lead term 1", "no majority of the 3 servers", "a majority of all servers"]
@@ -69,7 +69,7 @@ final class ElectionCheckTests: XCTestCase {
         }
     }
 
-    func testTermsDisagree() {
+    func testDifferingTermsAreReported() {
         assertFails(
             TermsOfTheirOwn.self, "termsDisagree", nodes: [0, 1], term: 11,
             says: ["S0 is in term 10 and S1 is in term 11", "adopt a newer one"]
@@ -95,7 +95,7 @@ final class ElectionCheckTests: XCTestCase {
         }
     }
 
-    func testTheTermChangesThoughNothingFailed() {
+    func testTermChangeWithoutFaultIsReported() {
         assertFails(
             RestlessTerm.self, "unstableTerm", term: 3,
             says: ["the term changed from 1 to 3 though nothing failed", "heartbeats", "reset the election timer"]
@@ -106,7 +106,7 @@ final class ElectionCheckTests: XCTestCase {
         }
     }
 
-    func testTheTermKeepsChanging() {
+    func testRepeatedTermChangesAreReported() {
         assertFails(
             Good.self, "noAgreement",
             says: ["changed in each of 5 attempts", "though nothing failed", "S0: leader in term 1"]
@@ -123,21 +123,21 @@ private actor TwoLeaders: Stub {
     func status() -> (term: Int, isLeader: Bool) { (3, site.me > 0) }
 }
 
-/// All lead, each a term of its own: only the newest counts.
+/// Every server leads a different term. Only the newest counts.
 private actor OldLeader: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
     func status() -> (term: Int, isLeader: Bool) { (site.me + 1, true) }
 }
 
-/// Nobody ever leads, in term 0.
+/// Every server remains a follower in term 0.
 private actor NoLeader: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
     func status() -> (term: Int, isLeader: Bool) { (0, false) }
 }
 
-/// Each server is in another term.
+/// Each server is in a different term.
 private actor TermsOfTheirOwn: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

@@ -7,14 +7,14 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What is said when lab code takes the whole process down.
+/// The reports for lab code that crashes or blocks the whole process.
 final class FatalEndingTests: XCTestCase {
     private let results = temporaryPath()
 
     override func tearDown() { try? FileManager.default.removeItem(atPath: results) }
 
     /// Takes long, because the watchdog measures real time.
-    func testABlockedThread() throws {
+    func testBlockedThreadIsReported() throws {
         let child = try Child("testBlocks", ["LAB_SEEDS": "2", "LAB_RESULTS": results, "LAB_WATCHDOG": "2"])
         XCTAssertEqual(child.status, 1)
         XCTAssert(child.output.contains("GradingRaftTests.ChildFixtures/testBlocks failed: blocked"), child.output)
@@ -33,7 +33,7 @@ final class FatalEndingTests: XCTestCase {
         XCTAssert(child.output.contains("s  S1 starts\n"), child.output)
     }
 
-    func testACrashOfTheProcess() throws {
+    func testProcessCrashIsReported() throws {
         for method in ["testTraps", "testOverflowsTheStack"] {
             try? FileManager.default.removeItem(atPath: results)
             let child = try Child(
@@ -90,9 +90,8 @@ final class FatalEndingTests: XCTestCase {
         XCTAssert(child.output.contains("  GradingRaftTests: 4 of 16 points, 1 of 4 tests\n"), child.output)
     }
 
-    /// A rule is broken, and the code goes on from there while its tasks are brought to their ends: the rule is what to
-    /// mend.
-    func testACrashAfterAFailure() throws {
+    /// Lab code may crash while its tasks are cancelled after a failure. The student should fix that failure first.
+    func testCrashDuringTeardownReportsOriginalFailure() throws {
         let child = try Child("testTrapsInTheEnd", ["LAB_SEED": "0x1", "LAB_RESULTS": results])
         let failure = try XCTUnwrap(lines(of: results).last?["failure"] as? [String: Any])
         XCTAssertEqual(failure["kind"] as? String, "crashed", child.output)
@@ -102,8 +101,8 @@ final class FatalEndingTests: XCTestCase {
     }
 
     #if os(Linux)
-        /// Then no copy of the process can write a report, and what was prepared must do.
-        func testACrashOfAProcessWithoutMemory() throws {
+        /// With a corrupt heap, a forked process cannot write a report, so the one prepared in advance is used.
+        func testCrashWithCorruptHeapIsReported() throws {
             let child = try Child("testBreaksTheMemory", ["LAB_SEED": "0x5", "LAB_RESULTS": results])
             XCTAssert(
                 child.output.contains("GradingRaftTests.ChildFixtures/testBreaksTheMemory failed: crashed"),
@@ -154,7 +153,7 @@ private actor BlocksTheThread: Stub {
     }
 }
 
-/// Looks for an entry that isn't there.
+/// S1 traps on an index out of range.
 private actor Traps: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -167,7 +166,7 @@ private actor Traps: Stub {
     }
 }
 
-/// Looks for an entry that isn't there when its sleep ends, however it ends.
+/// S1 traps on an index out of range when its sleep ends or is cancelled.
 private actor TrapsInTheEnd: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -178,7 +177,7 @@ private actor TrapsInTheEnd: Stub {
     }
 }
 
-/// Calls itself without end.
+/// S1 recurses until its stack overflows.
 private actor OverflowsTheStack: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -197,7 +196,7 @@ private actor OverflowsTheStack: Stub {
     }
 }
 
-/// Writes to memory that it has given back, so that nobody gets any more, and fails.
+/// S1 writes to freed memory, which breaks later allocations, and then crashes.
 private actor BreaksTheMemory: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

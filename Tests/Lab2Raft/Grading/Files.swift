@@ -1,11 +1,11 @@
 import Foundation
 
-/// A new path for a file, which is removed when the test is over.
+/// A unique temporary path. The caller removes the file.
 func temporaryPath() -> String {
     FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl").path
 }
 
-/// The objects in a results file, and what isn't one as an error.
+/// Parses a results file, and throws if a line is not a JSON object.
 func lines(of path: String) throws -> [[String: Any]] {
     let text = try String(contentsOfFile: path, encoding: .utf8)
     return try text.split(separator: "\n").map { line in

@@ -2,52 +2,51 @@ import Foundation
 import LabKit
 import XCTest
 
-/// Whatever lab code asks of the kit on another thread than the run's ends the run: no seed can repeat the moment.
+/// Calling the kit from another thread ends the run, because no seed can reproduce the timing.
 ///
-/// Each test asks for one thing only, so that it fails without the guard of just that thing.
+/// Each test uses a single API, so that it fails if that API's guard is missing.
 final class ForeignThreadTests: XCTestCase {
-    func testReadingTheDisk() {
+    func testDiskReadFromOtherThreadFailsRun() {
         assertIsForeign { _ = $0.node.disk.raftState }
         assertIsForeign { _ = $0.node.disk.snapshot }
         assertIsForeign { _ = $0.node.disk.load(Int.self) }
     }
 
-    func testSavingToTheDisk() {
-        // Both blocks, because a save of one reads the other.
+    func testDiskSaveFromOtherThreadFailsRun() {
+        // Save both the state and the snapshot, because saving only one reads the other.
         assertIsForeign { $0.node.disk.save(raftState: [1], snapshot: [2]) }
     }
 
-    func testLogging() {
+    func testLoggingFromOtherThreadFailsRun() {
         assertIsForeign { $0.node.log("from elsewhere") }
     }
 
-    func testTheTime() {
+    func testClockReadFromOtherThreadFailsRun() {
         assertIsForeign { _ = $0.node.clock.now }
     }
 
-    func testARandomNumber() {
+    func testRandomDrawFromOtherThreadFailsRun() {
         assertIsForeign { _ = $0.node.random.next() }
     }
 
-    func testServing() {
+    func testRegisteringHandlerFromOtherThreadFailsRun() {
         assertIsForeign { $0.node.serve(CopyLog.self) { _ in nil } }
     }
 
-    func testCalling() {
+    func testRPCFromOtherThreadFailsRun() {
         assertIsForeign { _ = await $0.peers[0].call(CopyLog(log: [])) }
     }
 
     /// The request can't be encoded, so the call ends before the network sees it.
-    func testMisuse() {
+    func testUnencodableRPCFromOtherThreadFailsRun() {
         assertIsForeign { _ = await $0.peers[0].call(Impossible()) }
     }
 
-    func testApplying() {
+    func testApplyFromOtherThreadFailsRun() {
         assertIsForeign { await $0.apply(.command(index: 1, term: 1, bytes: [1])) }
     }
 
-    /// A refused save leaves the disk as it was.
-    func testNothingIsSaved() {
+    func testSaveFromOtherThreadLeavesDiskUnchanged() {
         let saved = Findings<[UInt8]>()
         UsesAThread.work = { $0.node.disk.save(raftState: [1], snapshot: []) }
         UsesAThread.afterwards = { saved.values.append($0.node.disk.raftState) }
@@ -73,7 +72,7 @@ final class ForeignThreadTests: XCTestCase {
     }
 }
 
-/// S1 lets a thread of the system work for it after a second, and holds up virtual time until that is done.
+/// After a second, S1 runs `work` on a real thread, and blocks the simulation until it is done.
 private actor UsesAThread: Stub {
     nonisolated(unsafe) static var work: @Sendable (Site) async -> Void = { _ in }
     nonisolated(unsafe) static var afterwards: @Sendable (Site) -> Void = { _ in }

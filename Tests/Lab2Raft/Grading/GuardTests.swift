@@ -8,9 +8,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What ends a run that can't be trusted or would never end.
+/// The guards that stop a run that is not reproducible or would never end.
 final class GuardTests: XCTestCase {
-    func testRunThrows() {
+    func testErrorThrownByRunIsReported() {
         assertFails(
             ThrowsFromRun.self, "runThrew", nodes: [1],
             says: ["S1's run() threw an error: badLuck", "CancellationError"]
@@ -21,23 +21,23 @@ final class GuardTests: XCTestCase {
         assertPasses(EndsEarly.self) { try await $0.sleep(for: .seconds(10)) }
     }
 
-    func testALoopThatOnlyYields() {
+    func testYieldLoopIsReportedAsLivelock() {
         assertFails(
             NeverSleeps.self, "livelock", nodes: [2], says: ["S2 ran 100000 steps", "without sleeping once"]
         ) { try await $0.sleep(for: .seconds(10)) }
     }
 
-    func testTaskSleep() {
+    func testSleepOnRealClockIsReported() {
         assertFails(
             SleepsForReal.self, "realSleep", nodes: [1], says: ["S1 slept on a real clock", "node.clock.sleep(for:)"]
         ) { try await $0.sleep(for: .seconds(10)) }
     }
 
-    func testWorkFromAnotherThread() {
+    func testWorkFromAnotherThreadIsReported() {
         assertFails(
             UsesDispatch.self, "foreignThread", nodes: [0], says: ["work for S0 arrived from another thread"]
         ) { cluster in
-            // Gives the other thread real time to arrive: seconds, where the machine is busy with other things.
+            // Give the other thread real time to run. That can take seconds on a busy machine.
             for _ in 0..<3000 {
                 usleep(10_000)
                 try await cluster.sleep(for: .milliseconds(1))
@@ -45,7 +45,7 @@ final class GuardTests: XCTestCase {
         }
     }
 
-    func testEverythingIsAsleep() {
+    func testDeadlockIsReported() {
         assertFails(Good.self, "asleep", nodes: [], says: ["the run deadlocked at 1.000000 s"]) {
             cluster in
             try await cluster.sleep(for: .seconds(1))
@@ -53,7 +53,7 @@ final class GuardTests: XCTestCase {
         }
     }
 
-    func testTheTimeLimit() {
+    func testRunFailsAtTimeLimit() {
         assertFails(
             Good.self, "timeLimit", nodes: [], says: ["did not finish within 7 seconds of virtual time"],
             timeLimit: .seconds(7)
@@ -62,20 +62,20 @@ final class GuardTests: XCTestCase {
         }
     }
 
-    func testARunWithinARun() {
+    func testNestedRunIsRejected() {
         assertFails(Good.self, "nestedRun", nodes: [], says: ["a simulation is already running"]) { _ in
             let inner = runOnce(Good.self) { _ in }
             if let failure = inner.failure { throw failure }
         }
     }
 
-    func testAnErrorOfTheTest() {
+    func testErrorThrownByScenarioIsTestError() {
         assertFails(Good.self, "testError", nodes: [], says: ["the test itself threw an error: badLuck"]) { _ in
             throw Misfortune.badLuck
         }
     }
 
-    func testTheFirstFailureCounts() {
+    func testOnlyFirstFailureIsReported() {
         assertFails(ThrowsFromRun.self, "noLeader", nodes: [], says: ["made up"]) { cluster in
             cluster.world.fail(LabFailure(.noLeader, message: "made up"))
             try await cluster.sleep(for: .seconds(10))
@@ -96,7 +96,7 @@ private actor ThrowsFromRun: Stub {
     }
 }
 
-/// Each run() ends in another harmless way.
+/// S1's run() throws `CancellationError`, and the others return. Both are harmless.
 private actor EndsEarly: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -117,7 +117,7 @@ private actor SleepsForReal: Stub {
     func run() async throws { if site.me == 1 { try await Task.sleep(for: .milliseconds(10)) } }
 }
 
-/// S0 lets a queue of the system resume it.
+/// S0 resumes a continuation from a dispatch queue.
 private actor UsesDispatch: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -125,7 +125,7 @@ private actor UsesDispatch: Stub {
     func run() async throws {
         guard site.me == 0 else { return }
         await withCheckedContinuation { continuation in
-            // Later than the wait begins: a continuation that is resumed before is nobody's work.
+            // Resume only after the task has suspended. Otherwise the other thread would enqueue no job.
             DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(5)) { continuation.resume() }
         }
     }

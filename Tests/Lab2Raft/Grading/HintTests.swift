@@ -6,10 +6,10 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What a report adds when something odd may explain a failure.
+/// The hints that a report adds about possible causes of a failure.
 final class HintTests: XCTestCase {
-    /// A server that has just started misses a request even if its `run()` is right, so one instant proves nothing.
-    func testRequestsWithoutAHandler() {
+    /// Even a correct server can miss a request just after it starts, so a single miss produces no hint.
+    func testRepeatedlyUnhandledRequestsProduceHint() {
         let once = runOnce(ServesNothing.self) { try await $0.agree(on: "abc", servers: 3, retry: false) }
         XCTAssertEqual(once.hints, [])
         let result = runOnce(ServesNothing.self) { try await $0.agree(on: "abc", servers: 3, retry: true) }
@@ -24,7 +24,7 @@ final class HintTests: XCTestCase {
             ])
     }
 
-    func testACrashBeforeAnythingWasSaved() {
+    func testCrashBeforeAnySaveProducesHint() {
         let result = runOnce(Good.self) { cluster in
             cluster.crash(1)
             cluster.crash(2)
@@ -34,7 +34,7 @@ final class HintTests: XCTestCase {
         XCTAssert(result.hints[0].contains("when S1 crashed, no server had saved anything on its disk yet"))
     }
 
-    func testACrashAfterASave() {
+    func testCrashAfterSaveProducesNoHint() {
         let result = runOnce(SavesItsNumber.self) { cluster in
             try await cluster.sleep(for: .seconds(1))
             cluster.crash(1)
@@ -43,7 +43,7 @@ final class HintTests: XCTestCase {
         XCTAssertEqual(result.hints, [])
     }
 
-    func testAPassHasNone() {
+    func testPassingRunHasNoHints() {
         XCTAssertEqual(runOnce(Good.self) { $0.crash(1) }.hints, [])
     }
 }

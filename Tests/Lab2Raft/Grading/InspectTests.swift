@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The checks rest on `inspect`, so it is compared with what else a server says of itself.
+/// The checks rely on `inspect`, so it is compared with the server's `status`.
 final class InspectTests: XCTestCase {
-    func testALeaderThatReportsAFollower() throws {
+    func testMismatchBetweenStatusAndInspectIsReported() throws {
         let result = runOnce(ReportsAFollower.self, stage: .election) { try await $0.checkOneLeader() }
         let failure = try XCTUnwrap(result.failure)
         XCTAssertEqual(failure.kind, .misuse)
@@ -19,7 +19,7 @@ final class InspectTests: XCTestCase {
             failure.message)
     }
 
-    func testItIsComparedOnlyWhereRulesAreChecked() {
+    func testStatusMismatchIsIgnoredWithoutInvariantChecks() {
         assertPasses(ReportsAFollower.self) { try await $0.checkOneLeader() }
     }
 }

@@ -3,27 +3,27 @@ import XCTest
 
 /// Values that can't be encoded, or not decoded again.
 final class MisuseTests: XCTestCase {
-    func testARequestThatTheServerCannotRead() {
+    func testUndecodableRequestIsReported() {
         assertFails(
             AsksLopsidedly.self, "misuse", nodes: [1],
             says: ["S1 can't answer Lopsided", "Encoding and decoding must agree"]
         ) { try await $0.sleep(for: .seconds(1)) }
     }
 
-    func testAReplyThatTheCallerCannotRead() {
+    func testUndecodableReplyIsReported() {
         assertFails(
             AnswersLopsidedly.self, "misuse", nodes: [0],
             says: ["S0 can't call Question", "Encoding and decoding must"]
         ) { try await $0.sleep(for: .seconds(1)) }
     }
 
-    func testARequestThatCannotBeEncoded() {
+    func testUnencodableRequestIsReported() {
         assertFails(AsksTheImpossible.self, "misuse", nodes: [0], says: ["S0 can't call Impossible", "badLuck"]) {
             try await $0.sleep(for: .seconds(1))
         }
     }
 
-    func testADiskThatHoldsAnotherType() {
+    func testLoadingWrongTypeFromDiskIsReported() {
         assertFails(
             ForgetsTheType.self, "misuse", nodes: [2], says: ["S2 can't decode what is on its disk as String"]
         ) { cluster in
@@ -32,7 +32,7 @@ final class MisuseTests: XCTestCase {
         }
     }
 
-    func testADiskWithAValueThatCannotBeEncoded() {
+    func testSavingUnencodableValueIsReported() {
         assertFails(
             SavesTheImpossible.self, "misuse", nodes: [1], says: ["S1 can't encode what it saved", "badLuck"]
         ) { cluster in
@@ -42,7 +42,7 @@ final class MisuseTests: XCTestCase {
     }
 }
 
-/// Encodes nothing, and wants a number back.
+/// Encodes nothing, but expects a number when it is decoded.
 private struct Lopsided: RPC {
     var number = 0
     typealias Reply = Lopsided
@@ -53,7 +53,7 @@ private struct Lopsided: RPC {
 
 private struct Question: RPC { typealias Reply = Lopsided }
 
-/// Encodes not at all.
+/// Always throws when it is encoded.
 struct Impossible: RPC {
     struct Reply: Codable, Sendable {}
     func encode(to encoder: any Encoder) throws { throw Misfortune.badLuck }

@@ -7,11 +7,11 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// Crashes at chosen moments, chaos, and checks by an imagined restart.
+/// Targeted crashes, random faults, and the checks that use a trial restart.
 final class NemesisTests: XCTestCase {
-    func testACrashAfterEveryReply() {
+    func testNemesisCrashesServerAfterEveryReply() {
         let findings = Findings<Int>()
-        assertPasses(CountsLives.self) { cluster in
+        assertPasses(CountsBootsAndReplies.self) { cluster in
             cluster.nemesis.crashAfterReply = 1
             cluster.nemesis.longestOutage = .milliseconds(5)
             for _ in 0..<4 {
@@ -20,14 +20,14 @@ final class NemesisTests: XCTestCase {
             }
             findings.values = (0..<3).map { cluster.inspect($0)!.term }
         }
-        // S0 asks S1, which crashes after each reply and comes back.
+        // S0 calls S1, which crashes after each reply and restarts.
         XCTAssertEqual(findings.values, [1, 5, 1])
     }
 
-    func testRepliesOfTheCrashedArriveOnlyIfConditionsSaySo() {
+    func testReplyFromCrashedServerArrivesOnlyIfEnabled() {
         for outlive in [false, true] {
             let findings = Findings<Int>()
-            assertPasses(CountsLives.self) { cluster in
+            assertPasses(CountsBootsAndReplies.self) { cluster in
                 cluster.conditions.repliesOutliveServers = outlive
                 cluster.nemesis.crashAfterReply = 1
                 _ = cluster.submit("ask", to: 0)
@@ -38,7 +38,7 @@ final class NemesisTests: XCTestCase {
         }
     }
 
-    func testACrashAfterEveryCommit() {
+    func testNemesisCrashesServerAfterEveryCommit() {
         let findings = Findings<Int>()
         assertPasses(CommitsItsLog.self, servers: 1) { cluster in
             cluster.nemesis.crashAfterCommit = 1
@@ -52,10 +52,10 @@ final class NemesisTests: XCTestCase {
         XCTAssertEqual(findings.values, [4], "four lives")
     }
 
-    func testChaosTouchesEverything() {
+    func testChaosCrashesEveryServerAndCutsLinks() {
         let lives = Findings<Int>()
         let cuts = Findings<Bool>()
-        assertPasses(CountsLives.self, servers: 5) { cluster in
+        assertPasses(CountsBootsAndReplies.self, servers: 5) { cluster in
             async let chaos: Void = cluster.run([.crashes, .messages], for: .seconds(60))
             for _ in 0..<600 {
                 try await cluster.sleep(for: .milliseconds(100))
@@ -69,16 +69,16 @@ final class NemesisTests: XCTestCase {
         XCTAssert(cuts.values.contains(true) && cuts.values.contains(false))
     }
 
-    func testChaosWithoutCrashesCrashesNobody() {
-        assertPasses(CountsLives.self, servers: 3) { cluster in
+    func testMessageOnlyChaosCrashesNoServer() {
+        assertPasses(CountsBootsAndReplies.self, servers: 3) { cluster in
             try await cluster.run([.messages], for: .seconds(60))
             cluster.startAll()
             XCTAssertEqual((0..<3).map { cluster.inspect($0)!.term }, [1, 1, 1])
         }
     }
 
-    /// Only the imagined restart can know, for nobody really crashes. No election or commit rests on that term.
-    func testAMessageThatLeavesBeforeASaveIsAHint() throws {
+    /// No server crashes, so only a trial restart detects the unsaved term. No election or commit depends on it.
+    func testSendingBeforeSavingProducesHint() throws {
         let result = runOnce(ForgetsItsTerm.self, stage: .persistence) { cluster in
             _ = cluster.submit("ask", to: 0)
             try await cluster.sleep(for: .seconds(1))
@@ -93,13 +93,13 @@ final class NemesisTests: XCTestCase {
             _ = cluster.submit("ask", to: 0)
             try await cluster.sleep(for: .seconds(1))
         }
-        // Not for its disk, then; that nobody leads is found when the scenario is over.
+        // The unsaved term is accepted. The run fails only because there is no leader after the scenario.
         XCTAssertEqual(result.failure?.kind, .notRecovered)
     }
 }
 
-/// Its term is the number of its lives, its commit index the number of answers it got.
-private actor CountsLives: Stub {
+/// Reports its number of boots as its term, and the number of replies received as its commit index.
+private actor CountsBootsAndReplies: Stub {
     let site: Site
     private let lives: Int
     private var answers = 0
@@ -120,7 +120,7 @@ private actor CountsLives: Stub {
     }
 }
 
-/// Leads, and counts as committed whatever it was given, ten milliseconds later. Its term is the number of its lives.
+/// A leader that commits each command after ten milliseconds. It reports its number of boots as its term.
 private actor CommitsItsLog: Stub {
     let site: Site
     private let lives: Int
@@ -147,7 +147,7 @@ private actor CommitsItsLog: Stub {
     }
 }
 
-/// Raises its term when it is asked for something, tells S1, and saves nothing.
+/// On `start`, increments its term and calls S1 without saving anything.
 private actor ForgetsItsTerm: Stub {
     let site: Site
     private var term = 0

@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What a scenario does to the network.
+/// The network faults that a scenario can inject.
 final class NetworkTests: XCTestCase {
-    func testAllTalkAtFirst() {
+    func testAllServersAreInitiallyConnected() {
         assertPasses(Caller.self) { cluster in
             for from in 0..<3 {
                 for to in 0..<3 {
@@ -19,7 +19,7 @@ final class NetworkTests: XCTestCase {
         }
     }
 
-    func testDisconnectCutsBothWaysAndConnectMends() {
+    func testDisconnectCutsBothDirectionsAndConnectRestoresThem() {
         assertPasses(Caller.self) { cluster in
             cluster.disconnect(1)
             for (from, to) in [(0, 1), (1, 0), (1, 1)] {
@@ -29,12 +29,12 @@ final class NetworkTests: XCTestCase {
             let others = try await cluster.call(from: 0, to: 2)
             XCTAssertTrue(others.isAnswered)
             cluster.connect(1)
-            let mended = try await cluster.call(from: 0, to: 1)
-            XCTAssertTrue(mended.isAnswered)
+            let restored = try await cluster.call(from: 0, to: 1)
+            XCTAssertTrue(restored.isAnswered)
         }
     }
 
-    func testConnectDoesNotReachThoseStillCutOff() {
+    func testConnectedServerCannotReachDisconnectedServer() {
         assertPasses(Caller.self) { cluster in
             cluster.disconnect(0)
             cluster.disconnect(1)
@@ -44,15 +44,15 @@ final class NetworkTests: XCTestCase {
         }
     }
 
-    /// `labs shrink` makes runs smaller, and a test goes on naming the servers that are gone.
-    func testNobodyHeardAServerThatIsNotThere() {
+    /// `labs shrink` removes servers from a run, but the test still refers to them.
+    func testLastRequestTimeIsNilForRemovedServer() {
         assertPasses(Caller.self) { cluster in
             XCTAssertNil(cluster.rules.lastHeard(by: 0, from: 3))
             XCTAssertNil(cluster.rules.lastHeard(by: 3, from: 0))
         }
     }
 
-    func testPartition() {
+    func testPartitionAllowsCallsOnlyWithinEachSide() {
         assertPasses(Caller.self, servers: 5) { cluster in
             cluster.partition([[0, 1], [2, 3]])
             for from in 0..<5 {
@@ -65,7 +65,7 @@ final class NetworkTests: XCTestCase {
         }
     }
 
-    /// What a scenario cut stays cut until it heals, whatever it does to servers meanwhile.
+    /// Partitions and cut links last until `heal()`, even if servers restart or reconnect.
     func testPartitionsAndCutsOutlastRestarts() {
         assertPasses(Caller.self, servers: 5) { cluster in
             cluster.partition([[0, 1, 2], [3, 4]])
@@ -87,7 +87,7 @@ final class NetworkTests: XCTestCase {
     }
 
     /// A server on two sides reaches both, and they don't reach each other.
-    func testABridge() {
+    func testBridgeServerReachesBothSidesOfPartition() {
         assertPasses(Caller.self) { cluster in
             cluster.partition([[0, 1], [1, 2]])
             for (from, to, isUp) in [(0, 1, true), (1, 2, true), (2, 1, true), (0, 2, false), (2, 0, false)] {
@@ -97,7 +97,7 @@ final class NetworkTests: XCTestCase {
         }
     }
 
-    func testALinkCutOneWay() {
+    func testOneWayCutBlocksOnlyThatDirection() {
         assertPasses(Caller.self) { cluster in
             cluster.setLink(from: 0, to: 1, isUp: false)
             let there = try await cluster.call(from: 0, to: 1)
@@ -105,8 +105,8 @@ final class NetworkTests: XCTestCase {
             let back = try await cluster.call(from: 1, to: 0)
             XCTAssertEqual(back, Outcome(isHeard: true, isAnswered: false), "the reply is cut off")
             cluster.setLink(from: 0, to: 1, isUp: true)
-            let mended = try await cluster.call(from: 1, to: 0)
-            XCTAssertTrue(mended.isAnswered)
+            let restored = try await cluster.call(from: 1, to: 0)
+            XCTAssertTrue(restored.isAnswered)
         }
     }
 
@@ -114,12 +114,12 @@ final class NetworkTests: XCTestCase {
         XCTAssertEqual(answers(of: 300, isUnreliable: false), 300)
     }
 
-    func testAnUnreliableNetworkLosesAFifth() {
+    func testUnreliableNetworkLosesAboutOneFifthOfCalls() {
         // 81 % of the round trips succeed.
         XCTAssert((200...280).contains(answers(of: 300, isUnreliable: true)))
     }
 
-    func testLongDelaysAreOnAtFirst() {
+    func testLongDelaysAreEnabledByDefault() {
         assertPasses(Caller.self) { cluster in
             XCTAssertEqual(cluster.conditions.silence, .zero ... .milliseconds(6999))
         }
@@ -134,7 +134,7 @@ final class NetworkTests: XCTestCase {
         }
     }
 
-    /// How many of so many calls are answered.
+    /// Makes the given number of calls, and returns how many got a reply.
     private func answers(of calls: Int, isUnreliable: Bool) -> Int {
         let findings = Findings<Int>()
         assertPasses(Caller.self, isUnreliable: isUnreliable) { cluster in
@@ -162,7 +162,7 @@ extension RaftCluster<Caller> {
     }
 }
 
-/// `start("2")` calls S2. Its term is how many requests it heard, its commit index how many replies it got.
+/// `start("2")` calls S2. The term counts the requests received, and the commit index counts the replies.
 actor Caller: Stub {
     let site: Site
     var heard = 0

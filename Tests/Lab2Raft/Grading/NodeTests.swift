@@ -6,7 +6,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What a node gives to lab code: its clock, its randomness, its disk and its end of the network.
+/// The clock, randomness, disk and network endpoint that a node offers to lab code.
 final class NodeTests: XCTestCase {
     // MARK: - Clock
 
@@ -33,7 +33,7 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    func testInstants() {
+    func testInstantArithmeticIsExactAndSaturates() {
         onS0 { site in
             try await site.node.clock.sleep(for: .seconds(10))
             let now = site.node.clock.now
@@ -66,7 +66,7 @@ final class NodeTests: XCTestCase {
 
     // MARK: - Randomness
 
-    func testDurationsAreEvenAndWithinTheirBounds() {
+    func testRandomDurationsAreUniformWithinBounds() {
         onS0 { site in
             let range = Duration.milliseconds(100) ... .milliseconds(200)
             let drawn = (0..<1000).map { _ in site.node.random.duration(in: range) }
@@ -77,7 +77,7 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    func testStandardFunctionsTakeTheGenerator() {
+    func testNodeGeneratorWorksWithStandardLibrary() {
         onS0 { site in
             XCTAssertEqual(Set((0..<100).map { _ in Int.random(in: 0..<3, using: &site.node.random) }), [0, 1, 2])
         }
@@ -93,7 +93,7 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    func testSavingKeepsTheBlockThatIsNotNamed() {
+    func testSavingStateAloneKeepsSnapshot() {
         onS0 { site in
             let disk = site.node.disk
             disk.save(raftState: [1], snapshot: [2])
@@ -121,7 +121,7 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    func testAReplyComesBeforeItsTimeout() {
+    func testCallReturnsReplyThatArrivesBeforeTimeout() {
         onS0 { site in
             site.node.serve(CopyLog.self) { _ in CopyLog.Reply() }
             let reply = await site.peers[0].call(CopyLog(log: []), timeout: .seconds(1))
@@ -145,7 +145,7 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    func testAHandlerMayStaySilent() {
+    func testHandlerReturningNilSendsNoReply() {
         onS0 { site in
             site.node.serve(CopyLog.self) { _ in nil }
             let reply = await site.peers[0].call(CopyLog(log: []))
@@ -153,7 +153,7 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    func testTheLastHandlerCounts() {
+    func testLaterHandlerReplacesEarlierOne() {
         onS0 { site in
             site.node.serve(CopyLog.self) { _ in nil }
             site.node.serve(CopyLog.self) { _ in CopyLog.Reply() }
@@ -162,14 +162,14 @@ final class NodeTests: XCTestCase {
         }
     }
 
-    func testNames() {
+    func testNodeAndPeersHaveServerNames() {
         onS0 { site in
             XCTAssertEqual(site.node.name, "S0")
             XCTAssertEqual(site.peers.map(\.name), ["S0", "S1", "S2"])
         }
     }
 
-    /// Runs `body` as S0's life, with no clock drift.
+    /// Runs `body` as S0's `run()`, with no clock drift.
     private func onS0(_ body: @escaping @Sendable (Site) async throws -> Void, line: UInt = #line) {
         Scripted.script = body
         defer { Scripted.script = { _ in } }
@@ -181,7 +181,7 @@ final class NodeTests: XCTestCase {
     }
 }
 
-/// S0 lives as the test says; it leads when it is done.
+/// S0 runs the test's script, and signals completion by reporting that it is the leader.
 private actor Scripted: Stub {
     nonisolated(unsafe) static var script: @Sendable (Site) async throws -> Void = { _ in }
     let site: Site

@@ -8,7 +8,7 @@ import XCTest
 
 /// A server that loses its power right after a save keeps that save, and nothing later.
 final class PowerFailureTests: XCTestCase {
-    func testWhatIsSavedLaterInTheSameStepIsLost() {
+    func testPowerFailureLosesLaterSaveInSameStep() {
         let findings = Findings<Int>()
         assertPasses(SavesTwice.self, servers: 1) { cluster in
             cluster.nemesis.crashAfterSave = 1
@@ -20,7 +20,7 @@ final class PowerFailureTests: XCTestCase {
         XCTAssertEqual(findings.values, [1, 0], "the first save only")
     }
 
-    func testWithoutItBothAreThere() {
+    func testBothSavesSurviveWithoutPowerFailure() {
         let findings = Findings<Int>()
         assertPasses(SavesTwice.self, servers: 1) { cluster in
             _ = cluster.submit("save", to: 0)
@@ -32,7 +32,7 @@ final class PowerFailureTests: XCTestCase {
 
     /// A server whose power fails at a save has not answered: the reply that the rest of the step would send is neither
     /// sent nor counted, and what it would apply is not applied.
-    func testWithoutPowerNothingLeavesTheMachine() {
+    func testNothingIsSentOrAppliedAfterPowerFailure() {
         let findings = Findings<Int>()
         let result = runOnce(SavesBeforeItAnswers.self, servers: 2) { cluster in
             cluster.nemesis.crashAfterSave = 1
@@ -50,7 +50,7 @@ final class PowerFailureTests: XCTestCase {
         XCTAssertEqual(findings.values, [1, 0, 0, 0, 1], "one request, of which S1 in its next life knows nothing")
     }
 
-    func testWhoLosesItsPowerInStartAnswersNothing() {
+    func testPowerFailureDuringStartDiscardsResult() {
         let findings = Findings<Int>()
         assertPasses(SavesInStart.self, servers: 1) { cluster in
             cluster.nemesis.crashAfterSave = 1
@@ -76,7 +76,7 @@ private actor SavesTwice: Stub {
     }
 }
 
-/// S0 asks S1, which saves and applies something before it answers. The commit index counts answers.
+/// S0 calls S1, which saves and applies an entry before it replies. The commit index counts replies.
 private actor SavesBeforeItAnswers: Stub {
     let site: Site
     private var answers = 0
@@ -97,7 +97,7 @@ private actor SavesBeforeItAnswers: Stub {
     }
 }
 
-/// Saves in the middle of `start`, and then tells others.
+/// Saves in the middle of `start`, and then sends its log to its peers.
 private actor SavesInStart: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

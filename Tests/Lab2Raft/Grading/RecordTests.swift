@@ -11,9 +11,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The record of a run: it changes nothing, and tells all.
+/// Recording captures every event of a run without changing the run.
 final class RecordTests: XCTestCase {
-    /// A run with all that can happen: an election, commands, a partition, a crash, losses.
+    /// A run with an election, a command, a partition, a crash and, for even seeds, lost messages.
     private func run(seed: UInt64, isRecorded: Bool) -> RunResult {
         Scenario(
             RaftCluster<Raft>.self, .init(servers: 3, stage: .persistence), isUnreliable: seed % 2 == 0,
@@ -32,7 +32,7 @@ final class RecordTests: XCTestCase {
         .run(seed: seed, isRecorded: isRecorded)
     }
 
-    func testARunGoesTheSameWayWithAndWithoutIt() {
+    func testRecordingDoesNotChangeRun() {
         for seed in 1...10 as ClosedRange<UInt64> {
             let (recorded, plain) = (run(seed: seed, isRecorded: true), run(seed: seed, isRecorded: false))
             XCTAssertEqual(recorded.digest, plain.digest, "seed \(seed)")
@@ -42,7 +42,7 @@ final class RecordTests: XCTestCase {
         }
     }
 
-    func testItTellsAll() throws {
+    func testRecordContainsAllEventsInCausalOrder() throws {
         for seed in 1...4 as ClosedRange<UInt64> {
             let result = run(seed: seed, isRecorded: true)
             let record = try RecordedRun(reading: try XCTUnwrap(result.fullRecord(of: "T.C/m")))
@@ -59,7 +59,7 @@ final class RecordTests: XCTestCase {
         }
     }
 
-    /// No message arrives before it is sent, and what a server sends rests on the state that was told before.
+    /// Checks that no message arrives before it is sent, or has a newer term than its sender's recorded state.
     private func expectCausesFirst(_ record: RecordedRun) throws {
         var terms: [String: Int] = [:]
         for (place, event) in record.events.enumerated() {
@@ -72,8 +72,7 @@ final class RecordTests: XCTestCase {
         }
     }
 
-    /// The variables that were told add up to what the servers had.
-    func testStatesAddUp() throws {
+    func testRecordedStateChangesReproduceFinalState() throws {
         let found = Findings<[RaftState]>()
         let result = Scenario(
             RaftCluster<Raft>.self, .init(servers: 3, stage: .persistence), timeLimit: .seconds(120)
@@ -87,32 +86,32 @@ final class RecordTests: XCTestCase {
         .run(seed: 3, isRecorded: true)
         let record = try RecordedRun(reading: try XCTUnwrap(result.fullRecord(of: "T.C/m")))
         for (server, state) in found.values[0].enumerated() {
-            var told: [String: RecordValue] = [:]
+            var variables: [String: RecordValue] = [:]
             var log: [RecordValue] = []
             for event in record.events where event.machine == "S\(server)" {
                 guard case .fields(let changes)? = event["state"] else { continue }
-                for (name, value) in changes { told[name] = value }
+                for (name, value) in changes { variables[name] = value }
                 if let change = event["state"]?["log"] {
                     log = log.prefix(change["from"]!.number! - 1) + change["terms"]!.list!
                 }
             }
-            XCTAssertEqual(told["role"], .text(state.role.rawValue))
-            XCTAssertEqual(told["term"], .number(state.term))
-            XCTAssertEqual(told["commitIndex"], .number(state.commitIndex))
-            XCTAssertEqual(told["lastApplied"], .number(5))
+            XCTAssertEqual(variables["role"], .text(state.role.rawValue))
+            XCTAssertEqual(variables["term"], .number(state.term))
+            XCTAssertEqual(variables["commitIndex"], .number(state.commitIndex))
+            XCTAssertEqual(variables["lastApplied"], .number(5))
             XCTAssertEqual(log, Array(repeating: .number(state.lastTerm), count: state.lastIndex))
         }
         XCTAssertEqual(record.failure?["message"], .text("enough"))
     }
 
-    // MARK: - What people ask for
+    // MARK: - Record files and timelines
 
     private let folder = temporaryPath()
 
     override func tearDown() { try? FileManager.default.removeItem(atPath: folder) }
 
-    /// Nobody can run it again in the same process, so it is written down when it ends, as far as it came.
-    func testWhatEndsTheProcessIsRecorded() throws {
+    /// A run that ends the process cannot be repeated in it, so its partial record is written on exit.
+    func testCrashedOrBlockedRunIsRecorded() throws {
         for (method, kind) in [("testTraps", "crashed"), ("testBlocks", "blocked")] {
             // Printing a backtrace can take longer than a short limit allows.
             let patience = kind == "blocked" ? "2" : "60"
@@ -125,7 +124,7 @@ final class RecordTests: XCTestCase {
         }
     }
 
-    func testFailuresAreDrawnAndTheReportNamesThePicture() throws {
+    func testFailureWritesTimelineAndReportNamesIt() throws {
         let child = try Child("testFails", ["LAB_SEEDS": "2", "LAB_PICTURES": folder])
         let files = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
         XCTAssertEqual(files, ["0x1", "0x2"].map { "GradingRaftTests.ChildFixtures.testFails-\($0).html" })
@@ -136,8 +135,8 @@ final class RecordTests: XCTestCase {
         XCTAssert(page.contains("\"failure\":{\"kind\":\"noLeader\""))
     }
 
-    /// The seed alone makes another run than the file does.
-    func testTheReportOfARunFromAFileShowsThatRun() throws {
+    /// The seed alone would not reproduce the run in the file.
+    func testReportOfReplayedFileNamesThatFile() throws {
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let file = "\(folder)/smallest.json"
         try RunFile(

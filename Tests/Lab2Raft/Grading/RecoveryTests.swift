@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What must hold when a scenario is over and every fault has ended.
+/// The recovery check, which runs after a scenario when every fault has ended.
 final class RecoveryTests: XCTestCase {
-    func testNobodyStartsAnElection() throws {
+    func testRecoveryFailsIfNoServerStartsElection() throws {
         let failure = try XCTUnwrap(runOnce(Idle.self, stage: .election) { _ in }.failure)
         XCTAssertEqual(failure.kind, .notRecovered)
         XCTAssertEqual(failure.nodes, [0, 1, 2])
@@ -23,7 +23,7 @@ final class RecoveryTests: XCTestCase {
         XCTAssert(failure.question?.contains("Does the election timer run") == true)
     }
 
-    func testEverybodyVotesForItself() throws {
+    func testRecoveryFailureExplainsSplitVote() throws {
         let failure = try XCTUnwrap(runOnce(VotesForItself.self, stage: .election) { _ in }.failure)
         XCTAssertEqual(failure.kind, .notRecovered)
         XCTAssert(
@@ -31,14 +31,14 @@ final class RecoveryTests: XCTestCase {
             failure.message)
     }
 
-    func testWhoBeganATermThatNobodyShouldHave() throws {
+    func testFailureNamesServerThatStartedUnexpectedTerm() throws {
         let failure = try XCTUnwrap(
             runOnce(VotesForItself.self, stage: .election) { try $0.expectSameTerm(0, as: 1) }.failure)
         XCTAssertEqual(failure.since?.seconds, 0)
         XCTAssert(failure.message.contains("S0 started the next term at 0.000000 s."), failure.message)
     }
 
-    func testAVoteThatWasRefused() throws {
+    func testRecoveryFailureExplainsRefusedVotes() throws {
         let failure = try XCTUnwrap(runOnce(OnlyS0Asks.self, stage: .persistence) { $0.restart(2) }.failure)
         XCTAssert(
             failure.message.contains(
@@ -46,7 +46,7 @@ final class RecoveryTests: XCTestCase {
             failure.message)
     }
 
-    func testALeaderThatCommitsNothing() throws {
+    func testRecoveryFailsIfLeaderCommitsNothing() throws {
         let result = runOnce(LeadsAlone.self, servers: 1, stage: .replication) { _ in }
         let failure = try XCTUnwrap(result.failure)
         XCTAssertEqual(failure.kind, .notRecovered)
@@ -56,11 +56,11 @@ final class RecoveryTests: XCTestCase {
         XCTAssert(failure.question?.contains("All logs are the same, but S0 does not commit") == true)
     }
 
-    func testALeaderIsEnoughBefore2B() {
+    func testRecoveryNeedsOnlyLeaderBeforeLab2B() {
         XCTAssertNil(runOnce(LeadsAlone.self, servers: 1, stage: .election) { _ in }.failure)
     }
 
-    func testEveryFaultEnds() {
+    func testRecoveryEndsEveryFault() {
         let findings = Findings<Bool>()
         _ = runOnce(LeadsAlone.self, servers: 3) { cluster in
             cluster.nemesis.crashAfterReply = 1
@@ -91,7 +91,7 @@ private actor Idle: Stub {
     }
 }
 
-/// A candidate for ever, as are all others.
+/// Every server votes for itself and remains a candidate.
 private actor VotesForItself: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -101,7 +101,7 @@ private actor VotesForItself: Stub {
     }
 }
 
-/// S0 is a candidate in vain: S1 never votes, and S2, once it restarts from its disk, has a longer log.
+/// S0 is a candidate that cannot win: S1 never votes, and S2, once it restarts from its disk, has a longer log.
 private actor OnlyS0Asks: Stub {
     let site: Site
     private let hasLog: Bool

@@ -7,7 +7,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What follows from a seed, and what must not differ.
+/// A seed determines the whole run, and nondeterminism is detected.
 final class SeedTests: XCTestCase {
     func testEqualSeedsGiveEqualRuns() {
         XCTAssertEqual(digest(Dice.self, seed: 7), digest(Dice.self, seed: 7))
@@ -27,7 +27,7 @@ final class SeedTests: XCTestCase {
 
     // MARK: - Options
 
-    func testSeedsChooseAmongAllOptions() {
+    func testSeedsCoverAllFaultCombinations() {
         let texts = Set((1...200).map { Faults(seed: $0).description })
         for latency in ["1.0", "3.0", "10.0"] {
             for clocks in ["no clock drift", "clock drift up to ±0.1 %", "clock drift up to ±1.0 %"] {
@@ -40,7 +40,7 @@ final class SeedTests: XCTestCase {
         XCTAssertEqual(texts.count, 18)
     }
 
-    func testTheOptionsAreReported() {
+    func testResultDescribesClusterSizeAndFaults() {
         let result = runOnce(Good.self, servers: 5, isUnreliable: true, seed: 3) { _ in }
         var faults = Faults(seed: 3)
         faults.isUnreliable = true
@@ -48,7 +48,7 @@ final class SeedTests: XCTestCase {
         XCTAssert(runOnce(Good.self) { _ in }.options.hasPrefix("3 servers, reliable network, messages take"))
     }
 
-    func testMessagesTakeAsLongAsTheSeedSays() {
+    func testLatencyStaysInRangeChosenBySeed() {
         for seed in 1...20 as ClosedRange<UInt64> {
             let latency = Faults(seed: seed).latency
             let times = Findings<Duration>()
@@ -62,14 +62,14 @@ final class SeedTests: XCTestCase {
                 }
             }
             let (low, high) = (latency.lowerBound, latency.upperBound)
-            // There and back, found by looking every 50 µs.
+            // Each time is a round trip, measured by polling every 50 µs.
             XCTAssert(
                 times.values.allSatisfy { (low * 2...high * 2 + .microseconds(100)).contains($0) }, "seed \(seed)")
             XCTAssertGreaterThan(times.values.max() ?? .zero, high * 0.9, "seed \(seed)")
         }
     }
 
-    func testClocksDriftAsFarAsTheSeedSays() {
+    func testClockDriftStaysInRangeChosenBySeed() {
         var allRates: Set<Double> = []
         for seed in 1...20 as ClosedRange<UInt64> {
             let drift = Faults(seed: seed).clockDrift
@@ -89,15 +89,15 @@ final class SeedTests: XCTestCase {
 
     // MARK: - Nondeterminism
 
-    func testRandomnessWithoutASeed() throws {
+    func testUnseededRandomnessIsReportedAsNondeterminism() throws {
         try assertNondeterminism(SystemDice.self)
     }
 
-    func testAStaticCounter() throws {
+    func testStaticCounterIsReportedAsNondeterminism() throws {
         try assertNondeterminism(RemembersRuns.self)
     }
 
-    func testAFailureOfEitherRunIsMentioned() throws {
+    func testNondeterminismReportMentionsFailureOfEitherRun() throws {
         let failed = runOnce(SystemDice.self) { _ in throw Misfortune.badLuck }
         let passed = runOnce(Dice.self) { try await $0.sleep(for: .seconds(1)) }
         for (first, second) in [(failed, passed), (passed, failed)] {

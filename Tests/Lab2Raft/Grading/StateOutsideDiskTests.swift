@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What outlives a crash without having been on the disk.
+/// Detection of state that survives a crash without being on the disk.
 final class StateOutsideDiskTests: XCTestCase {
-    func testAStaticVariable() throws {
+    func testTermInStaticVariableIsReported() throws {
         let result = runOnce(RemembersByItself.self, stage: .persistence) { cluster in
             try await cluster.sleep(for: .milliseconds(10))
             _ = cluster.submit("raise", to: 1)
@@ -22,7 +22,7 @@ final class StateOutsideDiskTests: XCTestCase {
         }
     }
 
-    func testBefore2CNobodyLooks() {
+    func testStateOutsideDiskIsIgnoredBeforeLab2C() {
         let result = runOnce(RemembersByItself.self, stage: .replication) { cluster in
             try await cluster.sleep(for: .milliseconds(10))
             _ = cluster.submit("raise", to: 1)
@@ -31,8 +31,8 @@ final class StateOutsideDiskTests: XCTestCase {
         XCTAssertNotEqual(result.failure?.kind, .stateOutsideDisk)
     }
 
-    /// On an older disk a server may know no more than it did when that was its disk.
-    func testAnOlderDisk() throws {
+    /// A server restarted from an older copy of its disk must know no more than it did when the copy was made.
+    func testNewerTermAfterRestartFromOlderDiskIsReported() throws {
         var outside = StateOutsideDisk(names: ["S0"])
         outside.serverDidFirstStart(0, RaftStates.follower(term: 0), service: "")
         outside.remember(0, Storage(), RaftStates.follower(term: 3))
@@ -45,7 +45,7 @@ final class StateOutsideDiskTests: XCTestCase {
         ) { try outside.check(0, RaftStates.follower(term: 4), service: "", against: earlier) }
     }
 
-    func testAServiceThatRemembers() throws {
+    func testServiceStateOutsideDiskIsReported() throws {
         var outside = StateOutsideDisk(names: ["S100.0", "S100.1"])
         outside.serverDidFirstStart(1, RaftStates.follower(term: 0), service: "Keys(count: 0)")
         let empty = try XCTUnwrap(outside.disks(of: 1).first)
@@ -58,7 +58,7 @@ final class StateOutsideDiskTests: XCTestCase {
     }
 }
 
-/// Its term is in a static variable, and outlives it.
+/// Keeps its term in a static variable, which survives a crash.
 private actor RemembersByItself: Stub {
     // Used on the run's thread only, and by one test at a time.
     nonisolated(unsafe) static var term = 0

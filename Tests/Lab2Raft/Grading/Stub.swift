@@ -1,6 +1,6 @@
 import LabKit
 
-/// What every server of these tests has: where it stands, and the log it keeps.
+/// The state of a stub server: the arguments of its initialiser, and its log.
 final class Site: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -17,15 +17,15 @@ final class Site: @unchecked Sendable {
     }
 }
 
-/// A Raft server that is right as long as nothing fails: S0 leads term 1 for ever and copies its log to all servers,
-/// and they apply it. Each bad solution changes one thing.
+/// A Raft server that is correct as long as nothing fails: S0 leads term 1 for ever and copies its log to all servers,
+/// and they apply it. Each faulty stub overrides one behaviour.
 protocol Stub: RaftPeer {
     nonisolated var site: Site { get }
     init(_ site: Site)
     func receive(_ copy: CopyLog) async
 }
 
-/// "This is my whole log."
+/// A request that carries the sender's whole log.
 struct CopyLog: RPC {
     var log: [[UInt8]]
     struct Reply: Codable, Sendable {}
@@ -63,7 +63,7 @@ extension Stub {
 
     func receive(_ copy: CopyLog) async {
         if copy.log.count > site.log.count { site.log = copy.log }
-        // Who is applying already takes these too.
+        // A task that is already applying entries will also apply the new ones.
         guard !site.isApplying else { return }
         site.isApplying = true
         while site.applied < site.log.count { await applyNext() }
@@ -90,7 +90,7 @@ extension Stub {
     func logTerm(at index: Int) -> Int? { site.log.indices.contains(index - 1) ? 1 : nil }
 }
 
-/// Nothing is wrong with it.
+/// The stub without any bug.
 actor Good: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

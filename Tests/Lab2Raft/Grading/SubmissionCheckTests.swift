@@ -16,7 +16,7 @@ final class SubmissionCheckTests: XCTestCase {
         }
     }
 
-    func testALeaderThatRefuses() {
+    func testRefusedCommandIsReported() {
         assertFails(
             Good.self, "commandRefused", nodes: [1], term: 1,
             says: [
@@ -28,7 +28,7 @@ final class SubmissionCheckTests: XCTestCase {
         }
     }
 
-    func testAFollowerThatNamesAnIndex() {
+    func testRefusalIsReportedDespiteCorrectIndex() {
         assertFails(
             TakesAndDenies.self, "commandRefused", nodes: [0], term: 1, says: ["returned that it is not the leader"]
         ) { cluster in
@@ -36,7 +36,7 @@ final class SubmissionCheckTests: XCTestCase {
         }
     }
 
-    func testALeaderThatAnswersWithTheWrongIndex() {
+    func testWrongIndexFromStartIsReported() {
         assertFails(
             CountsFromZero.self, "wrongSubmission", nodes: [0], term: 1, index: 0,
             says: ["should accept 'abc' at index 1, but start() returned index 0"]
@@ -45,7 +45,7 @@ final class SubmissionCheckTests: XCTestCase {
         }
     }
 
-    func testAnIndexThatIsNotTheNext() {
+    func testNonConsecutiveIndexIsReported() {
         assertFails(
             CountsFromZero.self, "wrongSubmission", nodes: [0], term: 1, index: 1,
             says: ["S0's start() returned index 1 for command 3 of a series", "got index 5, so this one must get 7"]
@@ -57,7 +57,7 @@ final class SubmissionCheckTests: XCTestCase {
         }
     }
 
-    func testAScenarioMayNotAskAServerThatIsDown() {
+    func testSubmittingToCrashedServerIsTestError() {
         assertFails(Good.self, "testError", nodes: [0], says: ["the test submits 'abc' to S0, which is down"]) {
             cluster in
             cluster.crash(0)
@@ -65,13 +65,13 @@ final class SubmissionCheckTests: XCTestCase {
         }
     }
 
-    func testCommandsThatAreThereAreNotLost() {
+    func testLogWithAllExpectedCommandsPasses() {
         assertPasses(Good.self) { cluster in
             try cluster.expectAll(["a", "b"], in: ["a", "b", "c"], seenBy: "its client saw it applied")
         }
     }
 
-    func testALostCommand() {
+    func testLostCommandIsReported() {
         assertFails(
             Good.self, "lostCommand",
             says: ["'b' is not in the log, though its client saw it applied", "lose entries in a crash"]
@@ -81,7 +81,7 @@ final class SubmissionCheckTests: XCTestCase {
     }
 }
 
-/// Names the right index, and says it isn't the leader.
+/// `start` returns the correct index, but denies that the server is the leader.
 private actor TakesAndDenies: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }

@@ -8,7 +8,7 @@ import XCTest
 
 /// The last events that a failed run shows.
 final class TraceReportTests: XCTestCase {
-    func testEveryKindOfLine() throws {
+    func testEachEventKindIsFormatted() throws {
         let events = lastEvents(about: [0]) { cluster in
             _ = cluster.submit("go", to: 0)
             try await cluster.sleep(for: .milliseconds(20))
@@ -33,7 +33,7 @@ final class TraceReportTests: XCTestCase {
         XCTAssertEqual(events.dropFirst(2).first, "1.500000 s  S0 notes: sends 'go'")
     }
 
-    func testAnAnswerThatNeverCame() {
+    func testMissingReplyIsShownWithReason() {
         let events = lastEvents(about: [0]) { cluster in
             cluster.disconnect(1)
             _ = cluster.submit("go", to: 0)
@@ -43,7 +43,7 @@ final class TraceReportTests: XCTestCase {
         XCTAssert(events.last?.hasSuffix(words) == true, "\(events)")
     }
 
-    func testAServerWithoutAHandlerSaysSo() {
+    func testMissingHandlerIsNoted() {
         let events = lastEvents(about: [2]) { cluster in
             _ = cluster.submit("to S2", to: 0)
             try await cluster.sleep(for: .seconds(1))
@@ -52,7 +52,7 @@ final class TraceReportTests: XCTestCase {
         XCTAssert(events.contains { $0.hasSuffix(words) }, "\(events)")
     }
 
-    func testOnlyEventsOfTheServersNamed() {
+    func testOnlyEventsOfInvolvedServersAreShown() {
         let body: Body<Greeter> = { cluster in
             _ = cluster.submit("go", to: 0)
             try await cluster.sleep(for: .milliseconds(20))
@@ -62,7 +62,7 @@ final class TraceReportTests: XCTestCase {
         XCTAssertEqual(lastEvents(about: [], body).count, 10)
     }
 
-    func testOnlyTheLatestEvents() {
+    func testOnlyLastThirtyEventsAreShown() {
         let events = lastEvents(about: [0]) { cluster in
             for number in 0..<100 {
                 _ = cluster.submit(String(repeating: "x", count: 100 - number), to: 0)
@@ -74,7 +74,7 @@ final class TraceReportTests: XCTestCase {
         XCTAssert(events[28].hasSuffix("S1 receives from S0: Greeting(text: \"x\", seen: [])"), "\(events)")
     }
 
-    func testWhatDiffersInNumbersIsFolded() {
+    func testEventsDifferingOnlyInNumbersAreCollapsed() {
         let events = lastEvents(about: [0]) { cluster in
             for number in 0..<50 {
                 _ = cluster.submit("word \(number)", to: 0)
@@ -88,14 +88,14 @@ final class TraceReportTests: XCTestCase {
         XCTAssert(heard[0].hasSuffix(" s, with different numbers)"), "\(heard)")
         XCTAssertEqual(
             heard[1...], (47...49).map { "S1 receives from S0: Greeting(text: \"word \($0)\", seen: [])" }[...])
-        // In the order of time, and nothing is left out.
+        // The events stay in time order, and none is dropped.
         let times = events.map { $0.prefix { $0 != " " } }
         XCTAssertEqual(times, times.sorted())
         XCTAssertEqual(events.filter { $0.contains(" notes: ") }.count, 4)
         XCTAssertEqual(events.first, "0.000000 s  S0 starts")
     }
 
-    func testAPassShowsNone() {
+    func testPassingRunShowsNoEvents() {
         XCTAssertEqual(runOnce(Greeter.self) { _ in }.events, [])
     }
 

@@ -6,13 +6,13 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// Seeds that other processes run: it takes less time, and nobody can tell otherwise.
+/// Running seeds in worker processes gives the same results as running them in one process.
 final class WorkersTests: XCTestCase {
     private struct Outcome {
         let child: Child
         /// The lines of the results file, without real times.
         let results: [NSDictionary]
-        /// The seeds that ran in the process itself.
+        /// The seeds that ran in the main process.
         var seedsRun: [Int] {
             child.output.split(separator: "\n").filter { $0.hasPrefix("runs ") }.compactMap { Int($0.dropFirst(5)) }
         }
@@ -27,7 +27,7 @@ final class WorkersTests: XCTestCase {
         return Outcome(child: child, results: results)
     }
 
-    /// - Returns: what came of it with workers.
+    /// - Returns: the outcome with workers.
     private func compareWithOneProcess(_ fixture: String, line: UInt = #line) throws -> Outcome {
         let (alone, shared) = (try outcome(of: fixture, jobs: 1), try outcome(of: fixture, jobs: 3))
         XCTAssertEqual(shared.child.status, alone.child.status, line: line)
@@ -35,7 +35,7 @@ final class WorkersTests: XCTestCase {
         return shared
     }
 
-    func testPassesAreTakenOver() throws {
+    func testSeedsPassedByWorkersAreNotRerun() throws {
         let shared = try compareWithOneProcess("testIsLong")
         XCTAssertEqual(shared.results.count, 7)
         XCTAssertEqual(shared.seedsRun, [1, 2, 5])
@@ -50,13 +50,13 @@ final class WorkersTests: XCTestCase {
         try shared.child.assertEndsWithReplay(of: "testIsLongAndFails", seed: 3)
     }
 
-    func testWhatTakesAWorkerDownIsReported() throws {
+    func testWorkerCrashIsReported() throws {
         let shared = try compareWithOneProcess("testIsLongAndCrashes")
         XCTAssertEqual(shared.seedsRun, [1, 2, 3])
         try shared.child.assertEndsWithReplay(of: "testIsLongAndCrashes", seed: 3)
     }
 
-    func testASecondScenarioIsNotTakenForTheFirst() throws {
+    func testSecondScenarioDoesNotReuseResultsOfFirst() throws {
         let shared = try compareWithOneProcess("testIsLongAndThenFails")
         XCTAssertEqual(shared.child.status, 1)
         XCTAssertEqual(shared.seedsRun, [1, 2, 5] + (1...7) + [3])
@@ -70,7 +70,7 @@ final class WorkersTests: XCTestCase {
         XCTAssertEqual(shared.seedsRun, [1, 2, 5, 1, 3, 4, 7, 3, 3, 6] + (1...7) + [3, 2, 5])
     }
 
-    func testWorkersFollowATestThatWasCutShort() throws {
+    func testWorkerResultsMatchAfterTestStopsEarly() throws {
         let fixtures = "testIsLongAndFails,GradingRaftTests.ChildFixtures/testIsLongAndThenFails"
         let variables = ["LAB_FAILURES": "1"]
         let (alone, shared) = (
@@ -79,14 +79,14 @@ final class WorkersTests: XCTestCase {
         XCTAssertEqual(shared.results, alone.results)
     }
 
-    func testWorkersCompareTheRunsThatAreToRunTwice() throws {
+    func testWorkersDetectNondeterminismInReruns() throws {
         let variables = ["LAB_SEEDS": "21", "LAB_RERUNS": "3"]
         let shared = try outcome(of: "testDiffersWithOneSeed", jobs: 2, variables)
         XCTAssertFalse(shared.seedsRun.contains(5))
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 21 failed: 0x3"), shared.child.output)
     }
 
-    func testWhatIsShortOrWrittenDownRunsHere() throws {
+    func testShortOrTracedTestsRunInMainProcess() throws {
         let folder = temporaryPath()
         defer { try? FileManager.default.removeItem(atPath: folder) }
         XCTAssertEqual(try outcome(of: "testIsLong", jobs: 3, ["LAB_TRACE": folder]).seedsRun, Array(1...7))
@@ -95,12 +95,12 @@ final class WorkersTests: XCTestCase {
 }
 
 extension ChildFixtures {
-    /// A scenario that lets others go first so many times, and does more with seed 3.
+    /// A scenario that yields `turns` times, and also runs `more` with seed 3.
     private func idle(turns: Int = 15_000, atSeed3 more: @escaping Body<Good> = { _ in }) {
         unchecked(Good.self) { cluster in
             print("runs \(cluster.world.seed)")
             fflush(nil)
-            // Where workers tell of their runs.
+            // Workers report their runs on standard error, so an unterminated line there must do no harm.
             try FileHandle.standardError.write(contentsOf: Data("a line that is left open".utf8))
             for _ in 0..<turns { await Task.yield() }
             if cluster.world.seed == 3 { try await more(cluster) }

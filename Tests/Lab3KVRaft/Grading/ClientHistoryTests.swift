@@ -7,8 +7,8 @@ import XCTest
 import KeyValueClients
 
 final class ClientHistoryTests: XCTestCase {
-    /// A client that restarts is another one in the history, but the report is about its machine.
-    func testWhoAfterARestart() {
+    /// A restarted client has a new number in the history, but the report must name its machine.
+    func testFailureNamesMachineOfRestartedClient() {
         var history = ClientHistory<KeyValueModel>()
         history.setMachine(of: 0, to: 0)
         history.setMachine(of: 1, to: 0)
@@ -16,7 +16,7 @@ final class ClientHistoryTests: XCTestCase {
         history.end(put, .done, at: .zero + .seconds(1))
         let get = history.begin(.get(key: "x"), by: 1, at: .zero + .seconds(2))
         history.end(get, .value(""), at: .zero + .seconds(3))
-        // Operations that it has nothing to do with come later.
+        // A later operation that is unrelated to the violation.
         let later = history.begin(.get(key: "y"), by: 1, at: .zero + .seconds(4))
         history.end(later, .value(""), at: .zero + .seconds(5))
         let failure = history.failure(question: "Why?", section: "8")

@@ -6,7 +6,7 @@ import XCTest
 @testable import Lab3KVRaftGrading
 @testable import SimulatedWorld
 
-/// Each check of Lab 3 finds what it is for, and says so.
+/// Each check of Lab 3 detects and explains the bug that it targets.
 final class KVCheckTests: XCTestCase {
     private typealias Body<Server: KeyValueServer, Clerk: KeyValueClerk> =
         @Sendable (KVCluster<Server, Clerk>) async throws -> Void
@@ -42,7 +42,7 @@ final class KVCheckTests: XCTestCase {
             })
     }
 
-    func testAWrongValue() {
+    func testWrongValueIsReported() {
         let failure = run(KVServer.self, Exaggerates.self) { cluster in
             let client = cluster.makeClient()
             try await client.put("k", "a")
@@ -57,19 +57,19 @@ final class KVCheckTests: XCTestCase {
         XCTAssertEqual(failure?.nodes, [3], "the client's machine is the fourth")
     }
 
-    func testAPutThatWasNotDone() {
+    func testLostPutIsNotLinearizable() {
         let failure = run(KVServer.self, PutsNothing.self) { cluster in
             let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
             try await writer.put("k", "a")
             try await reader.get("k")
-            // The scenario's end would find it, too.
+            // The check at the end of the scenario would also find the violation.
             if let failure = cluster.verdict { throw failure }
         }
         assert(failure, .notLinearizable, says: "Client 1's get(k) → \"\"", asks: "a write be executed twice or lost")
         XCTAssertEqual(failure?.picture.isEmpty, false)
     }
 
-    func testAClientThatWaitsForEver() {
+    func testStuckClientIsReported() {
         let failure = run(KVServer.self, WaitsForEver.self, timeLimit: .seconds(30)) { cluster in
             try await cluster.makeClient().put("k", "a")
         }
@@ -78,35 +78,35 @@ final class KVCheckTests: XCTestCase {
             asks: "which server does the clerk")
     }
 
-    func testAServiceThatDoesNotRecover() {
+    func testServiceThatDoesNotRecoverIsReported() {
         let failure = run(KVServer.self, WaitsForEver.self) { _ in }
         assert(
             failure, .notRecovered, says: "a new client could not complete a put and a get in 10 seconds",
             asks: "Does the clerk try the next server")
     }
 
-    func testTooManyEntries() {
+    func testOversizedDuplicateTableIsReported() {
         let failure = run(RemembersTooMany.self, Clerk.self) { try $0.expectBoundedMemory(clients: 3) }
         assert(
             failure, .memoryGrows, says: "S0's duplicate table has 100 entries, but only 3 clients have ever written.",
             asks: "only the last write of each client")
     }
 
-    func testRequestsThatWait() {
+    func testLeakedWaitingRequestsAreReported() {
         let failure = run(LetsRequestsWait.self, Clerk.self) { try $0.expectBoundedMemory(clients: 3) }
         assert(
             failure, .memoryGrows, says: "2 requests are still waiting in S0",
             asks: "remove a waiting request")
     }
 
-    func testASnapshotThatNobodyAskedFor() {
+    func testUnrequestedSnapshotIsReported() {
         let failure = run(SavesASnapshot.self, Clerk.self) { try $0.expectSizes() }
         assert(
             failure, .unrequestedSnapshot, says: "S0 saved a snapshot, although maxRaftState is nil",
             asks: "skip snapshots")
     }
 
-    func testASnapshotThatIsTooLarge() {
+    func testOversizedSnapshotIsReported() {
         let failure = run(SavesASnapshot.self, Clerk.self, maxRaftState: 1000) { try $0.expectSnapshots(atMost: 2) }
         assert(
             failure, .stateTooLarge, says: "S0's snapshot takes 3 bytes; the limit is 2.",

@@ -2,9 +2,9 @@ import Lab2Raft
 import Lab3KVRaft
 import LabKit
 
-// The reference with one thing wrong each: what the checks of Lab 3 are for.
+// Wrappers around the reference that add one bug each, to test the checks of Lab 3.
 
-/// A clerk that is right but for what a test lets it do instead.
+/// Forwards to the reference clerk, except for the methods that a conforming type overrides.
 protocol Liar: KeyValueClerk {
     var clerk: Clerk { get }
 }
@@ -15,7 +15,7 @@ extension Liar {
     func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
 }
 
-/// Adds a letter to what it reads.
+/// Appends "!" to every value that it reads.
 actor Exaggerates: Liar {
     nonisolated let node: Node
     let clerk: Clerk
@@ -23,7 +23,7 @@ actor Exaggerates: Liar {
     func get(_ key: String) async throws -> String { try await clerk.get(key) + "!" }
 }
 
-/// Says that it has put what it has not.
+/// Returns from a put without performing it.
 actor PutsNothing: Liar {
     nonisolated let node: Node
     let clerk: Clerk
@@ -31,7 +31,7 @@ actor PutsNothing: Liar {
     func put(_ key: String, _ value: String) async throws {}
 }
 
-/// Never has an answer about a key that a test chose.
+/// Hangs on a put of the key "k" or "recovered".
 actor WaitsForEver: Liar {
     nonisolated let node: Node
     let clerk: Clerk
@@ -42,7 +42,7 @@ actor WaitsForEver: Liar {
     }
 }
 
-/// A server that is right but for what it says of itself, and what it does before it lives.
+/// Wraps the reference server. A conforming type changes only `inspect()` or the initialiser.
 protocol Boaster: KeyValueServer where Raft == Lab2Raft.Raft {
     nonisolated var server: KVServer { get }
 }
@@ -54,7 +54,7 @@ extension Boaster {
     func inspect() -> KeyValueServerState { server.assumeIsolated { $0.inspect() } }
 }
 
-/// Remembers a hundred clients.
+/// Reports a hundred entries in its duplicate table.
 actor RemembersTooMany: Boaster {
     nonisolated let server: KVServer
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
@@ -63,7 +63,7 @@ actor RemembersTooMany: Boaster {
     func inspect() -> KeyValueServerState { KeyValueServerState(duplicateTableEntries: 100, waitingRequests: 0) }
 }
 
-/// Lets two requests wait for ever.
+/// Always reports two waiting requests.
 actor LetsRequestsWait: Boaster {
     nonisolated let server: KVServer
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
@@ -72,7 +72,7 @@ actor LetsRequestsWait: Boaster {
     func inspect() -> KeyValueServerState { KeyValueServerState(duplicateTableEntries: 0, waitingRequests: 2) }
 }
 
-/// Saves a snapshot that nobody asked for.
+/// Saves a snapshot at startup, regardless of `maxRaftState`.
 actor SavesASnapshot: Boaster {
     nonisolated let server: KVServer
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {

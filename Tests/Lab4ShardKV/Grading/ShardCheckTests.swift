@@ -9,9 +9,9 @@ import XCTest
 @testable import Lab4ShardMasterGrading
 @testable import SimulatedWorld
 
-/// Each check of Lab 4B finds what it is for, and says so.
+/// Each check of Lab 4B detects and explains the bug that it targets.
 final class ShardCheckTests: XCTestCase {
-    /// The reference's shard master, with servers and clients of one's own.
+    /// The reference shard master, combined with the given server and clerk.
     private enum Lab4<Server: ShardKVServer, Clerk: ShardKVClerk>: ShardedSolution {
         typealias Master = ShardMaster
         typealias MasterClerk = Lab4ShardMaster.Clerk
@@ -48,9 +48,9 @@ final class ShardCheckTests: XCTestCase {
             })
     }
 
-    func testDisksThatHoldTooMuchOrTooLittle() {
+    func testTotalDiskSizeOutsideBoundsIsReported() {
         let large = run(ShardKV.self, Lab4ShardKV.Clerk.self) { cluster in
-            // Time enough for terms and votes.
+            // Let the servers save their terms and votes.
             try await cluster.sleep(for: .seconds(1))
             try cluster.expectTotalSize(within: 0...0)
         }
@@ -59,33 +59,33 @@ final class ShardCheckTests: XCTestCase {
         assert(small, .stateTooSmall, says: "at least 1000000", asks: "in the log or the snapshot")
     }
 
-    func testTooManyEntries() {
+    func testOversizedDuplicateTableIsReported() {
         let failure = run(RemembersTooMany.self, Lab4ShardKV.Clerk.self) { try $0.expectBoundedMemory(clients: 3) }
         assert(
             failure, .memoryGrows, says: "S100.0's duplicate tables have 100 entries for 3 clients",
             asks: "one entry for each client and shard")
     }
 
-    func testASnapshotThatNobodyAskedFor() {
+    func testUnrequestedSnapshotIsReported() {
         let failure = run(SavesASnapshot.self, Lab4ShardKV.Clerk.self) { try $0.expectSizes() }
         assert(failure, .unrequestedSnapshot, says: "S100.0 saved a snapshot", asks: "skip snapshots")
     }
 
-    func testAServiceThatReportsNoShards() {
+    func testInspectThatOmitsServedShardsIsReported() {
         let failure = run(ReportsNoShards.self, Lab4ShardKV.Clerk.self) { _ in }
         assert(
             failure, .misuse, says: "but no server's inspect() reports that group 100 serves shard 0",
             asks: "Does inspect() compute the served shards")
     }
 
-    func testAServiceThatDoesNotRecover() {
+    func testServiceThatDoesNotRecoverIsReported() {
         let failure = run(ShardKV.self, WaitsForEver.self) { _ in }
         assert(
             failure, .notRecovered, says: "could not write and read a key of each shard within 15 s",
             asks: "Which group is waiting for a shard")
     }
 
-    func testAClientThatWaitsForEver() {
+    func testStuckClientIsReported() {
         let failure = run(ShardKV.self, WaitsForEver.self) { cluster in
             try await cluster.join(100)
             try await cluster.makeClient().append("k", "a")
@@ -96,19 +96,19 @@ final class ShardCheckTests: XCTestCase {
     }
 }
 
-/// The reference, but for what it says of itself.
-private protocol Boaster: ShardKVServer where Raft == Lab2Raft.Raft {
+/// Wraps the reference server. A conforming type changes only `inspect()` or the initialiser.
+private protocol WrappedServer: ShardKVServer where Raft == Lab2Raft.Raft {
     nonisolated var server: ShardKV { get }
 }
 
-extension Boaster {
+extension WrappedServer {
     nonisolated var node: Node { server.node }
     nonisolated var raft: Lab2Raft.Raft { server.raft }
     func run() async throws { try await server.run() }
     func inspect() -> ShardKVState { server.assumeIsolated { $0.inspect() } }
 }
 
-private actor RemembersTooMany: Boaster {
+private actor RemembersTooMany: WrappedServer {
     nonisolated let server: ShardKV
     init(
         node: Node, peers: [Peer], me: Int, maxRaftState: Int?, group: Int, masters: [Peer], connect: @escaping Connect
@@ -124,7 +124,7 @@ private actor RemembersTooMany: Boaster {
     }
 }
 
-private actor ReportsNoShards: Boaster {
+private actor ReportsNoShards: WrappedServer {
     nonisolated let server: ShardKV
     init(
         node: Node, peers: [Peer], me: Int, maxRaftState: Int?, group: Int, masters: [Peer], connect: @escaping Connect
@@ -140,7 +140,7 @@ private actor ReportsNoShards: Boaster {
     }
 }
 
-private actor SavesASnapshot: Boaster {
+private actor SavesASnapshot: WrappedServer {
     nonisolated let server: ShardKV
     init(
         node: Node, peers: [Peer], me: Int, maxRaftState: Int?, group: Int, masters: [Peer], connect: @escaping Connect
@@ -152,7 +152,7 @@ private actor SavesASnapshot: Boaster {
     }
 }
 
-/// The reference's clerk, but that appends are never done.
+/// The reference clerk, except that appends hang.
 private actor WaitsForEver: ShardKVClerk {
     nonisolated let node: Node
     private let clerk: Lab4ShardKV.Clerk

@@ -6,7 +6,7 @@ import XCTest
 @testable import Lab4ShardMasterGrading
 @testable import SimulatedWorld
 
-/// Each rule for groups fails on what it is for, and only on that.
+/// Each invariant on groups detects its violation and accepts correct behaviour.
 final class ShardRulesTests: XCTestCase {
     private var rules = ShardRules()
     private var configurations = ConfigurationLog(shards: 4)
@@ -24,7 +24,7 @@ final class ShardRulesTests: XCTestCase {
         }
     }
 
-    /// A server of a group is seen in a configuration.
+    /// Checks a server that reports this configuration and these shards, and returns the first violation.
     @discardableResult
     private func see(_ group: Int, in number: Int, serving shards: [Int]) -> LabFailure? {
         let state = ShardKVState(
@@ -38,13 +38,13 @@ final class ShardRulesTests: XCTestCase {
         }
     }
 
-    func testWithOnlyHarmAForeignShardIsTolerated() {
+    func testServingUnownedShardIsToleratedInHarmOnlyMode() {
         (rules.checks, rules.demandsService) = (.harmOnly, true)
         XCTAssertNil(see(100, in: 1, serving: [0, 1, 2, 3, 9]))
         XCTAssertNil(see(100, in: 2, serving: [0, 1, 2]))
     }
 
-    func testAShardThatStaysIsServedOn() {
+    func testInterruptedServiceOfRetainedShardIsReported() {
         rules.demandsService = true
         XCTAssertNil(see(100, in: 1, serving: [0, 1, 2, 3]))
         let failure = see(100, in: 2, serving: [0])
@@ -55,7 +55,7 @@ final class ShardRulesTests: XCTestCase {
                 + "group has owned the shard throughout (challenge 2).")
     }
 
-    func testAGoodMigration() {
+    func testCorrectMigrationPasses() {
         XCTAssertNil(see(100, in: 1, serving: [0, 1, 2, 3]))
         XCTAssertNil(see(101, in: 1, serving: []))
         XCTAssertNil(see(101, in: 2, serving: []))
@@ -66,26 +66,26 @@ final class ShardRulesTests: XCTestCase {
         XCTAssertNil(see(101, in: 3, serving: [1, 2, 3]))
     }
 
-    func testASkippedConfiguration() {
+    func testSkippedConfigurationIsReported() {
         see(100, in: 1, serving: [0, 1, 2, 3])
         XCTAssertEqual(see(100, in: 3, serving: [0])?.kind, .configurationSkipped)
     }
 
-    func testAServerThatRestartsInAnEarlierOne() {
+    func testRestartedServerMayReplayEarlierConfigurations() {
         see(100, in: 1, serving: [0, 1, 2, 3])
         see(100, in: 2, serving: [0, 1])
         XCTAssertNil(see(100, in: 1, serving: [0, 1, 2, 3]))
         XCTAssertNil(see(100, in: 2, serving: [0, 1]))
     }
 
-    func testAShardThatBelongsToAnother() {
+    func testServingUnownedShardIsReported() {
         see(100, in: 1, serving: [0, 1, 2, 3])
         let failure = see(100, in: 2, serving: [0, 1, 2])
         XCTAssertEqual(failure?.kind, .foreignShard)
         XCTAssertEqual(failure?.index, 2)
     }
 
-    func testAShardThatAnotherStillServes() {
+    func testTwoGroupsServingOneShardAreReported() {
         see(100, in: 1, serving: [0, 1, 2, 3])
         see(101, in: 1, serving: [])
         XCTAssertEqual(see(101, in: 2, serving: [2])?.kind, .twoGroupsServe)

@@ -5,7 +5,7 @@ import XCTest
 @testable import Lab4ShardMasterGrading
 @testable import SimulatedWorld
 
-/// Each rule for configurations fails on what it is for, and only on that.
+/// Each invariant on configurations detects its violation and accepts correct behaviour.
 final class ConfigurationLogTests: XCTestCase {
     private var log = ConfigurationLog(shards: 10)
 
@@ -16,7 +16,7 @@ final class ConfigurationLogTests: XCTestCase {
 
     private func names(_ groups: [Int]) -> [Int: [String]] { config(0, [], groups).groups }
 
-    /// Asks for something, and sees what came of it.
+    /// Records a request and the resulting configuration, and returns the first violation.
     @discardableResult
     private func see(_ request: ShardRequest?, _ config: ShardConfig) -> LabFailure? {
         if let request { _ = log.begin(request) }
@@ -31,16 +31,16 @@ final class ConfigurationLogTests: XCTestCase {
     private let allOfOne = Array(repeating: 1, count: 10)
     private let halves = [1, 1, 1, 1, 1, 2, 2, 2, 2, 2]
 
-    func testAGoodSequence() {
+    func testValidConfigurationSequencePasses() {
         XCTAssertNil(see(.join(names([1])), config(1, allOfOne, [1])))
         XCTAssertNil(see(.join(names([2])), config(2, halves, [1, 2])))
         XCTAssertNil(see(.move(shard: 0, group: 2), config(3, [2] + halves.dropFirst(), [1, 2])))
-        // The next join divides anew, and needs four moves for that.
+        // The next join rebalances the shards, which takes three moves.
         XCTAssertNil(see(.join(names([3])), config(4, [2, 1, 1, 1, 1, 2, 2, 3, 3, 3], [1, 2, 3])))
         XCTAssertNil(see(.leave([1, 2, 3]), config(5, Array(repeating: 0, count: 10), [])))
     }
 
-    func testTwoConfigurationsOfOneNumber() {
+    func testDifferentConfigurationsWithSameNumberAreReported() {
         see(.join(names([1])), config(1, allOfOne, [1]))
         see(.join(names([2])), config(2, halves, [1, 2]))
         let failure = see(nil, config(2, halves.reversed(), [1, 2]))
@@ -48,7 +48,7 @@ final class ConfigurationLogTests: XCTestCase {
         XCTAssertEqual(failure?.index, 2)
     }
 
-    func testAShardOfNobody() {
+    func testShardWithoutOwnerIsReported() {
         for owner in [0, 7] {
             log = ConfigurationLog(shards: 10)
             let failure = see(.join(names([1])), config(1, [owner] + allOfOne.dropFirst(), [1]))
@@ -56,7 +56,7 @@ final class ConfigurationLogTests: XCTestCase {
         }
     }
 
-    func testAPresentGroupMayKeepItsServers() throws {
+    func testRepeatedJoinMayKeepExistingServers() throws {
         see(.join(names([1])), config(1, allOfOne, [1]))
         let request = ShardRequest.join([1: ["other"], 2: ["2"]])
         let number = log.begin(request)
@@ -65,32 +65,32 @@ final class ConfigurationLogTests: XCTestCase {
         XCTAssertEqual(log.floor, 2)
     }
 
-    func testANewGroupHasTheServersOfItsJoin() {
+    func testNewGroupWithWrongServersIsReported() {
         let failure = see(.join([1: ["other"]]), config(1, allOfOne, [1]))
         XCTAssertEqual(failure?.kind, .unexpectedCommit)
         XCTAssert(failure?.message.contains(#"Group 1 has the servers ["1"]"#) == true)
     }
 
-    func testUnevenShards() {
+    func testUnbalancedShardsAreReported() {
         see(.join(names([1])), config(1, allOfOne, [1]))
         XCTAssertEqual(
             see(.join(names([2])), config(2, [1, 1, 1, 1, 1, 1, 2, 2, 2, 2], [1, 2]))?.kind, .unbalanced)
     }
 
-    func testNeedlessMoves() {
+    func testNeedlessMovesAreReported() {
         see(.join(names([1])), config(1, allOfOne, [1]))
         see(.join(names([2])), config(2, halves, [1, 2]))
         let failure = see(.join(names([3])), config(3, [2, 1, 1, 1, 3, 1, 2, 2, 3, 3], [1, 2, 3]))
         XCTAssertEqual(failure?.kind, .needlessMoves)
     }
 
-    func testWhatNobodyAskedFor() {
+    func testUnrequestedChangeIsReported() {
         see(.join(names([1])), config(1, allOfOne, [1]))
         see(.join(names([2])), config(2, halves, [1, 2]))
         XCTAssertEqual(see(nil, config(3, [2] + halves.dropFirst(), [1, 2]))?.kind, .unexpectedCommit)
     }
 
-    func testAMoveThatTookEffectTwice() {
+    func testMoveExecutedTwiceIsReported() {
         see(.join(names([1, 2])), config(1, halves, [1, 2]))
         let moved = [2] + halves.dropFirst()
         XCTAssertNil(see(.move(shard: 0, group: 2), config(2, moved, [1, 2])))
@@ -98,20 +98,20 @@ final class ConfigurationLogTests: XCTestCase {
         XCTAssertEqual(see(nil, config(4, moved, [1, 2]))?.kind, .unexpectedCommit)
     }
 
-    func testAConfigurationThatIsSeenBeforeItsPredecessor() {
+    func testConfigurationsMayBeObservedOutOfOrder() {
         _ = log.begin(.join(names([1])))
         XCTAssertNil(see(.join(names([2])), config(2, halves, [1, 2])))
         XCTAssertNil(see(nil, config(1, allOfOne, [1])))
     }
 
-    func testAnAcknowledgedJoinThatIsNowhere() throws {
+    func testLostAcknowledgedJoinIsReported() throws {
         let number = log.begin(.join(names([1])))
         XCTAssertThrowsError(try log.end(number, .join(names([1])), since: 0)) {
             XCTAssertEqual(($0 as? LabFailure)?.kind, .lostCommand)
         }
     }
 
-    func testAStaleAnswer() throws {
+    func testStaleQueryResultIsReported() throws {
         let number = log.begin(.join(names([1])))
         XCTAssertNil(see(nil, config(1, allOfOne, [1])))
         try log.end(number, .join(names([1])), since: 0)
@@ -125,8 +125,8 @@ final class ConfigurationLogTests: XCTestCase {
         }
     }
 
-    /// The figure that the rule of fewest moves rests on, against all ways to divide four shards.
-    func testFewestMovesAgainstAllDivisions() {
+    /// Compares `fewestMoves` with a brute-force search over all assignments of four shards.
+    func testFewestMovesMatchesBruteForce() {
         let owners = [0, 1, 2, 3, 9]
         for groups in [[1], [1, 2], [1, 2, 3], [1, 2, 3, 4, 5]] {
             let divisions = all(4, of: groups).filter { division in

@@ -7,7 +7,7 @@ import XCTest
 @testable import Lab4ShardMasterGrading
 @testable import SimulatedWorld
 
-/// Each check of Lab 4A finds what it is for, and says so.
+/// Each check of Lab 4A detects and explains the bug that it targets.
 final class MasterCheckTests: XCTestCase {
     private func run<Master: ShardMasterServer, Clerk: ShardMasterClerk>(
         _ master: Master.Type, _ clerk: Clerk.Type,
@@ -37,44 +37,44 @@ final class MasterCheckTests: XCTestCase {
             })
     }
 
-    func testNoConfigurations() {
+    func testEmptyConfigurationListIsReported() {
         let failure = run(ReportsNothing.self, Clerk.self) { try await $0.makeAdministrator().query() }
         assert(failure, .misuse, says: "'s inspect() reports no configuration", asks: "start with configuration 0")
     }
 
-    func testNumbersWithAGap() {
+    func testGapInConfigurationNumbersIsReported() {
         let failure = run(SkipsANumber.self, Clerk.self) { try await $0.makeAdministrator().query() }
         assert(
             failure, .configurationsDiffer, says: " has configuration 7 at index 1 of its list",
             asks: "add one configuration at the end")
     }
 
-    func testAnAnswerThatNobodyHas() {
+    func testQueryReturningWrongConfigurationIsReported() {
         let failure = run(ShardMaster.self, Invents.self) { cluster in
             try await cluster.makeAdministrator().query(0)
         }
         assert(failure, .wrongValue, says: "query(0)", asks: "only for -1 and for numbers")
     }
 
-    /// The Raft servers inside are held to Raft's rules, and called by the names of Lab 4.
-    func testRulesOfRaft() {
+    /// Raft's invariants also apply inside the shard master, and failures use Lab 4's server names.
+    func testRaftInvariantsAreCheckedInShardMaster() {
         let failure = run(CommitsWhatIsNotThere.self, Clerk.self) { try await $0.makeAdministrator().query() }
         assert(failure, .commitWentBack, says: "'s commit index is 7, but its log ends at", asks: "min(leaderCommit")
         XCTAssert(failure?.message.hasPrefix("M") == true, failure?.message ?? "")
     }
 
-    func testAMasterThatDoesNotRecover() {
+    func testMasterThatDoesNotRecoverIsReported() {
         let failure = run(ShardMaster.self, NeverAnswers.self) { _ in }
         assert(failure, .notRecovered, says: "a query had no answer within 10 s", asks: "try the next server")
     }
 }
 
-/// The reference, but for what it says of itself.
-private protocol Boaster: ShardMasterServer where Raft == Lab2Raft.Raft {
+/// Wraps the reference shard master. A conforming type supplies a faulty `inspect()`.
+private protocol WrappedServer: ShardMasterServer where Raft == Lab2Raft.Raft {
     nonisolated var master: ShardMaster { get }
 }
 
-extension Boaster {
+extension WrappedServer {
     nonisolated var node: Node { master.node }
     nonisolated var raft: Lab2Raft.Raft { master.raft }
     func run() async throws { try await master.run() }
@@ -83,7 +83,7 @@ extension Boaster {
     }
 }
 
-private actor ReportsNothing: Boaster {
+private actor ReportsNothing: WrappedServer {
     nonisolated let master: ShardMaster
     init(node: Node, peers: [Peer], me: Int, shards: Int) {
         master = ShardMaster(node: node, peers: peers, me: me, shards: shards)
@@ -93,7 +93,7 @@ private actor ReportsNothing: Boaster {
     }
 }
 
-private actor SkipsANumber: Boaster {
+private actor SkipsANumber: WrappedServer {
     nonisolated let master: ShardMaster
     init(node: Node, peers: [Peer], me: Int, shards: Int) {
         master = ShardMaster(node: node, peers: peers, me: me, shards: shards)
@@ -105,7 +105,7 @@ private actor SkipsANumber: Boaster {
     }
 }
 
-/// The reference, but for what the Raft server inside says of itself.
+/// The reference, except that its Raft leader reports a commit index beyond its log.
 private actor CommitsWhatIsNotThere: ShardMasterServer {
     actor Raft: RaftPeer {
         nonisolated let raft: Lab2Raft.Raft
@@ -139,18 +139,18 @@ private actor CommitsWhatIsNotThere: ShardMasterServer {
     }
 }
 
-/// The reference's clerk, but for what it answers.
-private protocol Liar: ShardMasterClerk {
+/// Wraps the reference clerk. A conforming type supplies a faulty `query`.
+private protocol WrappedClerk: ShardMasterClerk {
     var clerk: Clerk { get }
 }
 
-extension Liar {
+extension WrappedClerk {
     func join(_ groups: [Int: [String]]) async throws { try await clerk.join(groups) }
     func leave(_ groups: [Int]) async throws { try await clerk.leave(groups) }
     func move(shard: Int, to group: Int) async throws { try await clerk.move(shard: shard, to: group) }
 }
 
-private actor Invents: Liar {
+private actor Invents: WrappedClerk {
     nonisolated let node: Node
     let clerk: Clerk
     init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }
@@ -159,7 +159,7 @@ private actor Invents: Liar {
     }
 }
 
-private actor NeverAnswers: Liar {
+private actor NeverAnswers: WrappedClerk {
     nonisolated let node: Node
     let clerk: Clerk
     init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }

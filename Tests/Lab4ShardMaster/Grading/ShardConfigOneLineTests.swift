@@ -6,7 +6,7 @@ import XCTest
 @testable import SimulatedWorld
 
 final class ShardConfigOneLineTests: XCTestCase {
-    func testConfigurations() {
+    func testConfigurationIsFormattedOnOneLine() {
         let groups = [101: ["S101.0"], 100: ["S100.0"]]
         let shards = [100, 100, 101, 101, 100, 101, 100, 101, 100, 101]
         XCTAssertEqual(

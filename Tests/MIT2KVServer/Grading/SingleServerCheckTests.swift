@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 @testable import MIT2KVServerGrading
 
-/// Each check of MIT2 finds what it is for.
+/// Each check of MIT2 detects the bug that it targets.
 final class SingleServerCheckTests: XCTestCase {
     private func run<C: VersionedClerk>(
         _ clerk: C.Type, _ body: @escaping @Sendable (SingleServerCluster<KVServer, C>) async throws -> Void
@@ -12,7 +12,7 @@ final class SingleServerCheckTests: XCTestCase {
         Scenario(SingleServerCluster<KVServer, C>.self, (), timeLimit: .seconds(30), body: body).run(seed: 1).failure
     }
 
-    func testMaybeCanTakeEffectAfterItsReturn() {
+    func testPutThatReturnsMaybeWithoutWaitingIsReported() {
         let failure = run(LateClerk.self) { cluster in
             let client = cluster.makeClient()
             try await client.put("k", "maybe", version: 0)
@@ -25,7 +25,7 @@ final class SingleServerCheckTests: XCTestCase {
         XCTAssertEqual(failure?.kind, .needlessMaybe)
     }
 
-    func testACopyCanTakeEffectAfterNoKey() {
+    func testDelayedDuplicatePutMayTakeEffectAfterNoKey() {
         let failure = run(Clerk.self) { cluster in
             let (world, writer, other) = (cluster.world, cluster.makeClient(), cluster.makeClient())
             let rule = world.messages.delay(.requests(from: [writer.machineNumber], to: [0]), by: .seconds(2))
@@ -70,7 +70,7 @@ final class SingleServerCheckTests: XCTestCase {
         XCTAssertEqual(failure?.message.contains("acquired the lock before any put"), true)
     }
 
-    func testALockThatIsNeverReleased() {
+    func testUnreleasedLockIsReported() {
         let failure = run(Clerk.self) { try await $0.makeLock(Lock.self, named: "a", for: $0.makeClient()).acquire() }
         XCTAssertEqual(failure?.kind, .lockUnavailable)
     }

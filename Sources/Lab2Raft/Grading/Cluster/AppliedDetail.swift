@@ -2,7 +2,7 @@ import Harness
 import LabKit
 import Simulation
 
-/// An entry that a server applied, told when somebody reads the trace.
+/// An applied entry in the trace. It is formatted only when the trace is read.
 final class AppliedDetail: TraceDetail {
     private let message: ApplyMessage
 
@@ -10,7 +10,7 @@ final class AppliedDetail: TraceDetail {
         self.message = message
     }
 
-    /// A number that follows from the entry.
+    /// A hash of the entry.
     var fingerprint: UInt64 {
         var digest = Digest()
         switch message {

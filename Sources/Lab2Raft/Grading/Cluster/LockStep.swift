@@ -1,21 +1,21 @@
 import Harness
 import LabRPC
 
-/// The messages among some machines, moved in rounds: all that was sent waits for the end of the round, and then
-/// arrives, is lost, or is kept to come late.
+/// Delivers the messages among some machines in rounds. Each message is held until the round ends, and is then
+/// delivered, lost or delayed.
 ///
-/// So a link can be cut between any message and the next, however fast a solution is. Faults that are placed like this
-/// find more than those that come at random times (Drăgoi et al., "Testing consensus implementations using
-/// communication closure", OOPSLA 2020).
+/// This lets a test cut a link between any two messages, however fast a solution is. Faults that are placed like this
+/// find more bugs than faults at random times (Drăgoi et al., "Testing consensus implementations using communication
+/// closure", OOPSLA 2020).
 final class LockStep {
-    /// There and back is well within the shortest time-out that a call may have.
+    /// Short enough that a round trip fits well within the shortest allowed RPC timeout.
     static let round = Duration.milliseconds(10)
 
     private let world: World
     private let rules: [MessageRule]
     private var late: [Message] = []
 
-    /// From now on no message among these machines moves by itself.
+    /// Starts holding all messages among these machines.
     init(among machines: [Int], in world: World) {
         self.world = world
         let all = Set(machines)
@@ -23,20 +23,20 @@ final class LockStep {
     }
 
     /// Lets one round pass.
-    /// - Parameter fate: what becomes of a message that was sent in it: `delivered`, `held` to come late, or `lost`.
+    /// - Parameter fate: decides whether each message of the round is `delivered`, `held` until later, or `lost`.
     func pass(_ fate: (Message) -> MessageFate) async throws {
         for message in rules.flatMap({ $0.takeHeld() }) { settle(message, fate(message)) }
         try await world.sleep(for: Self.round)
     }
 
-    /// Decides anew about the messages that are late.
+    /// Decides again whether to deliver, hold or lose each delayed message.
     func review(_ fate: (Message) -> MessageFate) {
         let messages = late
         late = []
         for message in messages { settle(message, fate(message)) }
     }
 
-    /// Lets all messages go their way again, the late ones too.
+    /// Delivers the delayed messages, and stops holding new ones.
     func end() {
         review { _ in .delivered }
         for rule in rules { rule.end() }

@@ -6,12 +6,12 @@ import Simulation
 // requirement that is only advice, and the test goes on with a wider bound.
 
 extension RaftCluster {
-    /// How much longer a test waits for such a design.
+    /// The extra time that a test allows for a slower published design.
     package static var grace: Duration { .seconds(40) }
 
     private func number(of requirement: String) -> String { renumbering[requirement] ?? requirement }
 
-    /// The newest term in which a server was seen. It costs no inspection.
+    /// The newest term observed on any server. Reading it does not call `inspect()`.
     package var lastSeenTerm: Int { (0..<size).map { rules.lastSeen($0).term }.max() ?? 0 }
 
     /// Whether outdated candidates explain why there is no leader yet. etcd resets the election timer for every newer

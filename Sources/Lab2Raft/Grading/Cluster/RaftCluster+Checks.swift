@@ -3,8 +3,8 @@ import Foundation
 import LabKit
 import Simulation
 
-// What scenarios ask of a cluster. Each check waits in virtual time as long as MIT's tester waits in real time, and
-// throws a `LabFailure` that says what was wrong.
+// The checks that scenarios run on a cluster. Each check waits in virtual time as long as MIT's tester waits in real
+// time, and throws a `LabFailure` that says what was wrong.
 
 extension RaftCluster {
     // MARK: - Leaders and terms
@@ -30,7 +30,7 @@ extension RaftCluster {
         if try excusesSlowElection(among: servers ?? connectedServers, sinceTerm: term),
             let leader = try await waitForLeader(among: servers ?? connectedServers, within: Self.grace)
         {
-            // Its first heartbeats should arrive, as they have after one of the pauses above.
+            // Let the leader's first heartbeats arrive, as the pauses above would.
             try await sleep(for: .milliseconds(200))
             return leader
         }
@@ -47,7 +47,7 @@ extension RaftCluster {
             question: electionQuestion(among: servers ?? connectedServers))
     }
 
-    /// The one of these servers that leads the newest term.
+    /// Returns the leader with the newest term among these servers.
     /// - Throws: `twoLeaders` if two of them lead one term.
     private func newestLeader(among servers: [Int]) throws -> Int? {
         var leaders: [Int: Int] = [:]
@@ -88,8 +88,8 @@ extension RaftCluster {
         return first.1
     }
 
-    /// The newest term of the connected servers, in a scenario that gives them no reason for an election. If they
-    /// differ, an election is under way, which is a slip.
+    /// The newest term of the connected servers, in a scenario that gives them no reason for an election. If their
+    /// terms differ, an election is under way, which is reported as a minor violation.
     package func settledTerm() throws -> Int {
         let terms = connectedServers.compactMap { status(of: $0)?.term }
         try expectSameTerm(terms.min() ?? 0, as: terms.max() ?? 0)
@@ -134,7 +134,7 @@ extension RaftCluster {
             }
             guard callsMade(by: server) > calls else { continue }
             calls = callsMade(by: server)
-            // Questions that follow each other so soon are one round.
+            // Requests within 50 ms of each other count as one round.
             if lastCall.map({ world.now - $0 > .milliseconds(50) }) ?? true { rounds.append(world.now) }
             lastCall = world.now
         }
@@ -156,7 +156,7 @@ extension RaftCluster {
         group.check(servers ?? [])
         for server in servers ?? connectedServers {
             guard let status = status(of: server), status.isLeader else { continue }
-            // The rules have seen that a majority elected it, so it is left over from an earlier term.
+            // The invariants have confirmed that a majority elected this server, so it is a stale leader.
             if rules.areChecked {
                 try world.report(
                     LabFailure(
@@ -230,7 +230,7 @@ extension RaftCluster {
         return nil
     }
 
-    /// Waits up to 2 seconds until that very command is applied at that index by so many servers.
+    /// Waits up to 2 seconds until the given number of servers have applied the command at this index.
     private func isApplied(_ command: String, at index: Int, servers: Int) async throws -> Bool {
         try await world.wait(within: .seconds(2)) {
             committedCount(at: index) >= servers && self.command(at: index) == command
@@ -288,11 +288,11 @@ extension RaftCluster {
 
     // MARK: - Recovery
 
-    // Whatever a scenario did to a cluster, once every fault has ended it must work again, and soon.
+    // After any scenario, the cluster must make progress again soon after the faults end.
 
     /// Ends every fault, starts and connects all servers, and waits until the cluster works again.
-    /// - Parameter stage: what working means: a leader, or a new command that all servers have applied.
-    /// - Throws: `notRecovered` with what stands in the way.
+    /// - Parameter stage: decides whether a leader is enough, or all servers must also apply a new command.
+    /// - Throws: `notRecovered`, with the likely reasons.
     func recover(to stage: Stage) async throws {
         endFaults()
         let start = world.now
@@ -340,7 +340,7 @@ extension RaftCluster {
                 """)
     }
 
-    /// Who leads the newest term that anybody knows.
+    /// The servers that claim to lead the newest term of any running server.
     private var newestLeaders: [Int] {
         let states = (0..<size).compactMap { server in status(of: server).map { (server, $0) } }
         let newest = states.map(\.1.term).max()

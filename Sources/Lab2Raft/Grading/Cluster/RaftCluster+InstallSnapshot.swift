@@ -2,11 +2,11 @@ import Harness
 import LabKit
 import Simulation
 
-// What a follower does with InstallSnapshot, as far as it shows from outside.
+// Checks on the observable effects of InstallSnapshot on a follower.
 
 extension RaftCluster {
-    /// A follower that receives nothing but snapshots may start no election while `body` runs.
-    /// - Parameter fault: what failed all the same, to end the sentence "though nothing failed".
+    /// Checks that a follower that receives only snapshots starts no election while `body` runs.
+    /// - Parameter fault: any fault that the scenario did inject; it follows "though nothing failed" in the message.
     /// - Throws: `timerIgnoresSnapshot`, or `unstableTerm` if it was the leader that had been silent.
     package func expectNoElection(
         by follower: Int, under leader: Int, though fault: String = "", during body: () async throws -> Void
@@ -40,9 +40,9 @@ extension RaftCluster {
         try expectSameTerm(term, as: status(of: follower)?.term ?? 0, though: fault)
     }
 
-    /// Finds servers that install a leader's snapshot and then save their shorter log without it. That does harm only
-    /// later, and clients then see the same as after many other mistakes, so this is evidence and not a failure.
-    /// - Parameter didFind: takes a sentence that says what happened, the first time.
+    /// Detects a server that installs a leader's snapshot and saves its shortened log without that snapshot. The harm
+    /// appears only later, with the same symptoms as many other bugs, so this is evidence and not a failure.
+    /// - Parameter didFind: receives a description of the first occurrence.
     package func watchForUnsavedSnapshots(didFind: @escaping (String) -> Void) {
         var before = (0..<size).map { (state: rules.lastSeen($0), disk: group.disks[$0].storage) }
         var isFound = false
@@ -64,7 +64,7 @@ extension RaftCluster {
     }
 }
 
-/// Sees the steps in which a server's state may have changed. No generic type, since it is asked at every step.
+/// Observes the steps that may change a server's state. It runs at every step, so for speed it is not generic.
 private final class StepWatch: StepObserver {
     private let didStep: (_ server: Int) -> Void
 

@@ -2,7 +2,7 @@ import Harness
 import LabRPC
 import Simulation
 
-// Who may talk to whom, and what becomes of messages.
+// Connectivity, partitions and network conditions.
 
 extension RaftCluster {
     /// Disconnects a server from all servers, including itself, in both directions.
@@ -71,7 +71,7 @@ extension RaftCluster {
         world.simulator.trace.record(.linksChanged, subject: MachineNames.tester, text: change)
     }
 
-    /// Brings the network in line with what is connected, parted and cut: the one place that does.
+    /// Applies the connections, the partition and the cut links to the network. No other method does so.
     private func updateLinks() {
         for from in 0..<size {
             for to in 0..<size { world.network.setLink(from: from, to: to, isUp: isLinkUp(from: from, to: to)) }
@@ -107,9 +107,9 @@ extension RaftCluster {
     public var bytesSent: Int { world.network.traffic.bytes }
 }
 
-// It would be a type of its own for each solution, and be looked up at every step, if it were part of the class.
+// Nested in `RaftCluster`, this type would be generic, and its metadata would be looked up at every step.
 
-/// One direction between two servers.
+/// A one-way link between two servers.
 struct Link: Hashable {
     let from: Int
     let to: Int

@@ -5,25 +5,26 @@ extension RaftCluster {
     /// - Throws: `tooSlow`.
     public func expectHeartbeatsAtOnce(among servers: [Int]) async throws {
         let election = world.mark("a new leader is elected and its first heartbeats are due")
-        let look = Duration.milliseconds(1)
-        guard let leader = try await waitForLeader(among: servers, within: .seconds(5), lookingEvery: look),
+        let poll = Duration.milliseconds(1)
+        guard let leader = try await waitForLeader(among: servers, within: .seconds(5), lookingEvery: poll),
             let term = status(of: leader)?.term
         else { return }
         election.reach()
-        // Who looks every 50 ms what there is to do is quick enough; the next interval comes after 100.
-        let (sight, limit) = (world.now, Duration.milliseconds(80))
+        // The limit accepts a leader that polls every 50 ms, but not one that waits 100 ms for its next heartbeat.
+        let (seenAt, limit) = (world.now, Duration.milliseconds(80))
         world.enforces(limit, .tooSlow)
         try await sleep(for: limit)
-        let deaf = servers.first { $0 != leader && (rules.lastHeard(by: $0, from: leader) ?? .zero) + look < sight }
-        // It may have been deposed meanwhile.
-        guard rules.areChecked, let deaf, status(of: leader)?.isLeader == true, status(of: leader)?.term == term else {
+        let late = servers.first { $0 != leader && (rules.lastHeard(by: $0, from: leader) ?? .zero) + poll < seenAt }
+        // The leader may have been deposed meanwhile.
+        guard rules.areChecked, let late, status(of: leader)?.isLeader == true, status(of: leader)?.term == term
+        else {
             return
         }
         try world.report(
             LabFailure(
-                .tooSlow, nodes: [leader, deaf], term: term, section: "Figure 2",
+                .tooSlow, nodes: [leader, late], term: term, section: "Figure 2",
                 message: """
-                    S\(leader) won the election of term \(term), but none of its requests reached S\(deaf) in the next \
+                    S\(leader) won the election of term \(term), but none of its requests reached S\(late) in the next \
                     \(limit.inMilliseconds) ms. A message takes only a few milliseconds.
                     """,
                 question:
@@ -61,16 +62,16 @@ extension RaftCluster {
         guard let last = (0..<count).map({ submit("burst, \($0)", to: leader) }).last ?? nil, last.isLeader else {
             return
         }
-        // Who looks every 50 ms what there is to do is quick enough; the next heartbeat comes after 100.
+        // The limit accepts a leader that polls every 50 ms, but not one that waits 100 ms for its next heartbeat.
         let rest = Duration.milliseconds(80)
         world.enforces(rest, .tooSlow)
-        var rests = 0
+        var stalls = 0
         while let before = inspect(leader), before.role == .leader, before.commitIndex < last.index {
             let goesOn = try await world.wait(within: rest, lookingEvery: .milliseconds(2)) {
                 inspect(leader)?.commitIndex != before.commitIndex
             }
-            if !goesOn { rests += 1 }
-            guard rests == 3 else { continue }
+            if !goesOn { stalls += 1 }
+            guard stalls == 3 else { continue }
             return try world.report(
                 LabFailure(
                     .tooSlow, nodes: [leader], term: last.term, index: before.commitIndex + 1, section: "5.3",

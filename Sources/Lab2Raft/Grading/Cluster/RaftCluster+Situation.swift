@@ -3,7 +3,7 @@ import LabKit
 import LabRPC
 import Simulation
 
-// What a failure tells of the cluster: what its servers are doing, why there is no progress, and what to ask then.
+// Text for failure reports: the servers' states, the reasons for a lack of progress, and questions for the student.
 
 extension RaftCluster {
     /// Formats server IDs as a list, such as `S0, S2 and S3`.
@@ -13,7 +13,7 @@ extension RaftCluster {
         return names.count == 1 ? last : names.dropLast().joined(separator: ", ") + " and " + last
     }
 
-    /// A number of servers as people read it: `no server`, `1 server`, `3 servers`.
+    /// Formats a count as `no server`, `1 server` or `3 servers`.
     func serverCount(_ count: Int) -> String {
         count == 0 ? "no server" : count == 1 ? "1 server" : "\(count) servers"
     }
@@ -31,7 +31,7 @@ extension RaftCluster {
         .joined(separator: " ")
     }
 
-    /// What to ask when there is a leader, but no progress.
+    /// The question for the student when there is a leader but no progress.
     func stuckQuestion(_ leader: Int) -> String {
         let states = (0..<size).compactMap { inspect($0) }
         let hasSameLogs = states.allSatisfy {
@@ -50,7 +50,7 @@ extension RaftCluster {
             """
     }
 
-    /// For how long nobody has stood for election, in words; nil if somebody leads, or stood not long ago.
+    /// A sentence on how long no server has started an election; nil if there is a leader or a recent candidate.
     package var silence: String? {
         guard let servers = rules.monitor?.cluster.servers,
             !connectedServers.contains(where: { status(of: $0)?.isLeader == true })
@@ -59,7 +59,7 @@ extension RaftCluster {
         return pause > .seconds(3) ? "No server was a candidate in the last \(pause.inSeconds) s." : nil
     }
 
-    /// What is known about why there is no progress: whose timer never fired, and who didn't vote for whom.
+    /// Describes the known reasons for a lack of progress: election timers that never fired, and refused votes.
     var obstacles: String {
         guard let cluster = rules.monitor?.cluster else { return "" }
         if cluster.servers.allSatisfy({ $0.lastCandidacy == nil }) {
@@ -78,7 +78,7 @@ extension RaftCluster {
         return (sentences + refusals(cluster)).joined(separator: " ")
     }
 
-    /// Who didn't vote for whom in the last election, a sentence for each candidate.
+    /// One sentence for each candidate of the last election, naming the servers that did not vote for it.
     private func refusals(_ cluster: ClusterView) -> [String] {
         if rules.monitor?.keepsVotes == true {
             return ["A server kept its votedFor when it entered a newer term, so it could not vote in that term."]
@@ -91,7 +91,7 @@ extension RaftCluster {
         }
     }
 
-    /// What a tutor asks when none of these servers leads.
+    /// The question for the student when none of these servers is the leader.
     func electionQuestion(among servers: [Int]) -> String {
         let candidacies = servers.compactMap { rules.monitor?.cluster.servers[$0].lastCandidacy }
         guard let last = candidacies.max() else {
@@ -119,19 +119,19 @@ extension RaftCluster {
 
     // MARK: - Terms
 
-    // How a term ended that should have gone on: somebody began the next one.
+    // These explain a term that ended unexpectedly because a server started the next one.
 
-    /// When the first server went beyond a term; nil if none has, or nobody looked.
+    /// The time at which a server first entered a later term; nil if none has, or if invariants are not checked.
     package func end(ofTerm term: Int) -> VirtualTime? { successor(ofTerm: term)?.time }
 
     private func successor(ofTerm term: Int) -> (server: Int, time: VirtualTime)? {
         rules.monitor?.cluster.beginnings.filter { $0.key > term }.min { $0.key < $1.key }?.value
     }
 
-    /// The newest term in which a server is.
+    /// The newest term of any running server.
     var newestTerm: Int { (0..<size).compactMap { status(of: $0)?.term }.max() ?? 0 }
 
-    /// Who began the next term, and what it had heard until then, in words; empty if nobody knows.
+    /// Describes the server that started the next term and the last request that it received; empty if unknown.
     func prelude(toTermAfter term: Int) -> String {
         guard let (server, time) = successor(ofTerm: term) else { return "" }
         let number = group.numbers[server]

@@ -37,7 +37,7 @@ extension RaftCluster {
                 crash(victim)
                 try await agree(on: "round \(round), without S\(victim)", servers: size - 1, retry: true)
             }
-            // Perhaps enough for a snapshot that the victim lacks.
+            // These commands may trigger a snapshot that the failed server lacks.
             for number in 0..<(5 + random(below: 10)) { _ = submit("round \(round), \(number)", to: sender) }
             let present = victims == .none ? size : size - 1
             try await agree(on: "round \(round), the last", servers: present, retry: true)
@@ -52,8 +52,8 @@ extension RaftCluster {
         if let failure = missingCompaction { throw failure }
     }
 
-    /// From now on a snapshot that is saved in a step must be the one that the log begins with, and a service may
-    /// read its snapshot from the disk when its server restarts.
+    /// Starts checking that each saved snapshot matches the start of the log, and lets a service read its snapshot from
+    /// the disk after a restart.
     func checkSnapshots() {
         group.observeSteps(
             by: SnapshotWatch(on: group.disks) { [unowned self] server, bytes in
@@ -99,7 +99,8 @@ extension RaftCluster {
         }
     }
 
-    /// A log that is too long is a slip. This is the failure if, even after that, no log has ever been compacted.
+    /// The failure to report if a log has outgrown its bound and no server has ever compacted its log. An oversized log
+    /// alone is only a minor violation.
     package var missingCompaction: LabFailure? {
         guard let slip = world.findings.tolerated.first(where: { $0.kind == .stateTooLarge }),
             (0..<size).allSatisfy({ inspect($0)?.snapshotIndex ?? 0 == 0 })
@@ -128,7 +129,7 @@ extension RaftCluster {
         }
     }
 
-    /// Like `expectApplied`, but a server that is only late has made a slip.
+    /// Like `expectApplied`, but catching up late is only a minor violation.
     package func expectCatchUp(of server: Int, to index: Int, within limit: Duration, after event: String) async throws
     {
         try await expectCatchUp(within: limit, until: { lastApplied(on: server) >= index }) {
@@ -139,7 +140,7 @@ extension RaftCluster {
     /// Waits for a follower to catch up.
     /// - Parameters:
     ///   - isOver: whether the caller has waited for `limit` already.
-    ///   - failure: makes a failure of a kind, after a time.
+    ///   - failure: builds the failure from its kind and the time waited.
     /// - Throws: `tooSlow` after the limit, and `noAgreement` if it still has not caught up much later.
     package func expectCatchUp(
         within limit: Duration, isOver: Bool = false, until isDone: () -> Bool,
@@ -186,7 +187,7 @@ extension RaftCluster {
     }
 }
 
-/// Sees the snapshots that servers save. No generic type, since it is asked at every step.
+/// Observes the snapshots that servers save. It runs at every step, so for speed it is not generic.
 private final class SnapshotWatch: StepObserver {
     private let disks: [SimulatedDisk]
     private let didSave: (_ server: Int, [UInt8]) -> Void
@@ -201,7 +202,7 @@ private final class SnapshotWatch: StepObserver {
     }
 }
 
-/// Sees servers restart.
+/// Calls a closure whenever a server restarts.
 private final class RestartWatch: LifeObserver {
     private let didRestart: (_ server: Int) -> Void
 

@@ -14,7 +14,7 @@ struct Wait: Equatable {
 }
 
 extension RaftCluster {
-    /// Notes what the scenario waits for, until `endWait`.
+    /// Records what the scenario waits for, until `endWait`.
     func beginWait(for goal: Wait.Goal) -> Wait {
         let wait = Wait(goal: goal, since: world.now)
         waits.append(wait)

@@ -19,21 +19,21 @@ import Simulation
 public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// A server: its Raft part, which is watched, and the whole of it, whose life it is. In Lab 2 both are one.
+    /// A server's Raft peer, which is monitored, and its top-level actor, which is run. In Lab 2 they are the same.
     package struct Server: Sendable {
         package let raft: Raft
         package let whole: any LabActor
 
         /// - Parameters:
-        ///   - raft: its Raft part.
-        ///   - whole: the whole of it.
+        ///   - raft: the Raft peer.
+        ///   - whole: the top-level actor.
         package init(raft: Raft, whole: any LabActor) {
             self.raft = raft
             self.whole = whole
         }
     }
 
-    /// How a server is created on its node, and what takes its entries.
+    /// Creates a server on its node, given the callback that receives its applied entries.
     package typealias Maker = (Node, [Peer], _ me: Int, @escaping Apply) -> Server
 
     /// The time that MIT's tests allow for one election. Scenarios use it as the unit of their pauses.
@@ -41,16 +41,16 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     /// The simulated run, with its network, clock and randomness.
     public let world: World
-    /// The servers' lives and disks.
+    /// Starts and crashes the servers, and holds their disks.
     package let group: ReplicaGroup<Server>
-    /// Holds the servers to the rules at every step.
+    /// Checks Raft's invariants at every step.
     let rules: RaftRules
-    /// How far the solution is expected to be; nil to hold it to no rule but what the scenario checks.
+    /// Selects the invariants to check; nil leaves only the scenario's own checks.
     package let stage: Stage?
     /// The numbers that the test's rubric gives to requirements of Lab 2, where they differ.
     var renumbering: [String: String] = [:]
     var connected: [Bool]
-    /// Who may talk to whom during a partition; nil if there is none.
+    /// The sides of the current partition; nil if there is none.
     var sides: [[Int]]?
     var cutLinks: Set<Link> = []
     var applied: AppliedLog
@@ -58,18 +58,18 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     var waits: [Wait] = []
     /// Whether every quorum is a majority of all servers.
     private(set) var hasFixedMembers: Bool = true
-    /// Randomness of its own for what isn't the scenario's affair, so that neither disturbs the other.
+    /// A separate random stream for the service's pauses, so that they do not affect the scenario's draws.
     private var serviceChoices: ChoiceStream
     private var servicePauses: [Int: Duration] = [:]
-    /// The machines whose service is taking an entry right now.
+    /// The machines whose service is currently inside `apply`.
     private var applying: Set<ObjectIdentifier> = []
 
     /// Creates a cluster; its servers neither run nor are connected until they are started.
     /// - Parameters:
     ///   - size: the number of servers.
     ///   - world: the run it belongs to.
-    ///   - stage: how far the solution is expected to be; nil to hold it to no rule but what the scenario checks.
-    ///   - inspectService: what the service above a server reports of itself; nothing if it is the harness's own.
+    ///   - stage: selects the invariants to check; nil leaves only the scenario's own checks.
+    ///   - inspectService: reads the state of the service above Raft; the harness's own service has none.
     ///   - make: how a server is created; by default it is a Raft server alone.
     package init(
         size: Int, world: World, stage: Stage?,
@@ -87,7 +87,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         let service = Service()
         group = ReplicaGroup(names: (0..<size).map { "S\($0)" }, world: world, life: \.whole) {
             node, peers, me, platform in
-            make(node, peers, me) { await service.cluster?.serviceTakes($0, from: me, platform) }
+            make(node, peers, me) { await service.cluster?.deliverToService($0, from: me, platform) }
         }
         precondition(group.numbers.first == 0, "a cluster's servers are the first machines of a run")
         rules = RaftRules(of: group, stage: stage) { server, platform in
@@ -97,13 +97,13 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         group.observeLives(by: self)
     }
 
-    /// Finds the cluster, which has its service and is created after it.
+    /// Lets the `apply` callbacks reach the cluster, which is initialised after they are created.
     private final class Service: @unchecked Sendable {
         // @unchecked: used on the run's thread only.
         weak var cluster: RaftCluster?
     }
 
-    /// From now on somebody else says whose agreement decides: until then it is a majority of all (Lab 7).
+    /// Lets `electorate` define the quorums, instead of a majority of all servers (Lab 7).
     package func follow(_ electorate: any Electorate) {
         hasFixedMembers = false
         rules.follow(electorate)
@@ -158,7 +158,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     /// Whether a server is running.
     public func isRunning(_ server: Int) -> Bool { has(server) && group.isRunning(server) }
 
-    /// Whether a test names a server that it would have, if its run had not been made smaller: as if that were down.
+    /// Whether shrinking has removed this server from the run. Such a server is treated as down.
     func isLeftOut(_ server: Int) -> Bool { server >= size && server < size + world.serversLeftOut }
 
     /// Whether a server exists. If not, that is the test's mistake, unless shrinking has removed the server.
@@ -166,14 +166,14 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         !isLeftOut(server) && group.has(server, in: call)
     }
 
-    /// The service above Raft: takes an entry, and sometimes takes its time.
-    private func serviceTakes(_ message: ApplyMessage, from server: Int, _ platform: SimulatedPlatform) async {
-        // Nobody hears of what is only tried.
+    /// The simulated service above Raft. It consumes an applied entry, and sometimes pauses.
+    private func deliverToService(_ message: ApplyMessage, from server: Int, _ platform: SimulatedPlatform) async {
+        // A trial restart must have no visible effects.
         guard !platform.isTrial else { return }
         didApply(message, on: server, platform)
         applying.insert(ObjectIdentifier(platform))
         defer { applying.remove(ObjectIdentifier(platform)) }
-        // A slow one is not done before its pause is over, and by then Raft may have got a newer snapshot.
+        // A slow service takes its snapshot after the pause, when Raft may already have installed a newer one.
         if let pause = servicePauses[server] {
             try? await platform.pause(for: pause)
             return await takeSnapshot(after: message, on: server, platform)
@@ -218,7 +218,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
                         """,
                     question: "Is each call of apply awaited before the next? Does only one task call apply?")
             }
-            try passOwnEntries(before: message, on: server)
+            try applyHiddenNoOps(before: message, on: server)
             try applied.apply(message, on: server)
             if case .command(let index, let term, let bytes) = message {
                 try rules.didApply(bytes, index: index, term: term, by: server)
@@ -228,8 +228,8 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         }
     }
 
-    /// A server may keep leaders' own entries from its service, as hashicorp/raft does. They count as empty commands.
-    private func passOwnEntries(before message: ApplyMessage, on server: Int) throws(LabFailure) {
+    /// A server may hide leaders' no-op entries from its service, as hashicorp/raft does. They count as empty commands.
+    private func applyHiddenNoOps(before message: ApplyMessage, on server: Int) throws(LabFailure) {
         guard case .command(let next, let later, _) = message, let monitor = rules.monitor else { return }
         for index in stride(from: applied.lastAvailableIndex(on: server) + 1, to: next, by: 1) {
             guard index <= max(rules.lastSeen(server).lastIndex, commitCount) + 1,
@@ -240,7 +240,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         }
     }
 
-    // MARK: - Asking servers
+    // MARK: - Calling servers
 
     /// Passes a command to a server's `start`.
     /// - Returns: the result; nil if the server isn't running.
@@ -257,23 +257,23 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
         world.simulator.callDidReturn()
         if let operation { world.recorder?.didSubmit(operation, submission) }
         rules.didSubmit(bytes, to: server, submission)
-        // If the power failed meanwhile, nobody hears of the answer.
+        // If the power failed during the call, its result is lost.
         return running.platform.machine.isRunning ? submission : nil
     }
 
-    /// A server has done what a test asked it for: it is held to the rules as after a step.
+    /// Checks a server's invariants after a test has called it directly.
     package func didAsk(_ server: Int) { rules.didAsk(server) }
 
     /// A server's term and whether it believes it leads; nil if it isn't running.
     public func status(of server: Int) -> (term: Int, isLeader: Bool)? {
         guard has(server), let running = group.running[server] else { return nil }
         let status = world.visit(running.replica.raft, on: running.platform) { $0.status() }
-        if rules.areChecked, let state = inspect(server) { expectTruth(of: server, status, state) }
+        if rules.areChecked, let state = inspect(server) { expectSameStatus(of: server, status, state) }
         return status
     }
 
-    /// What `inspect` reports must be what `status` says: all checks rest on it.
-    private func expectTruth(of server: Int, _ status: (term: Int, isLeader: Bool), _ state: RaftState) {
+    /// Checks that `inspect` agrees with `status`, because all other checks rely on it.
+    private func expectSameStatus(of server: Int, _ status: (term: Int, isLeader: Bool), _ state: RaftState) {
         guard status.isLeader != (state.role == .leader) || status.term != state.term else { return }
         world.fail(
             LabFailure(
@@ -298,7 +298,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     /// The bytes of the snapshot on a server's disk.
     public func snapshotSize(of server: Int) -> Int { group.snapshotSize(of: server) }
 
-    // MARK: - What was applied
+    // MARK: - Applied entries
 
     /// The command at an index, once any server has applied it.
     public func command(at index: Int) -> String? {
@@ -332,10 +332,10 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 }
 
 extension RaftCluster: LifeObserver {
-    /// From now on the server applies in a new life.
+    /// Resets the applied index for the server's new incarnation.
     package func serverWillStart(_ server: Int) { applied.serverDidStart(server) }
 
-    /// However it came to start, it is connected.
+    /// Connects the server, whether the scenario or the nemesis started it.
     package func serverDidStart(_ server: Int, isRestart: Bool) { connect(server) }
 
     package func serverDidCrash(_ server: Int) {

@@ -49,7 +49,7 @@ extension KVCluster {
         let reader = makeClient()
         for round in 0..<3 {
             let end = world.now + load.duration
-            async let faults: Void = part(load, until: end)
+            async let faults: Void = partitionRepeatedly(load, until: end)
             let expected = try await withThrowingTaskGroup(of: (Int, String).self) { group in
                 for client in clients {
                     group.addTask { (client.number, try await self.use(client, load, round, until: end)) }
@@ -109,7 +109,7 @@ extension KVCluster {
     }
 
     /// Partitions the servers at random until `end`, and then heals the network.
-    private func part(_ load: ClientLoad, until end: VirtualTime) async throws {
+    private func partitionRepeatedly(_ load: ClientLoad, until end: VirtualTime) async throws {
         let areLong = world.faults.profile?.hasLongPartitions == true
         guard load.partitions || areLong else { return }
         let longest = areLong ? Duration.seconds(6) : .milliseconds(1200)

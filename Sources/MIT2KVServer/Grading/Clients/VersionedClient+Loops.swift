@@ -116,7 +116,7 @@ extension VersionedClient {
     }
 }
 
-// For `expectRecovery`.
+// `expectRecovery` needs this conformance.
 extension VersionedClient: StoreClient {
     package func put(_ key: String, _ value: String) async throws { try await putAtLeastOnce(key, value) }
 

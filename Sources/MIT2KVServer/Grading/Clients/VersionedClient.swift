@@ -106,7 +106,7 @@ public final class VersionedClient<Clerk: VersionedOperations>: @unchecked Senda
     }
 }
 
-/// For example `'b', version 2`.
+/// Formats the result of a get, such as `'b', version 2`.
 func words(_ found: VersionedValue?) -> String {
     guard let found else { return "no key" }
     return "\(found.value.isEmpty ? "''" : oneLine(bytes: Array(found.value.utf8))), version \(found.version)"

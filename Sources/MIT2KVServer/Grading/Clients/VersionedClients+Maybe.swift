@@ -18,7 +18,7 @@ extension RecordedClients where Object == VersionedRegisterModel {
     package func expectNoAbandonedPut() throws {
         let operations = history.operations
         guard world.revision.checksReasonForMaybe, operations.contains(where: { $0.output == .maybe }) else { return }
-        // A version was current no later than `since`, and no earlier than `until`.
+        // Each version was current at least from `since` to `until`.
         var (since, until): ([KeyVersion: Int], [KeyVersion: Int]) = ([:], [:])
         for operation in operations {
             guard let end = operation.end else { continue }
@@ -38,7 +38,7 @@ extension RecordedClients where Object == VersionedRegisterModel {
                 version == 0 || since[KeyVersion(key, version), default: .max] < operation.call,
                 until[KeyVersion(key, version), default: .min] > end
             else { continue }
-            // The argument holds only if the results are true.
+            // This reasoning holds only if the history is linearizable.
             if let failure { throw failure }
             let machine: Int = history.machine(of: operation.client)
             var abandoned: LabFailure = LabFailure(

@@ -30,7 +30,7 @@ extension RecordedClients where Object == VersionedRegisterModel, Clerk: Version
             question: question)
     }
 
-    /// A sentence that says who waits for what, and since when.
+    /// Describes a waiting client, its operation and the start of its wait.
     package func describe(_ waiting: Waiting) -> String {
         """
         \(world.names[waiting.machineNumber]) has waited since \(waiting.since) for an answer to \

@@ -2,7 +2,7 @@ import Adversary
 import KeyValueClients
 import MITKit
 
-/// Lets the adversary's workload, which knows no versions, use a store that has them.
+/// Adapts a versioned store to the adversary's workload, which does not use versions.
 package struct VersionedSearchClient<Clerk: VersionedOperations>: SearchClient {
     /// The highest version of each key that any client has seen.
     fileprivate final class Versions: @unchecked Sendable {
@@ -43,7 +43,7 @@ package struct VersionedSearchClient<Clerk: VersionedOperations>: SearchClient {
 }
 
 extension VersionedClient {
-    /// The client as `Demand.newClient` needs it.
+    /// This client, adapted for `Demand.newClient`.
     package var forSearch: VersionedSearchClient<Clerk> { VersionedSearchClient(client: self, versions: .init()) }
 }
 

@@ -24,8 +24,8 @@ package struct Arguments {
         return value
     }
 
-    /// Takes `--name VALUE`, where the value is one of a few.
-    /// - Throws: if it is another.
+    /// Takes `--name VALUE`, where the value is a case of an enum.
+    /// - Throws: if the value matches no case.
     package mutating func choice<Choice: RawRepresentable<String> & CaseIterable>(
         _ name: String
     ) throws -> Choice? {
@@ -69,8 +69,8 @@ package struct Arguments {
         return true
     }
 
-    /// Takes all that is left, when all options were taken.
-    /// - Throws: if one of them looks like an option.
+    /// Takes the remaining words. Call it after taking all options.
+    /// - Throws: if a word looks like an option.
     package mutating func rest() throws -> [String] {
         if let word = words.first(where: { $0.hasPrefix("--") }) {
             throw CommandError("'\(word)' is not expected here. Add --help to see the usage.", status: 2)
@@ -79,7 +79,7 @@ package struct Arguments {
         return words
     }
 
-    /// To be called when all options were taken.
+    /// Checks that all words have been taken.
     /// - Throws: if a word is left.
     package func finish() throws {
         if let word = words.first {

@@ -3,7 +3,7 @@ import Foundation
 /// An error that stops a command: a message for the user, and the exit status.
 package struct CommandError: Error {
     package let message: String
-    /// 1: it ran and something was wrong; 2: it was called wrongly.
+    /// The exit status: 1 for a failure, and 2 for wrong usage.
     package let status: Int32
 
     package init(_ message: String, status: Int32 = 1) {

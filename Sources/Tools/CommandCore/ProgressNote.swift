@@ -2,7 +2,7 @@ import Foundation
 
 /// Shows progress on standard error. On a terminal, it updates a single line.
 package final class ProgressNote: @unchecked Sendable {
-    // @unchecked: the lock guards all of it.
+    // @unchecked: the lock guards all mutable state.
 
     package static let isOnTerminal: Bool = isatty(STDERR_FILENO) == 1
     /// The seconds between two lines in a log.
@@ -31,7 +31,7 @@ package final class ProgressNote: @unchecked Sendable {
         }
     }
 
-    /// Shows how far a build is.
+    /// Shows a build's progress.
     /// - Parameters:
     ///   - subject: what is being built.
     ///   - output: what `swift build` has printed so far, or the end of that.
@@ -40,7 +40,7 @@ package final class ProgressNote: @unchecked Sendable {
             !output.contains("Planning")
         {
             let text = "waiting for another swift command to end before building \(subject)"
-            // A log shows this at once.
+            // Log this message immediately, regardless of the logging interval.
             lock.withLock { if self.text != text { lastLogged = .distantPast } }
             return sayAndLog(text)
         }
@@ -50,7 +50,7 @@ package final class ProgressNote: @unchecked Sendable {
         sayAndLog("building \(subject)" + (step.map { ": \($0.joined(separator: " "))" } ?? ""))
     }
 
-    /// Like `say`, but a log gets a line now and then too.
+    /// Like `say`, but also prints a line periodically if standard error is not a terminal.
     package func sayAndLog(_ text: String) {
         say(text)
         lock.withLock {

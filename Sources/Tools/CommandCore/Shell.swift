@@ -1,11 +1,11 @@
 import Foundation
 
-/// Programs of others.
+/// Runs external programs.
 package enum Shell {
     /// Runs a program, and waits for it.
     /// - Parameter watch: gets the end of the output now and then, while the program runs.
     /// - Returns: its exit status and its output.
-    /// - Throws: `Interruption.Notice` if it was given up, `CommandError` if there is no such program.
+    /// - Throws: `Interruption.Notice` if it was interrupted, `CommandError` if there is no such program.
     package static func run(
         _ words: [String], in directory: String = ".", environment: [String: String] = [:],
         watch: ((_ output: String) -> Void)? = nil
@@ -24,11 +24,11 @@ package enum Shell {
         process.standardOutput = output
         process.standardError = output
         try process.run()
-        var looks = 0
+        var polls = 0
         try Interruption.wait(for: process) {
-            looks += 1
-            guard let watch, looks % 10 == 1, let said = try? Data(contentsOf: file) else { return }
-            watch(String(decoding: said.suffix(2000), as: UTF8.self))
+            polls += 1
+            guard let watch, polls % 10 == 1, let printed = try? Data(contentsOf: file) else { return }
+            watch(String(decoding: printed.suffix(2000), as: UTF8.self))
         }
         return (process.terminationStatus, try String(contentsOf: file, encoding: .utf8))
     }

@@ -10,7 +10,7 @@ extension Command {
         guard let name = arguments.next(), let body = bodies.compactMap({ $0[name] }).first else {
             throw CommandError("this program is started by labs. Run labs help.", status: 2)
         }
-        // What tests the kit itself, or real servers, must not depend on a course.
+        // Commands that test the kit itself or real servers must ignore the course file.
         if all.contains(where: { $0.name == name && !$0.followsCourse }) { setenv(Course.variable, "none", 1) }
         try Course.load(
             hidden: zip(arguments.words, arguments.words.dropFirst()).filter { $0.0 == "--hidden" }.map(\.1))

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Two inputs with one fingerprint are the same input (FNV-1a, 64 bits: against accidents, not against malice).
+/// A 64-bit FNV-1a hash that detects changed inputs. It is not cryptographic.
 package struct Fingerprint: CustomStringConvertible {
     private var hash: UInt64 = 0xcbf2_9ce4_8422_2325
 
@@ -9,12 +9,12 @@ package struct Fingerprint: CustomStringConvertible {
     package var description: String { String(hash, radix: 16) }
 
     package mutating func add(_ data: Data) {
-        // The length first, so that it counts where one piece ends and the next begins.
+        // Hash the length first, so that the boundaries between pieces affect the result.
         add(bytes: withUnsafeBytes(of: UInt64(data.count).littleEndian) { Array($0) })
         add(bytes: Array(data))
     }
 
-    /// The visible files of a folder, with their names.
+    /// Adds the names and contents of a folder's visible files.
     package mutating func add(folder: String) throws {
         for name in try Self.paths(in: folder) {
             add(Data(name.utf8))

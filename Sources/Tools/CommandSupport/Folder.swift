@@ -1,6 +1,6 @@
 import Foundation
 
-/// Files in folders.
+/// Helpers that copy and compare files.
 package enum Folder {
     /// Copies the files that differ, so that the others keep their dates and aren't compiled again.
     package static func copyChanged(from old: String, to new: String) throws {

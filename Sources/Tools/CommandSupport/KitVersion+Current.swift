@@ -1,6 +1,6 @@
 import GradePolicy
 
 extension KitVersion {
-    /// That of the kit in which the command runs.
+    /// The version of the kit in which the command runs.
     package static let current: KitVersion = KitVersion(ofKit: Kit.root)
 }

@@ -2,7 +2,7 @@ import Foundation
 
 /// The links of a Markdown page.
 package struct MarkdownPage {
-    /// Where links lead, with the number of the line.
+    /// The target and the line number of each link.
     package let links: [(line: Int, target: String)]
     private let path: String
     private let name: String

@@ -4,7 +4,7 @@ import Foundation
 package enum Memory {
     package enum Whose { case this, children }
 
-    /// The most that this process, or any child of it that has ended, ever held, in megabytes.
+    /// The peak resident memory of this process, or of its largest terminated child, in megabytes.
     package static func peakMegabytes(of whose: Whose) -> Double {
         var usage = rusage()
         #if os(Linux)
@@ -42,7 +42,7 @@ package enum Memory {
         #endif
     }
 
-    /// The most bytes that this process held since its peak was forgotten, or ever.
+    /// The peak memory of this process in bytes, since its start or the last `forgetPeak()`.
     package static var peak: Int { peak(of: "self") ?? Int(peakMegabytes(of: .this) * 1_048_576) }
 
     /// The peak memory of a running process in bytes, or nil if the operating system does not report it.

@@ -6,10 +6,9 @@ package struct Patch {
 
     package init(file: URL) { self.file = file }
 
-    /// Makes a folder hold the patched reference. That is the reference that a lab is graded with, or, if the patch
-    /// does not fit there, the reference of the whole course.
+    /// Writes the patched reference into a folder. It tries the lab's own reference first, and then the whole course's.
     /// - Parameter lab: a lab's number, such as `Lab2`.
-    /// - Throws: `CommandError` if it fits neither.
+    /// - Throws: `CommandError` if the patch applies to neither.
     package func applyToReference(of lab: String, in folder: String) throws {
         func attempt(_ labs: [String]?) throws {
             try? FileManager.default.removeItem(atPath: folder)

@@ -5,7 +5,7 @@ extension Profile {
     /// The profile that `--profile` or `LAB_PROFILE` names, or else the course's.
     package static var chosen: Profile { chosen(default: Course.current.effectiveProfile) }
 
-    /// - Parameter usual: applies if they name no profile, and decides the version if they name none.
+    /// - Parameter usual: the default profile. It also supplies the version if the user names a profile without one.
     package static func chosen(default usual: Profile) -> Profile {
         Profile(variable: ProcessInfo.processInfo.environment["LAB_PROFILE"], default: usual) ?? usual
     }
@@ -20,7 +20,7 @@ extension Profile {
     }
 
     /// The percentage that `LAB_SAFETY_CAP` names; nil if it is not set.
-    /// - Throws: `CommandError` if it is no percentage.
+    /// - Throws: `CommandError` if it is not a percentage.
     package static func safetyCapOfVariable() throws -> Int? {
         guard let text = ProcessInfo.processInfo.environment["LAB_SAFETY_CAP"], !text.isEmpty else { return nil }
         if let percent = Int(text), (0...100).contains(percent) { return percent }

@@ -3,7 +3,7 @@ import GradePolicy
 
 /// Each version of the puzzles and their code that students were given. `labs release` keeps them for `labs grade`.
 package enum PuzzleEditions {
-    /// It lies beside the course file.
+    /// The folder of the editions, next to the course file.
     package static var folder: String {
         let named: String? = ProcessInfo.processInfo.environment[Course.variable]
         guard let named, !["", "none"].contains(named) else { return Kit.path("ReleasedPuzzles") }

@@ -5,8 +5,7 @@ import RunRecord
 /// The built test bundle, run as a process of its own.
 package struct Grader {
     package let bundle: String
-    /// The lab whose tests are meant, hidden ones included: `Lab2`, `Lab3`, or a part such as `Lab2A`; nil for all
-    /// labs.
+    /// The lab whose tests to run, hidden ones included: `Lab2`, `Lab3`, or a part such as `Lab2A`; nil for all labs.
     package var lab: String?
 
     package init(bundle: String, lab: String? = nil) {
@@ -16,8 +15,8 @@ package struct Grader {
     /// Runs the lab's graders, all of which must pass.
     /// - Parameters:
     ///   - filter: `Target.Class/method`; nil for all of the lab.
-    ///   - processes: how many run at once, if it is all of the lab. Tests differ much in how long they take, and three
-    ///     shares keep two cores busy better than two.
+    ///   - processes: the number of processes if there is no filter. Test durations vary widely, so three processes
+    ///     keep two cores busy better than two.
     ///   - environment: variables to add.
     /// - Returns: a result for each (test, seed).
     /// - Throws: `CommandError` if the bundle can't be run or a test fails.
@@ -37,12 +36,12 @@ package struct Grader {
         return results
     }
 
-    /// Starts all tests of the lab, whatever comes of it, dealt out to some processes.
+    /// Starts all tests of the lab in several processes, without checking their results.
     package func startAll(_ processes: Int = 3, environment: [String: String] = [:]) throws -> [Run] {
         try start(tests(), processes: processes, environment: environment)
     }
 
-    /// Starts some tests, dealt out to some processes.
+    /// Starts tests, distributing them round-robin over several processes.
     package func start(_ tests: [String], processes: Int, environment: [String: String]) throws -> [Run] {
         try (0..<min(processes, tests.count)).map { share in
             let shared = tests.enumerated().filter { $0.offset % processes == share }.map(\.element)
@@ -54,16 +53,15 @@ package struct Grader {
     package struct Outcome {
         /// The result of each (test, seed) pair.
         package var results: [ResultLine] = []
-        /// The processes that ended before they had run all that they should, each in a few words. A crash or a blocked
-        /// thread of lab code is no such death: it is a result like any other.
+        /// A description of each process that ended unexpectedly. A crash or a blocked thread in lab code is reported
+        /// in `results` instead.
         package var deaths: [String] = []
 
         package init() {}
     }
 
-    /// Waits for runs that were started together. Where lab code took a process down, the tests that were to follow run
-    /// in another one.
-    /// - Throws: `Interruption.Notice` if they were given up.
+    /// Waits for runs that were started together. If lab code ends a process, its remaining tests run in a new one.
+    /// - Throws: `Interruption.Notice` on an interruption.
     package func finish(_ runs: [Run], environment: [String: String] = [:]) throws -> Outcome {
         var outcome = Outcome()
         for var run in runs {
@@ -80,7 +78,7 @@ package struct Grader {
         return outcome
     }
 
-    /// Runs the tests that were to follow when lab code took their process down.
+    /// Starts the remaining tests of a process that lab code has crashed or blocked.
     /// - Returns: nil if there are none.
     package func restart(_ run: Run, after results: [ResultLine], environment: [String: String]) throws -> Run? {
         let missing = run.missing(in: results)
@@ -88,16 +86,14 @@ package struct Grader {
         return try start(missing, environment: environment)
     }
 
-    /// A run that was started.
+    /// A grader process that has been started.
     package struct Run {
         fileprivate let process: Process
         fileprivate let file: URL
         package let tests: [String]
 
-        /// The status it ended with.
         package var status: Int32 { process.terminationStatus }
 
-        /// Whether it has ended.
         package var isOver: Bool { !process.isRunning }
 
         /// Whether the process ended because it was asked to.
@@ -105,9 +101,9 @@ package struct Grader {
             process.terminationReason == .uncaughtSignal && [SIGTERM, SIGINT].contains(status)
         }
 
-        /// Waits for its end.
+        /// Waits for the process to exit.
         /// - Returns: the result of each (test, seed) pair.
-        /// - Throws: `Interruption.Notice` if it was given up.
+        /// - Throws: `Interruption.Notice` on an interruption.
         package func finish() throws -> [ResultLine] {
             defer { try? FileManager.default.removeItem(at: file) }
             try Interruption.wait(for: process)
@@ -137,7 +133,7 @@ package struct Grader {
             try? FileManager.default.removeItem(at: file)
         }
 
-        /// Ends it. Nothing is known of it then.
+        /// Interrupts the process, waits for it to exit, and discards its results.
         package func giveUp() {
             process.interrupt()
             process.waitUntilExit()
@@ -150,7 +146,8 @@ package struct Grader {
             return tests.filter { !known.contains($0) }
         }
 
-        /// How it ended, if that was no good end: one after all tests, with a status that fits their results.
+        /// Describes an unexpected exit; nil if the process ran all tests and its status matches their results, or if
+        /// lab code ended it.
         fileprivate func death(after results: [ResultLine]) -> String? {
             let missing = missing(in: results)
             let isSignal = process.terminationReason == .uncaughtSignal

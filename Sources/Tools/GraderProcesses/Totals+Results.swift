@@ -13,7 +13,7 @@ extension Totals {
                 part: TestName(test).coursePart, earned: isPassed ? runs[0].points : 0, worth: runs[0].points,
                 isPassed: isPassed, isUnsafe: runs.contains { $0.failure?.severity == .safety }, isMITs: false)
         }
-        // The graders refuse a cap that is no percentage, so there are no results then.
+        // An invalid cap can be ignored here, because the graders reject it and produce no results.
         self.init(
             items, profile: .chosen,
             safetyCap: (try? Profile.safetyCapOfVariable()) ?? Course.current.safetyCap ?? Profile.defaultSafetyCap,

@@ -25,7 +25,7 @@ struct SwiftDeclaration {
     private static let accessors: Set<String> =
         observers.union(["get", "set", "_read", "_modify", "mutating", "nonmutating", "@"])
 
-    /// - Returns: nil if there is anything else than declarations, such as `#if`.
+    /// - Returns: nil if the tokens contain anything other than declarations, such as `#if`.
     static func all(in tokens: ArraySlice<SwiftToken>) -> [SwiftDeclaration]? {
         var (rest, all): (ArraySlice<SwiftToken>, [SwiftDeclaration]) = (tokens, [])
         while let first = rest.first {
@@ -57,7 +57,7 @@ struct SwiftDeclaration {
         self.members = members
     }
 
-    /// All of it before the body.
+    /// The tokens before the body.
     var head: ArraySlice<SwiftToken> { body.map { tokens[..<($0.startIndex - 1)] } ?? tokens }
 
     /// The identifier that it declares; nil for an initialiser, an operator, an extension and the like.
@@ -67,7 +67,7 @@ struct SwiftDeclaration {
         }
     }
 
-    /// Itself and all declarations in it.
+    /// This declaration and all that are nested in it.
     var flattened: [SwiftDeclaration] { [self] + members.flatMap(\.flattened) }
 
     var isType: Bool { Self.types.contains(keyword) }
@@ -136,7 +136,7 @@ struct SwiftOutline {
     let tokens: [SwiftToken]
     let declarations: [SwiftDeclaration]
 
-    /// - Returns: nil if it is not understood.
+    /// - Returns: nil if the file cannot be parsed.
     init?(_ tokens: [SwiftToken]?) {
         guard let tokens, let declarations = SwiftDeclaration.all(in: tokens[...]) else { return nil }
         (self.tokens, self.declarations) = (tokens, declarations)

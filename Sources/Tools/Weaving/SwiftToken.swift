@@ -19,7 +19,7 @@ struct SwiftToken: Equatable {
 }
 
 extension Collection<SwiftToken> {
-    /// Their source, without the space before the first.
+    /// The tokens' source text, without leading white space.
     var source: String { (first?.text ?? "") + dropFirst().map { $0.space + $0.text }.joined() }
 }
 

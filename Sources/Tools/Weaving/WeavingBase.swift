@@ -2,7 +2,7 @@
 package struct WeavingBase {
     /// The files by path, such as `Lab2Raft/Raft.swift`.
     let texts: [String: String]
-    /// The files that are understood.
+    /// The outlines of the files that could be parsed.
     let outlines: [String: SwiftOutline]
     /// The identifiers of each file.
     let words: [String: Set<String>]
@@ -18,7 +18,7 @@ package struct WeavingBase {
         "unownedExecutor", "callAsFunction", "makeIterator", "makeAsyncIterator",
     ]
 
-    /// Takes each file as most solutions have it. Bugs change few files each, so this recovers what they are based on.
+    /// Uses the most common version of each file. Bugs change few files each, so this recovers what they are based on.
     /// Any other base would be correct too, but fewer bugs could be woven into it.
     /// - Parameter interfaces: the sources of the modules whose protocols the solutions adopt.
     package init(commonTo solutions: [[String: String]], interfaces: [String]) {

@@ -10,8 +10,8 @@ package struct WovenBug {
     }
 
     enum Change {
-        /// Other statements for a function, a computed property or an initialiser of the base. `hops` says
-        /// whether it begins with a hop to its actor.
+        /// A replacement body for a function, a computed property or an initialiser of the base. `hops` says whether it
+        /// begins with a hop to its actor.
         case body(of: SwiftDeclaration, hops: Bool, statements: String)
         /// A declaration that goes before the token at a position.
         case addition(before: Int, source: String)
@@ -19,7 +19,7 @@ package struct WovenBug {
 
     /// The value of the variable that selects it; positive.
     package let number: Int
-    /// By path.
+    /// The changes to each file, by path.
     private(set) var changes: [String: [Change]] = [:]
 
     private let base: WeavingBase
@@ -33,7 +33,8 @@ package struct WovenBug {
         let file: String?
     }
 
-    /// What an initial value can use to start work or to draw a number, given that it has no access to the node.
+    /// Tokens that suggest a side effect in a property's initial value, such as starting a task or drawing a random
+    /// number. Such a value has no access to the node.
     private static let effects: Set<String> = ["{", "Task", "random", "shuffled", "UUID", "Date", "now"]
 
     private var suffix: String { "_bug\(number)" }
@@ -63,7 +64,8 @@ package struct WovenBug {
         let words = Set(names.filter { $0.file == nil || $0.file == path }.map(\.word))
         guard edited[path] != nil || !words.isDisjoint(with: base.words[path] ?? []) else { return }
         let old = try Self.understood(base.outlines[path], path)
-        // After another value's dot, a new private name means a member of another type. If not, it fails to compile.
+        // A new private name in `other.name` is assumed to be another type's member, and is not renamed. If that is
+        // wrong, the build fails.
         let local = words.subtracting(names.filter { $0.file == nil }.map(\.word))
             .subtracting(old.flattened.compactMap(\.name))
         var tokens = (edited[path] ?? old).tokens

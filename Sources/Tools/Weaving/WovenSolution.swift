@@ -1,6 +1,6 @@
 /// One solution that holds many bugs, of which an environment variable selects one: mutant schemata.
 package struct WovenSolution {
-    /// Holds the number of a bug. Without it, the solution behaves as its base does.
+    /// The environment variable that selects a bug by number. If it is unset, the solution behaves like its base.
     package static let variable: String = "LAB_BUG"
 
     /// The files by path.

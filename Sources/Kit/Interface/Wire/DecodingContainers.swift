@@ -1,9 +1,9 @@
-/// Decodes one value: the `Decoder` its `init(from:)` is given, and at the same time the container for a single value.
+/// The `Decoder` that is passed to one value's `init(from:)`. It is also that value's single-value container.
 struct ValueDecoder: Decoder, SingleValueDecodingContainer {
     let input: WireInput
     /// Where the value begins.
     let position: Int
-    /// Whether the tag before the value says that it is not nil even if it looks so.
+    /// Whether a `Tag.some` precedes the value, so that the optional is not nil even if its wrapped value is.
     var isSome = false
 
     var codingPath: [any CodingKey] { input.codingPath(at: position) }
@@ -100,7 +100,7 @@ struct FieldsDecoder<Key: CodingKey>: KeyedDecodingContainerProtocol {
         (try? input.find(key.stringValue, in: start)) != nil
     }
 
-    /// The offset of the value of a field that must be there.
+    /// The offset of a required field's value.
     @inline(__always)
     private func find(_ key: some CodingKey) throws -> Int {
         guard let position = try input.find(key.stringValue, in: start) else {
@@ -113,7 +113,7 @@ struct FieldsDecoder<Key: CodingKey>: KeyedDecodingContainerProtocol {
         try input.tag(at: find(key)) == Tag.null
     }
 
-    /// Decodes the value of a field and notes that the container has been read up to its end.
+    /// Decodes a field's value, and advances the container's cursor past it.
     @inline(__always)
     private func read<T>(_ key: Key, _ decode: (inout Int) throws -> T) throws -> T {
         var position = try find(key)
@@ -208,13 +208,13 @@ struct ElementsDecoder: UnkeyedDecodingContainer {
     var codingPath: [any CodingKey] { input.codingPath(at: start) }
     var count: Int? { try? input.scanner.count(ofContainerAt: start) }
 
-    /// False where the input is cut off, so that decoding goes on and throws.
+    /// False if the input is truncated, so that decoding continues and throws.
     var isAtEnd: Bool {
         guard let tag = try? input.scanner.byte(at: position) else { return false }
         return tag == Tag.end
     }
 
-    /// Decodes the next element and notes that the container has been read up to its end.
+    /// Decodes the next element, and advances the container's cursor past it.
     @inline(__always)
     private mutating func read<T>(_ decode: (inout Int) throws -> T) throws -> T {
         let value = try decode(&position)

@@ -1,6 +1,6 @@
-/// The type of the keys by which a dictionary with string-like keys encodes itself.
+/// The `CodingKey` type that a dictionary with string-like keys uses to encode itself.
 ///
-/// The standard library keeps this type to itself, so we watch a dictionary at work to learn it.
+/// The type is internal to the standard library, so it is discovered by encoding an empty dictionary.
 enum DictionaryKey {
     static let type: ObjectIdentifier = {
         let probe = Probe()

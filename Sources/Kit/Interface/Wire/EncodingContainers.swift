@@ -1,10 +1,10 @@
-/// Encodes one value: the `Encoder` its `encode(to:)` is given, and at the same time the container for a single value.
+/// The `Encoder` that is passed to one value's `encode(to:)`. It is also that value's single-value container.
 struct ValueEncoder: Encoder, SingleValueEncodingContainer {
     let output: WireOutput
     /// Where the value begins in the output.
     let start: Int
 
-    /// Encodes the value that comes next.
+    /// Creates an encoder for a value at the current end of the output.
     init(in output: WireOutput) {
         self.output = output
         start = output.count
@@ -78,7 +78,7 @@ struct ValueEncoder: Encoder, SingleValueEncodingContainer {
     }
 }
 
-/// Encodes the fields of a keyed container: each its name, then its value.
+/// Encodes each field of a keyed container as its name followed by its value.
 struct FieldsEncoder<Key: CodingKey>: KeyedEncodingContainerProtocol {
     let output: WireOutput
 
@@ -160,7 +160,7 @@ struct FieldsEncoder<Key: CodingKey>: KeyedEncodingContainerProtocol {
     }
 }
 
-/// Encodes the elements of an unkeyed container, one behind the other.
+/// Encodes the elements of an unkeyed container, in order.
 struct ElementsEncoder: UnkeyedEncodingContainer {
     let output: WireOutput
     private(set) var count = 0

@@ -1,14 +1,14 @@
-/// JSON, written piece by piece.
+/// A buffer to which JSON is appended piece by piece.
 ///
-/// `JSONEncoder` takes ten times as long, and who writes down every message of a run would wait for it. The memory is
-/// managed by hand, because an array asks at every byte whether somebody else holds it.
+/// `JSONEncoder` is ten times slower, which matters when every message of a run is recorded. Memory is managed
+/// manually, because an array would make a copy-on-write check for every byte.
 package final class JSONText {
     private var storage: UnsafeMutablePointer<UInt8>
     private var capacity: Int
-    /// How many bytes are written.
+    /// The number of bytes written.
     package private(set) var count = 0
 
-    /// - Parameter capacity: how many bytes there is memory for at first.
+    /// - Parameter capacity: the initial capacity in bytes.
     package init(capacity: Int = 256) {
         self.capacity = capacity
         storage = .allocate(capacity: capacity)
@@ -16,10 +16,10 @@ package final class JSONText {
 
     deinit { storage.deallocate() }
 
-    /// What is written, in UTF-8.
+    /// The contents, in UTF-8.
     package var bytes: [UInt8] { Array(UnsafeBufferPointer(start: storage, count: count)) }
 
-    /// Takes back what was appended after so many bytes, and keeps the memory.
+    /// Truncates the text to `count` bytes, but keeps the capacity.
     package func cut(to count: Int) { self.count = min(count, self.count) }
 
     /// Appends bytes that are JSON already.
@@ -29,7 +29,6 @@ package final class JSONText {
         count += length
     }
 
-    /// Appends what another holds.
     package func append(_ other: JSONText) { append(json: other.storage, other.count) }
 
     /// Appends text that is JSON already.
@@ -50,7 +49,6 @@ package final class JSONText {
         count += 1
     }
 
-    /// Appends a number.
     package func append(_ number: Int) {
         if number < 0 { append(UInt8(ascii: "-")) }
         var rest = number.magnitude
@@ -58,8 +56,8 @@ package final class JSONText {
         while rest > 9 { (rest, length) = (rest / 10, length + 1) }
         reserve(length)
         rest = number.magnitude
-        for place in (count..<count + length).reversed() {
-            storage[place] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10)
+        for index in (count..<count + length).reversed() {
+            storage[index] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10)
             rest /= 10
         }
         count += length
@@ -73,10 +71,10 @@ package final class JSONText {
 
     /// Appends UTF-8 as a string. A `<` is escaped too: in a web page it could end the script that holds the text.
     func append(text utf8: UnsafeBufferPointer<UInt8>) {
-        // No byte grows to more than six.
+        // An escaped byte takes at most six bytes.
         reserve(6 * utf8.count + 2)
         append(UInt8(ascii: "\""))
-        // The end is kept here: to ask the object for it at every byte made recording notably slower.
+        // Use a local pointer, because updating `count` for every byte slows recording noticeably.
         var end = storage + count
         for byte in utf8 {
             if byte >= 0x20, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\"), byte != UInt8(ascii: "<") {

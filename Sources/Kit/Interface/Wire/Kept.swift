@@ -1,4 +1,4 @@
-/// A value of any type as an object, to be kept among others and taken again by who knows its type.
+/// A box that lets a cache store values of different types. The reader must know the type to downcast the box.
 final class Kept<Value> {
     private var value: Value
 
@@ -6,12 +6,12 @@ final class Kept<Value> {
         self.value = value
     }
 
-    /// Never inlined: here the value's type is known from the object, elsewhere it would be looked up.
+    /// Never inlined, because here the type metadata comes from the object, whereas a caller would have to look it up.
     @inline(never)
     func get() -> Value { value }
 
-    /// Whether nobody else has a copy any more. Swift can tell that of objects only, so the value must hold one and
-    /// nothing else, as the keyed containers of `Codable` do.
+    /// Whether the box holds the only reference to the value. Swift can check this only for objects, so the value must
+    /// consist of a single object reference, as the keyed containers of `Codable` do.
     @inline(never)
     func isUnshared() -> Bool {
         guard MemoryLayout<Value>.size == MemoryLayout<AnyObject>.size else { return false }
@@ -21,12 +21,12 @@ final class Kept<Value> {
     }
 }
 
-/// The places of a table in which things are kept. Those with the same place take turns.
+/// The slots of a direct-mapped cache. Entries that hash to the same slot evict each other.
 enum Places {
     static let count = 1 << bits
     private static let bits = 11
 
-    /// The place for a number.
+    /// Hashes a number to a slot index.
     @inline(__always)
     static func place(of number: Int) -> Int {
         // The upper bits of this product depend on all bits of the number.

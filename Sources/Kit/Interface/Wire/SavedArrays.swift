@@ -1,19 +1,19 @@
 import Foundation
 
-/// The long arrays of the states that were saved last, with their bytes.
+/// A cache of the encodings of long arrays in recently saved states.
 ///
 /// A Raft server saves its whole log after each entry, so the next array usually starts with the same elements. Those
 /// are found with `memcmp` and copied in one piece. As in ``KnownElements``, equal bits mean an equal element, because
 /// the earlier one is kept alive and can't change.
 struct SavedArrays {
-    /// A shorter array is not worth keeping.
+    /// The minimum length of an array that is worth caching.
     static let shortest: Int = 16
     private static let capacity: Int = 16
 
     /// The most recent is last.
     private var arrays: [(type: ObjectIdentifier, owner: Int, array: AnyObject)] = []
 
-    /// Removes an owner's array of this type, so that an array inside one of its elements can't get hold of it.
+    /// Removes and returns an owner's cached array of this type, so that a nested array cannot use it at the same time.
     mutating func take<Element>(for owner: Int) -> SavedArray<Element> {
         let type = ObjectIdentifier(Element.self)
         guard let index = arrays.lastIndex(where: { $0.type == type && $0.owner == owner }) else { return SavedArray() }

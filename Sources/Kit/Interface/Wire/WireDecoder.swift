@@ -25,12 +25,9 @@ public struct WireDecoder: Sendable {
         return try input.decode(type, from: bytes)
     }
 
-    /// The same value, and much faster if the same message has come before.
-    /// - Parameters:
-    ///   - type: the type of the value.
-    ///   - bytes: exactly one encoded value.
-    ///   - receiver: the life of a server that it is for. What its `init(from:)` makes may come from that server's
-    ///     memory, which no other may see.
+    /// Decodes a value, using a cache if the receiver has decoded the same bytes before.
+    /// - Parameter receiver: identifies the server incarnation. Each has its own cache entries, because `init(from:)`
+    ///   may read that server's memory, which must not leak to another.
     package func decode<T: Decodable & Sendable>(_ type: T.Type, from bytes: [UInt8], for receiver: Int) throws -> T {
         let input = WireInput.take()
         defer { input.giveBack() }

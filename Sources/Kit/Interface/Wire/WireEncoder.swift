@@ -26,16 +26,16 @@ public struct WireEncoder: Sendable {
         try encode(value, owner: nil)
     }
 
-    /// The same bytes, and much faster if some of it was encoded before.
+    /// Encodes an immutable value, reusing the cached bytes of array elements that were encoded before.
     /// - Parameters:
     ///   - value: what to encode. Neither it nor the objects that it holds may ever change.
-    ///   - owner: the life of a server that it belongs to. What its `encode(to:)` writes may come from that server's
-    ///     memory, which no other may see.
+    ///   - owner: identifies the server incarnation. Each has its own cache entries, because `encode(to:)` may read
+    ///     that server's memory, which must not leak to another.
     package func encode<T: Encodable & Sendable>(constant value: T, of owner: Int) throws -> [UInt8] {
         try encode(value, owner: owner)
     }
 
-    /// The same for the state that a server saves, whose arrays mostly grow at the end from one call to the next.
+    /// Like `encode(constant:of:)`, but optimised for a server's saved state, whose arrays mostly grow by appending.
     package func encode<T: Encodable & Sendable>(saved value: T, of owner: Int) throws -> [UInt8] {
         try encode(value, owner: owner, isSaved: true)
     }

@@ -1,5 +1,5 @@
-// The errors are those of the standard library, `EncodingError` and `DecodingError`, since that is what hand-written
-// `Codable` code and the standard library's own catch and throw. The description holds the whole story.
+// Wire uses the standard `EncodingError` and `DecodingError`, because other `Codable` code throws and catches those.
+// All details are in the error's description.
 
 extension WireInput {
     /// The path to the value at an offset.
@@ -22,7 +22,7 @@ extension WireInput {
         .dataCorrupted(context(expected, at: offset, found: found))
     }
 
-    /// A value of one kind was asked for, and there is one of another kind or none.
+    /// The error for a value that is missing or does not have the requested type.
     func mismatch(_ type: Any.Type, _ tag: UInt8, at offset: Int) -> DecodingError {
         mismatch(type, "\(type)", tag, at: offset)
     }

@@ -1,7 +1,7 @@
 /// The bytes on the wire.
 ///
-/// Every value begins with one tag byte and tells by itself where it ends, so that a reader can step over a value
-/// whose type it does not know, and a writer never has to go back to fill in a length:
+/// Every value begins with one tag byte and is self-delimiting, so that a reader can skip a value whose type it does
+/// not know, and a writer never has to go back to fill in a length:
 ///
 ///     value     = 80…FF                        the integer 0…127
 ///               | 10…1F  n bytes               the integer whose n (1…16) little-endian bytes follow, n = tag - 0F
@@ -19,8 +19,8 @@
 ///     key       = a string, written like any other
 ///     length    = LEB128: seven bits a byte, the lowest first, the high bit set on all but the last
 ///
-/// A struct carries the names of its fields. That costs some bytes (`term` five, `prevLogIndex` thirteen), and buys
-/// that fields may be missing, unknown to the reader or asked for in another order, as `Codable` allows.
+/// A struct carries the names of its fields. That costs some bytes (`term` five, `prevLogIndex` thirteen), but lets
+/// fields be missing, unknown to the reader or read in a different order, as `Codable` allows.
 enum Tag {
     static let end: UInt8 = 0x00
     static let null: UInt8 = 0x01
@@ -40,7 +40,7 @@ enum Tag {
     static let shortText: UInt8 = 0x40
     static let small: UInt8 = 0x80
 
-    /// Whether values up to an end tag follow the tag.
+    /// Whether the tag starts a container, whose values continue up to an end tag.
     static func opensContainer(_ tag: UInt8) -> Bool {
         tag >= fields && tag <= map
     }
@@ -72,7 +72,7 @@ enum Tag {
 
 /// Bounds that keep broken or hostile values from exhausting the stack.
 enum WireLimit {
-    /// How many values may lie inside one another.
+    /// The maximum nesting depth.
     static let depth = 128
     /// The longest string whose length fits its tag, in UTF-8 bytes.
     static let shortText = 63

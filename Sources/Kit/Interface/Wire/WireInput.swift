@@ -2,45 +2,45 @@ import Synchronization
 
 /// The bytes to decode, shared by the containers of one decoder, and how far they have been read.
 ///
-/// As in ``WireOutput``, no access to a property lasts while code of others runs, and so the checks are off.
+/// As in ``WireOutput``, exclusivity checks are disabled, because no property access spans a call to outside code.
 final class WireInput: @unchecked Sendable {
-    // @unchecked: it belongs to whoever has taken it.
+    // @unchecked: it has a single user between `take` and `giveBack`.
 
-    /// Inputs that nobody uses. None is ever freed, since its containers hold it; there are as many as were in use at
-    /// once.
+    /// The pool of unused inputs. None is ever freed, because its cached containers retain it. The pool grows to the
+    /// peak number in use.
     private static let idle = Mutex<[WireInput]>([])
     private static var noBytes: WireScanner { WireScanner(bytes: UnsafeBufferPointer(start: nil, count: 0)) }
 
     @exclusivity(unchecked) private(set) var scanner = noBytes
-    /// How many values the next one lies in.
+    /// The current nesting depth.
     @exclusivity(unchecked) private var depth = 0
-    /// The container read last, by the offset of its tag, and the offset of its next field or element.
+    /// The tag offset of the most recently read container, and the offset of its next field or element.
     @exclusivity(unchecked) private var container = -1
     @exclusivity(unchecked) private var cursor = 0
-    /// The value completed last and the offset behind it.
+    /// The start and end offsets of the most recently completed value.
     @exclusivity(unchecked) private var completed = -1
     @exclusivity(unchecked) private var completedEnd = 0
 
-    /// The container read last as a dictionary with string-like keys, by the offset of its tag.
+    /// The tag offset of the container that was most recently read as a dictionary with string-like keys.
     @exclusivity(unchecked) var dictionary = -1
-    /// Whether an object is among what was decoded.
+    /// Whether the decoded value contains a class instance.
     @exclusivity(unchecked) private(set) var hasObjects = false
     @exclusivity(unchecked) var containers = FieldsDecoders()
     @exclusivity(unchecked) var messages = KnownMessages()
 
     private init() {}
 
-    /// An input for the caller alone, until it gives it back.
+    /// Takes an input from the pool. The caller has exclusive use of it until `giveBack()`.
     static func take() -> WireInput { idle.withLock { $0.popLast() } ?? WireInput() }
 
-    /// Lets others use it.
+    /// Returns the input to the pool.
     func giveBack() { Self.idle.withLock { $0.append(self) } }
 
-    /// Decodes the one value that the bytes stand for.
+    /// Decodes bytes that hold exactly one value.
     func decode<T: Decodable>(_ type: T.Type, from bytes: [UInt8]) throws -> T {
         try bytes.withUnsafeBufferPointer { buffer in
             scanner = WireScanner(bytes: buffer)
-            // A decoder that outlives this call finds no bytes.
+            // A decoder that escapes this call must see empty input instead of a dangling pointer.
             defer { scanner = Self.noBytes }
             (container, completed, dictionary, hasObjects) = (-1, -1, -1, false)
             var position = 0
@@ -63,7 +63,7 @@ final class WireInput: @unchecked Sendable {
 // MARK: - Values
 
 extension WireInput {
-    /// Decodes any value, through its own `init(from:)` unless its type is known here, and moves behind it.
+    /// Decodes a value and advances `position` past it. Common types have fast paths; others use their `init(from:)`.
     func decode<T: Decodable>(_ type: T.Type, at position: inout Int) throws -> T {
         if T.self == Int.self {
             return unsafeBitCast(try integer(Int.self, at: &position), to: T.self)
@@ -116,11 +116,9 @@ extension WireInput {
         return elements
     }
 
-    /// Decodes a dictionary as its own `init(from:)` would, which asks for all keys and then looks for each one's
-    /// value, and several times as fast. A key/value store is one, and so are the groups of a configuration, which
-    /// every server decodes.
-    /// - Returns: nil, with nothing read, if a key isn't one or stands there twice: `init(from:)` then says what is
-    ///   wrong.
+    /// A fast path for dictionaries such as a key/value store or a configuration's groups. `Dictionary.init(from:)` is
+    /// several times slower, because it lists all keys and then searches for each value.
+    /// - Returns: nil, without advancing, if a key is invalid or duplicated. The general path then reports the error.
     private func dictionary<Key, Value>(
         at position: inout Int, _ key: (String) -> Key?, _ value: (inout Int) throws -> Value
     ) throws -> [Key: Value]? {
@@ -137,7 +135,7 @@ extension WireInput {
         return dictionary
     }
 
-    /// Throws if a value that holds others may not lie where it lies.
+    /// Throws if a container at this position would exceed the nesting limit.
     @inline(__always)
     private func requireDepth(at position: Int) throws {
         guard depth < WireLimit.depth else {
@@ -160,7 +158,8 @@ extension WireInput {
         return value
     }
 
-    /// Throws if a set or dictionary holds less than is on the wire: the standard library merges what is equal.
+    /// Throws if a set or dictionary has fewer elements than were encoded, because the standard library silently merges
+    /// duplicates.
     private func requireDistinct<T>(_ value: T, at start: Int) throws {
         guard let value = value as? any Unordered else { return }
         let expected = try count(ofContainerAt: start) / type(of: value).valuesPerElement
@@ -169,7 +168,7 @@ extension WireInput {
         }
     }
 
-    /// The offset behind the value at `start`, which has been decoded, from as close by as we know a place.
+    /// The end offset of the decoded value at `start`. The scan resumes from the cursor if possible.
     private func end(ofValueAt start: Int) throws -> Int {
         if completed == start { return completedEnd }
         let isOpen = container == start
@@ -182,8 +181,8 @@ extension WireInput {
         return completedEnd
     }
 
-    /// The offset behind the value at `start`, of which nothing has been decoded. An enum's case is stepped over twice:
-    /// to see that no other follows, and to decode what is in it.
+    /// The end offset of the undecoded value at `start`. The result is cached, because an enum case is skipped twice:
+    /// to check that no other case follows, and to decode its payload.
     func skip(_ start: Int) throws -> Int {
         if completed == start { return completedEnd }
         do { completedEnd = try scanner.end(ofValueAt: start) } catch { throw corrupted(error) }
@@ -234,7 +233,7 @@ extension WireInput {
         return isNegative ? ~positive : positive
     }
 
-    /// The little-endian number of so many bytes, all of which are there.
+    /// Reads a little-endian number of `width` bytes. The caller has checked the bounds.
     @inline(__always)
     private func magnitude<M: FixedWidthInteger>(_ type: M.Type, of width: Int, at position: Int) -> M {
         var magnitude: M = 0
@@ -310,7 +309,7 @@ extension WireInput {
 extension WireInput {
     /// The offset of the value of a field, in the keyed container whose tag is at `start`; nil if there is none.
     ///
-    /// Fields are mostly asked for in the order in which they were encoded: then the first one compared is the one.
+    /// The search starts at the cursor, because fields are usually read in the order in which they were encoded.
     func find(_ name: consuming String, in start: Int) throws -> Int? {
         let resume = container == start ? cursor : start + 1
         return try name.withUTF8 { name in
@@ -319,7 +318,7 @@ extension WireInput {
         }
     }
 
-    /// Looks from one field on, to another or else to the end of the container.
+    /// Searches the fields from offset `first` up to `last`, or to the end of the container if `last` is nil.
     @inline(__always)
     private func find(_ name: UnsafeBufferPointer<UInt8>, from first: Int, to last: Int?) throws -> Int? {
         var offset = first
@@ -342,7 +341,7 @@ extension WireInput {
         return true
     }
 
-    /// The names of all fields. Broken bytes end the list; the last name leads whoever decodes its value to the error.
+    /// The names of all fields. The list stops at a malformed value, and decoding that field then reports the error.
     func names(in start: Int) -> [String] {
         var names: [String] = []
         var offset = start + 1

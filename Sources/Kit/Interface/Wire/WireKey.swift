@@ -21,7 +21,7 @@ struct WireKey: CodingKey {
         self.init(index: intValue)
     }
 
-    /// The key of the superclass's part, where the caller gives no other.
+    /// The default key under which a superclass is encoded.
     static let parent = WireKey(name: "super")
 }
 

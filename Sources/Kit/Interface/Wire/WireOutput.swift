@@ -6,15 +6,15 @@ import Synchronization
 /// the other. Nested containers and superclass encoders may be filled while their parent goes on, so each of them
 /// gets an output of its own, which is inserted into its parent's once the value they are part of is complete.
 ///
-/// The checks for overlapping accesses to its properties are off, since they took a quarter of the time: no access
-/// lasts while code of others runs.
+/// Exclusivity checks are disabled, because they would take a quarter of the time. No property access spans a call to
+/// outside code.
 final class WireOutput: @unchecked Sendable {
-    // @unchecked: it belongs to whoever has taken it.
+    // @unchecked: it has a single user between `take` and `giveBack`.
 
-    /// Outputs that nobody uses. None is ever freed, since its containers hold it; there are as many as were in use at
-    /// once.
+    /// The pool of unused outputs. None is ever freed, because its cached containers retain it. The pool grows to the
+    /// peak number in use.
     private static let idle = Mutex<[WireOutput]>([])
-    /// How much memory an idle one keeps.
+    /// The maximum capacity that an output keeps while it is in the pool, in bytes.
     private static let idleCapacity = 1 << 16
 
     @exclusivity(unchecked) private var storage: UnsafeMutablePointer<UInt8>
@@ -22,19 +22,19 @@ final class WireOutput: @unchecked Sendable {
     @exclusivity(unchecked) private(set) var count = 0
     /// Outputs to insert, in the order of their offsets.
     @exclusivity(unchecked) private var inserts: [(offset: Int, output: WireOutput)] = []
-    /// Where the container begins that was completed last; its end has been written.
+    /// The start offset of the container whose end tag was written most recently.
     @exclusivity(unchecked) private var closed = -1
-    /// How many values the next one lies in.
+    /// The current nesting depth.
     @exclusivity(unchecked) private var depth = 0
     @exclusivity(unchecked) private var parent: WireOutput?
     @exclusivity(unchecked) private var offsetInParent = 0
-    /// What went wrong where an error could not be thrown.
+    /// An error from a method that cannot throw. It is thrown when the value is completed.
     @exclusivity(unchecked) private var failure: (any Error)?
     @exclusivity(unchecked) var containers = FieldsEncoders()
-    /// Whose it is what it is given; nil if that may change. Else elements may be known from before.
+    /// The server incarnation whose cached elements may be reused; nil if the value may be mutable.
     @exclusivity(unchecked) private var owner: Int?
     @exclusivity(unchecked) private var elements = KnownElements()
-    /// Whether it is given a state that its owner saves again and again.
+    /// Whether the value is persistent state, which its owner saves repeatedly.
     @exclusivity(unchecked) private var isSaved = false
     @exclusivity(unchecked) private var savedArrays = SavedArrays()
 
@@ -43,19 +43,19 @@ final class WireOutput: @unchecked Sendable {
         storage = .allocate(capacity: capacity)
     }
 
-    /// An empty output, for the caller alone until it gives it back.
+    /// Takes an empty output from the pool. The caller has exclusive use of it until `giveBack()`.
     /// - Parameters:
-    ///   - owner: whose it is what it will be given; nil if that may change.
-    ///   - isSaved: whether that is the state that the owner saves.
+    ///   - owner: the server incarnation that owns the value; nil if the value may be mutable.
+    ///   - isSaved: whether the value is the owner's persistent state.
     static func take(owner: Int? = nil, isSaved: Bool = false) -> WireOutput {
         var output = idle.withLock { $0.popLast() } ?? WireOutput()
-        // Whoever has kept its encoder may have written there since. That is no part of what others encode.
+        // An escaped encoder may have written to a pooled output. Discard it, so that it cannot corrupt this value.
         while !output.isEmpty { output = idle.withLock { $0.popLast() } ?? WireOutput() }
         (output.owner, output.isSaved) = (owner, isSaved)
         return output
     }
 
-    /// Lets others use it, and those that were to be inserted: whoever still has an encoder must not use it any more.
+    /// Returns this output and its nested outputs to the pool. Their encoders must not be used afterwards.
     func giveBack() {
         for (_, output) in inserts { output.giveBack() }
         inserts.removeAll(keepingCapacity: true)
@@ -89,7 +89,7 @@ final class WireOutput: @unchecked Sendable {
 // MARK: - Values
 
 extension WireOutput {
-    /// Appends any value, through its own `encode(to:)` unless its type is known here.
+    /// Appends a value. Common types have fast paths; others use their `encode(to:)`.
     func encode<T: Encodable>(_ value: T) throws {
         if T.self == [UInt8].self {
             unsafeBitCast(value, to: [UInt8].self).withUnsafeBytes(append(block:))
@@ -158,8 +158,8 @@ extension WireOutput {
         elements.add(element, bits, as: type, owner, bytes: bytes[start...])
     }
 
-    /// Appends an array of scalars, as its own `encode(to:)` would, and ten times as fast: configurations of a thousand
-    /// shards are such.
+    /// A fast path for arrays of scalars, such as a configuration of a thousand shards. It writes the same bytes as
+    /// `Array.encode(to:)`, ten times faster.
     private func append<Element>(elements: [Element], _ append: (Element) -> Void) throws {
         guard depth < WireLimit.depth else { throw tooDeep }
         let start = count
@@ -204,16 +204,16 @@ extension WireOutput {
         }
     }
 
-    /// Appends a value that is present, and sees to it that it is not taken for an absent one.
+    /// Appends a value for `encodeIfPresent`, and tags it if it would otherwise be decoded as absent.
     func encodePresent<T: Encodable>(_ value: T) throws {
         let start = count
         try encode(value)
         if storage[start] == Tag.null { insert(Tag.present, at: start) }
     }
 
-    /// Begins a container for the value at `start`, or goes on with the one begun there before.
+    /// Opens a container for the value at `start`, or continues the one that is already open there.
     func open(_ tag: UInt8, at start: Int) {
-        // Who keeps an encoder longer than its value looks for a container that isn't there any more.
+        // An encoder that has outlived its `encode(to:)` can refer to an offset that no longer exists.
         guard start <= count else { return }
         if count == start {
             append(tag)
@@ -240,7 +240,7 @@ extension WireOutput {
     /// An output whose bytes will be inserted where this one ends now.
     func nested() -> WireOutput {
         guard depth < WireLimit.depth else {
-            // What is written now doesn't matter any more.
+            // Encoding will fail, so it does not matter where further bytes go.
             if failure == nil { failure = tooDeep }
             return self
         }
@@ -292,8 +292,8 @@ extension WireOutput {
         append(Tag.end)
     }
 
-    /// The first 16 bytes as a number, padded with zeros. It decides most comparisons without a look at the bytes,
-    /// which in a large store are far apart.
+    /// The first 16 bytes as a number, padded with zeros. It decides most comparisons without reading the buffer, in
+    /// which the elements of a large store are far apart.
     private func prefix(of range: Range<Int>) -> UInt128 {
         var prefix: UInt128 = 0
         withUnsafeMutableBytes(of: &prefix) {

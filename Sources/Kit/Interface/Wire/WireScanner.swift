@@ -1,14 +1,14 @@
-/// Where the bytes stop making sense, before the coding path of that place is known.
+/// A format error at a byte offset. Its coding path is computed later.
 struct Malformed: Error {
     /// The offset of the value at fault.
     var offset: Int
-    /// What the format wanted there.
+    /// What the format requires at that offset.
     var expected: String
-    /// What was there.
+    /// What was found instead.
     var found: String
 }
 
-/// Finds its way through encoded bytes without knowing the types of the values.
+/// Traverses encoded bytes without knowing the types of the values.
 ///
 /// It never looks past the end of the bytes and it does not recurse, so it is safe on any input.
 struct WireScanner {
@@ -23,7 +23,7 @@ struct WireScanner {
         return bytes[offset]
     }
 
-    /// Throws unless `count` bytes lie at `offset`; `start` is where the value they belong to begins.
+    /// Throws unless `count` bytes are available at `offset`. The error reports `start`, the offset of their value.
     @inline(__always)
     func require(
         _ count: UInt64, at offset: Int, for type: @autoclosure () -> String, from start: Int
@@ -35,7 +35,7 @@ struct WireScanner {
         }
     }
 
-    /// Where the contents of the string or block lie whose tag is at `start`; nil for any other value.
+    /// The byte range of the contents of the string or block whose tag is at `start`; nil for any other value.
     @inline(__always)
     func contents(of tag: UInt8, at start: Int) throws(Malformed) -> Range<Int>? {
         if tag >= Tag.shortText, tag < Tag.small {
@@ -66,7 +66,7 @@ struct WireScanner {
         return offset..<offset + Int(length)
     }
 
-    /// The offset just behind the value at `start`.
+    /// The offset just past the value at `start`.
     func end(ofValueAt start: Int) throws(Malformed) -> Int {
         var offset = start
         var open = 0
@@ -105,7 +105,7 @@ struct WireScanner {
         return start + 1 + size
     }
 
-    /// The offset just behind the container whose next element or field begins at `position`.
+    /// The offset just past the container whose next element or field begins at `position`.
     func end(ofContainerFrom position: Int) throws(Malformed) -> Int {
         var offset = position
         while try byte(at: offset) != Tag.end {
@@ -114,7 +114,7 @@ struct WireScanner {
         return offset + 1
     }
 
-    /// Where the values lie, keys included, of the container whose tag is at `start`, and the offset behind it.
+    /// The offsets of the keys and values in the container whose tag is at `start`, and the container's end offset.
     func values(ofContainerAt start: Int) throws(Malformed) -> (starts: [Int], end: Int) {
         var starts: [Int] = []
         var offset = start + 1
@@ -125,7 +125,7 @@ struct WireScanner {
         return (starts, offset + 1)
     }
 
-    /// How many values, keys included, the container holds whose tag is at `start`.
+    /// The number of keys and values in the container whose tag is at `start`.
     func count(ofContainerAt start: Int) throws(Malformed) -> Int {
         var offset = start + 1
         var count = 0
@@ -138,25 +138,25 @@ struct WireScanner {
 }
 
 extension WireScanner {
-    /// The string at an offset and the offset behind it; nil if there is none.
+    /// The string at an offset, and its end offset; nil if the value is not a valid string.
     func string(at start: Int) -> (String, end: Int)? {
         guard start < bytes.count, bytes[start] != Tag.block else { return nil }
         guard let range = try? contents(of: bytes[start], at: start) else { return nil }
         return text(in: range).map { ($0, range.upperBound) }
     }
 
-    /// The string whose UTF-8 lies in a range; nil if other bytes do.
+    /// Decodes a byte range as UTF-8; nil if it is invalid.
     func text(in range: Range<Int>) -> String? {
         let utf8 = UnsafeBufferPointer(rebasing: bytes[range])
-        // Nearly all strings are names and numbers; ASCII is UTF-8, and the general way takes several times as long.
+        // Nearly all strings are ASCII, and full UTF-8 validation takes several times as long.
         if utf8.allSatisfy({ $0 < 0x80 }) { return String(decoding: utf8, as: UTF8.self) }
         return String(validating: utf8, as: UTF8.self)
     }
 
     /// The keys and indices that lead from the outermost value to the value at `target`.
     ///
-    /// Working the path out from the bytes, when there is an error to report, is what lets the containers do without
-    /// any record of it. Unfinished bytes, as in an encoder, are fine: the path leads to the open end.
+    /// The path is computed from the bytes on demand, so containers need not track it. If the bytes are incomplete, as
+    /// during encoding, the path leads to the unfinished value.
     func path(to target: Int) -> [WireKey] {
         var path: [WireKey] = []
         var offset = 0

@@ -3,13 +3,13 @@ extension JSONText {
     private static var longestText: Int { 48 }
     /// How many values of a list are shown.
     private static var longestList: Int { 12 }
-    /// How many values may lie inside one another.
+    /// The maximum nesting depth that is shown.
     private static var depth: Int { 24 }
 
-    /// Appends what encoded bytes say, without knowing of which type they are: the format names the fields.
+    /// Converts wire-encoded bytes to JSON and appends it. No type is needed, because the format includes field names.
     ///
-    /// A block of bytes that is itself an encoded value with fields, such as a command in a log, is shown as that
-    /// value. Long texts and lists are shown by their ends. What can't be read becomes a string that says so.
+    /// A block that itself holds an encoded struct, such as a command in a log, is shown decoded. Long strings and
+    /// lists are abbreviated. Malformed input becomes a string that says so.
     package func append(wire encoded: [UInt8]) {
         encoded.withUnsafeBufferPointer { bytes in
             let start = count
@@ -22,7 +22,7 @@ extension JSONText {
         }
     }
 
-    /// - Returns: the offset behind the value.
+    /// - Returns: the offset just past the value.
     private func append(valueAt start: Int, of scanner: WireScanner, depth: Int) throws(Malformed) -> Int {
         let tag = try scanner.byte(at: start)
         guard depth < Self.depth else {
@@ -53,7 +53,7 @@ extension JSONText {
         case Tag.small...: append(Int(tag - Tag.small))
         case _ where range.count > 8: append("a number of \(range.count) bytes")
         case Tag.negative..<Tag.shortText: append(~Int(truncatingIfNeeded: bits))
-        // Clients' numbers and the like use all 64 bits, which readers of JSON would round.
+        // Values such as client IDs use all 64 bits, which JSON parsers would round, so write them as strings.
         default: if bits >> 53 == 0 { append(Int(bits)) } else { append("0x" + String(bits, radix: 16)) }
         }
     }
@@ -80,12 +80,12 @@ extension JSONText {
     private func append(listAt start: Int, of scanner: WireScanner, depth: Int) throws(Malformed) -> Int {
         let (values, end) = try scanner.values(ofContainerAt: start)
         let half = Self.longestList / 2
-        // Of a long list the first half of what is shown, and the last but one less, with a note in between.
+        // Show only the start and the end of a long list, with the number of omitted values in between.
         let hidden = values.count > Self.longestList ? half..<values.count - half + 1 : 0..<0
         raw("[")
-        for (place, value) in values.enumerated() where !hidden.dropFirst().contains(place) {
-            if place > 0 { raw(",") }
-            if hidden.contains(place) {
+        for (index, value) in values.enumerated() where !hidden.dropFirst().contains(index) {
+            if index > 0 { raw(",") }
+            if hidden.contains(index) {
                 append("… \(hidden.count) more …")
             } else {
                 _ = try append(valueAt: value, of: scanner, depth: depth + 1)
@@ -101,7 +101,7 @@ extension JSONText {
             raw(":")
             return contents.upperBound
         }
-        // A dictionary whose keys are no strings.
+        // JSON keys must be strings, so convert any other key to text.
         let key = JSONText()
         let end = try key.append(valueAt: start, of: scanner, depth: Self.depth - 2)
         append(String(decoding: key.bytes, as: UTF8.self))
@@ -112,11 +112,11 @@ extension JSONText {
     /// Appends a string, or a block of bytes.
     private func append(_ range: Range<Int>, of scanner: WireScanner, isBlock: Bool, depth: Int) {
         let contents = UnsafeBufferPointer(rebasing: scanner.bytes[range])
-        // Of a long text only the beginning is looked at: some commands take thousands of bytes.
+        // Inspect only the start of a long value, because some commands have thousands of bytes.
         let shown = UnsafeBufferPointer(
             rebasing: contents.count > Self.longestText ? contents.prefix(Self.longestText / 2) : contents[...])
         if isBlock, contents.isEmpty || !shown.allSatisfy({ (0x20..<0x7f).contains($0) }) {
-            // A command that the solution encoded is a value with fields, or a case with a value.
+            // The block may be a command that the solution encoded. Structs and enum cases both start with this tag.
             if contents.first == Tag.fields, appendNested(contents, depth: depth) { return }
             return append("\(contents.count) bytes")
         }
@@ -125,11 +125,11 @@ extension JSONText {
     }
 
     private func append(decoding utf8: UnsafeBufferPointer<UInt8>) {
-        // Nearly all texts are ASCII; others may be no UTF-8 at all.
+        // Nearly all strings are ASCII. Any other may be invalid UTF-8, which must be repaired.
         if utf8.allSatisfy({ $0 < 0x80 }) { append(text: utf8) } else { append(String(decoding: utf8, as: UTF8.self)) }
     }
 
-    /// - Returns: false if the block is no encoded value after all.
+    /// - Returns: false, with nothing appended, if the block is not an encoded value.
     private func appendNested(_ block: UnsafeBufferPointer<UInt8>, depth: Int) -> Bool {
         let start = count
         do throws(Malformed) {

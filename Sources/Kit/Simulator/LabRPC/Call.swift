@@ -17,7 +17,7 @@ extension Network {
     ) async -> [UInt8]? {
         guard caller.isOnRunThread() else { return nil }
         guard caller.isRunning, !Task.isCancelled else {
-            // Never without a step: a loop that calls on and on can then be counted and stopped.
+            // Always yield, so that an endless retry loop takes steps and is stopped by the step limit.
             await Task.yield()
             return nil
         }
@@ -69,7 +69,7 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
     let server: Int
     let method: any Method.Type
     let arguments: [UInt8]
-    /// Tells the request from all other messages; its copies share it.
+    /// The request's unique message number, which its duplicates share.
     let number: Int
     /// When it was sent.
     let start: VirtualTime
@@ -80,7 +80,7 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
 
     private let isActorWaiting: Bool
     private var continuation: UnsafeContinuation<[UInt8]?, Never>?
-    /// Told of the end in place of a task, if the caller's code runs in a process of its own.
+    /// The completion handler that replaces the continuation if the caller runs in a separate process.
     private var didEnd: (([UInt8]?) -> Void)?
     private(set) var isOver = false
 
@@ -99,7 +99,7 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
 
     var machine: Machine? { caller }
 
-    /// - Returns: false if the call was over before it began.
+    /// - Returns: false if the call was already cancelled, or its machine has crashed.
     func begin(_ continuation: UnsafeContinuation<[UInt8]?, Never>) -> Bool {
         guard !isOver, caller.bind(self) else {
             continuation.resume(returning: nil)
@@ -109,13 +109,13 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
         return true
     }
 
-    /// Begins a call for which no task waits here.
+    /// Begins a call for a caller in a separate process.
     func begin(_ didEnd: @escaping ([UInt8]?) -> Void) {
         guard caller.bind(self) else { return }
         self.didEnd = didEnd
     }
 
-    /// Ends the call; later endings change nothing.
+    /// Completes the call. Only the first completion has an effect.
     func end(_ reply: [UInt8]?) {
         isOver = true
         if let didEnd {
@@ -129,7 +129,7 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
         caller.resume(isActorWaiting: isActorWaiting) { continuation.resume(returning: reply) }
     }
 
-    /// The caller waits no longer, and knows it.
+    /// Ends the call without invoking its completion handler.
     func cancel() {
         didEnd = nil
         isOver = true

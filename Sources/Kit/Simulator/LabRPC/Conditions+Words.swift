@@ -1,7 +1,7 @@
 import Simulation
 
 extension Conditions {
-    /// What goes wrong with messages now, in words; empty if nothing does.
+    /// A description of the current message faults; empty if there are none.
     var faults: String {
         [
             requestLoss > 0 ? "\(percent(requestLoss)) of the requests are lost" : nil,
@@ -16,7 +16,7 @@ extension Conditions {
 }
 
 extension Latency {
-    /// How long messages take, in words.
+    /// A description of the latency, for reports.
     var words: String {
         switch self {
         case .constant(let duration): "messages take \(milliseconds(duration))"

@@ -1,7 +1,7 @@
 import Simulation
 
-/// The life of one copy of a request, from end to end: its way to the server, the server's handler, and the reply's way
-/// back. The network knows who is where, and how long a message takes.
+/// Tracks one copy of a request through its trip to the server, the server's handler, and the reply's trip back. The
+/// network supplies the hosts and the latencies.
 final class Delivery: Event, TraceDetail, @unchecked Sendable {
     private enum Stage {
         /// On the way to the server.
@@ -14,30 +14,30 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         case reply
         /// On the way back, but will be lost.
         case doomedReply
-        /// Nobody answers; the caller hasn't noticed yet.
+        /// The server is unreachable, and the call has not failed yet.
         case silence
         case over
     }
 
     let call: Call
-    // The trace keeps deliveries after the run, so they must not keep the network. It outlives their way: events happen
-    // only in a run, and whoever runs it holds the network. Unsafe, because they ask it a dozen times on that way, and
-    // taken once in each function that asks it often, because each time counts a reference.
+    // Unowned, because the trace retains deliveries after the run. The network is alive whenever a delivery uses it,
+    // because events fire only during a run. The reference is unchecked for speed, and functions that use it often copy
+    // it to a local to avoid repeated retains.
     private unowned(unsafe) let network: Network
     private var stage: Stage
     private var server: Machine?
     private(set) var reply: [UInt8]?
-    /// Tells the reply from all other messages; 0 while there is none.
+    /// The reply's unique message number; 0 until there is a reply.
     private(set) var replyNumber = 0
-    /// Whether it waits until somebody lets it go.
+    /// Whether the message is held until it is released or dropped.
     private var isHeld = false
     /// Whether its next arrival has been decided already, so that the network's gate is not asked.
     private var skipsGate: Bool = false
-    /// What the network's observer noted when the request arrived.
+    /// The value that the network's observer returned when the request arrived.
     private var stamp = 0
     /// The step in which the request began to be handled.
     private var firstStep = 0
-    /// Its place among the requests that are being handled.
+    /// This delivery's index in `HandledRequests`.
     fileprivate var handlingIndex = 0
 
     private init(call: Call, network: Network, isLost: Bool = false) {
@@ -74,7 +74,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     // MARK: - The request leaves
 
-    /// Sends a request, twice if the network's conditions want it.
+    /// Sends a request, and duplicates it with the probability that the network's conditions specify.
     static func send(_ call: Call, over network: Network) {
         network.observer?.messageDidLeave(
             call.caller.number, LeavingMessage(call.method, arguments: call.arguments))
@@ -108,7 +108,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     private func travelToServer(late: UInt64 = 0) {
         let network = network
-        guard network.isLinkUp(from: from, to: to), network.host(to) != nil else { return meetSilence() }
+        guard network.isLinkUp(from: from, to: to), network.host(to) != nil else { return scheduleTimeout() }
         var delay = network.travelTime(from: from, to: to) + late
         if let extra = network.conditions.requestDelay {
             delay += network.choices.nanoseconds(in: extra, about: ChoiceTopic("delays request", from, to))
@@ -116,8 +116,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         network.simulator.schedule(self, at: network.arrival(after: delay, at: to))
     }
 
-    /// Nobody is there. The caller finds out later, as if by a time-out of its own.
-    private func meetSilence() {
+    /// Fails this copy after a random delay, as if it had timed out on an unreachable server.
+    private func scheduleTimeout() {
         stage = .silence
         let silence = network.choices.nanoseconds(
             in: network.conditions.silence, about: ChoiceTopic("silence", from, to))
@@ -128,7 +128,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     private func requestArrives() {
         let network = network
-        guard let host = network.host(to), network.isLinkUp(from: from, to: to) else { return meetSilence() }
+        guard let host = network.host(to), network.isLinkUp(from: from, to: to) else { return scheduleTimeout() }
         stage = .handling
         let (machine, handler) = (host.machine, host.handler)
         server = machine
@@ -153,7 +153,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         network.observer?.handlerWillBegin(at: to, from: from, call.method, arguments: call.arguments)
     }
 
-    /// Called now and then while the handler runs: a caller whose server died or was cut off need not wait for it.
+    /// Called periodically while the handler runs: a caller whose server died or was cut off need not wait for it.
     fileprivate func failIfUnreachable() {
         guard !canReplyArrive || network.gate?.cutsOff(to, from: from) == true else { return }
         network.handled.remove(self)
@@ -194,7 +194,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         if isLost {
             stage = .doomedReply
         } else if network.choices.chance(network.conditions.replyHold, about: ChoiceTopic("holds reply", to, from)) {
-            // MIT: 200 + rand(1 + rand(2000)) ms, which favours the shorter.
+            // MIT: 200 + rand(1 + rand(2000)) ms, which favours short delays.
             let topic = ChoiceTopic("hold", to, from)
             let longest = network.choices.next(below: 2000, about: topic)
             delay += 1_000_000 * (200 + network.choices.next(below: 1 + longest, about: topic))
@@ -233,15 +233,15 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         call.copyFailed()
     }
 
-    // MARK: - Messages that a test picks
+    // MARK: - Intercepted messages
 
-    /// It goes no further until somebody lets it go.
+    /// Holds the message until it is released or dropped.
     private func hold() {
         isHeld = true
         if reply == nil { record(.requestHeld, by: from) } else { record(.replyHeld, by: to) }
     }
 
-    /// Ends the hold, if there is one: it arrives now, or is lost.
+    /// Delivers or drops the message now, if it is held.
     func letGo(isLost: Bool) {
         guard isHeld else { return }
         (isHeld, skipsGate) = (false, true)
@@ -265,14 +265,14 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         case .lost:
             doom()
             return true
-        case .blocked: meetSilence()
+        case .blocked: scheduleTimeout()
         case .held: hold()
         case .postponed: network.simulator.schedule(self, at: network.simulator.now.advanced(byNanoseconds: 1))
         }
         return false
     }
 
-    /// It will be lost on its way.
+    /// Marks the message to be dropped when it would arrive.
     func doom() { stage = reply == nil ? .doomedRequest : .doomedReply }
 
     // MARK: - Trace
@@ -298,10 +298,9 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     }
 }
 
-/// The requests that servers are handling. While there are any, their callers notice now and then if the server died or
-/// was cut off.
+/// The requests that servers are handling. It periodically fails those whose server has crashed or become unreachable.
 final class HandledRequests: Event {
-    /// How often callers notice (MIT: 100 ms).
+    /// The polling interval, as in MIT's labrpc.
     private static let interval = Duration.milliseconds(100)
 
     private let simulator: Simulator
@@ -346,7 +345,7 @@ extension MessageFate {
         if case .delayed(let duration) = self { duration.wholeNanoseconds } else { 0 }
     }
 
-    /// How many copies come after it.
+    /// The number of extra copies to deliver.
     fileprivate var copies: Int {
         if case .repeated(let times) = self { times } else { 0 }
     }

@@ -23,7 +23,7 @@ public enum Latency: Sendable, Equatable {
             let spread = max(0, mean.inSeconds - minimum.inSeconds)
             return minimum.wholeNanoseconds + UInt64(-log(choices.unitInterval()) * spread * 1e9)
         case .logNormal(let median, let sigma):
-            // Box and Muller's transform of two even draws into one normal one.
+            // The Box-Muller transform turns two uniform samples into a normally distributed one.
             let radius = (-2 * log(choices.unitInterval())).squareRoot()
             let normal = radius * cos(2 * .pi * choices.unitInterval())
             return UInt64(min(median.inSeconds * exp(sigma * normal) * 1e9, 1e18))

@@ -15,7 +15,7 @@ struct Links {
     }
 
     mutating func setCut(_ isCut: Bool, from: Int, to: Int) {
-        // No network reaches a machine with a negative number.
+        // Machines with negative numbers, such as the test's own, have no links to cut.
         guard from >= 0, to >= 0 else { return }
         if from >= cut.count {
             cut.append(contentsOf: repeatElement([], count: from + 1 - cut.count))

@@ -52,7 +52,7 @@ public final class Message: @unchecked Sendable {
     /// A reply's bytes; nil for a request.
     public var reply: [UInt8]? { isReply ? delivery.reply : nil }
 
-    /// Tells it from all other messages of the run; copies of a request share their number.
+    /// A number that is unique within the run, except that copies of a request share it.
     package var number: Int { isReply ? delivery.replyNumber : delivery.call.number }
     /// The number of the request that a reply answers; nil for a request.
     package var requestNumber: Int? { isReply ? delivery.call.number : nil }
@@ -67,7 +67,7 @@ public final class Message: @unchecked Sendable {
     /// Delivers another copy of the request now.
     package func repeatRequest() { delivery.repeatRequest() }
 
-    /// Makes its scheduled arrival a loss.
+    /// Marks the message to be dropped when it would arrive.
     package func doom() { delivery.doom() }
 }
 
@@ -80,7 +80,7 @@ extension Event {
 }
 
 extension TraceEvent {
-    /// The message that an event of the network is about; nil if it is none.
+    /// The message that this event refers to, if any.
     package var message: Message? {
         guard let delivery = detail as? Delivery else { return nil }
         return Message(delivery, isReply: kind.isAboutReply)

@@ -154,7 +154,8 @@ public final class Network: @unchecked Sendable {
         return slowdown == 1 ? time : UInt64(min(Double(time) * slowdown, 1e18))
     }
 
-    /// When a message arrives at a machine that takes so many nanoseconds.
+    /// The arrival time at `machine` of a message that travels for `delay` nanoseconds. The conditions may postpone it
+    /// to the receiver's next timer or to a multiple of `arrivalInterval`.
     func arrival(after delay: UInt64, at machine: Int) -> VirtualTime {
         let time = simulator.now.advanced(byNanoseconds: delay)
         if conditions.timerWait > .zero, let machine = host(machine)?.machine,

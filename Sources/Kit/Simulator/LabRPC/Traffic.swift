@@ -10,10 +10,10 @@ public struct Traffic: Sendable, Equatable {
     public internal(set) var requestsReceived: [Int] = []
     /// Bytes of the arguments and replies that each server received since its last start, by machine number.
     public internal(set) var bytesReceived: [Int] = []
-    /// The calls of each machine by what they called, also before its last start. The test's, whose number is negative,
-    /// come first.
+    /// Each machine's call counts by method, across restarts. The index is the machine number plus one, because the
+    /// test's machine is -1.
     private var tallies: [[Tally]] = []
-    /// What the methods are called: it takes long to find the name of a type.
+    /// A cache of method names, because computing a type's name is slow.
     private var names: [ObjectIdentifier: String] = [:]
 
     /// How often a method was called.
@@ -41,13 +41,13 @@ public struct Traffic: Sendable, Equatable {
         calls += 1
         self.bytes += bytes
         if callsMade.indices.contains(machine) { callsMade[machine] += 1 }
-        let (place, id) = (max(0, machine + 1), ObjectIdentifier(method))
-        if place >= tallies.count { tallies.append(contentsOf: repeatElement([], count: place + 1 - tallies.count)) }
-        // A machine calls few methods, so that a search is faster than a dictionary.
-        if let index = tallies[place].firstIndex(where: { $0.method == id }) {
-            tallies[place][index].count += 1
+        let (row, id) = (max(0, machine + 1), ObjectIdentifier(method))
+        if row >= tallies.count { tallies.append(contentsOf: repeatElement([], count: row + 1 - tallies.count)) }
+        // A machine calls few methods, so a linear search is faster than a dictionary.
+        if let index = tallies[row].firstIndex(where: { $0.method == id }) {
+            tallies[row][index].count += 1
         } else {
-            tallies[place].append(Tally(method: id, count: 1))
+            tallies[row].append(Tally(method: id, count: 1))
             if names[id] == nil { names[id] = method.name }
         }
     }
@@ -71,8 +71,8 @@ public struct Traffic: Sendable, Equatable {
 
     /// Returns a machine's number of calls for each method name.
     public func calls(by machine: Int) -> [String: Int] {
-        let place = max(0, machine + 1)
-        guard place < tallies.count else { return [:] }
-        return Dictionary(tallies[place].map { (names[$0.method]!, $0.count) }, uniquingKeysWith: +)
+        let row = max(0, machine + 1)
+        guard row < tallies.count else { return [:] }
+        return Dictionary(tallies[row].map { (names[$0.method]!, $0.count) }, uniquingKeysWith: +)
     }
 }

@@ -5,7 +5,7 @@
 package struct Beginning: Codable, Hashable, Sendable {
     /// The part, such as "Lab 2A" or "MIT 1". The skeleton's note has it in parentheses.
     package let part: String
-    /// What has not happened.
+    /// The missing behaviour that shows that the part has not been started.
     package let fact: String
     /// Where to start.
     package let place: String

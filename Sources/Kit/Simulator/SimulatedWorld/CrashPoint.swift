@@ -21,7 +21,7 @@ package struct CrashPoint: Equatable, Sendable {
         case lose, repeatLate, crashSender, crashReceiver, pauseSender
     }
 
-    /// The number of messages that a seed has room for.
+    /// The number of messages whose crash points a seed can encode.
     package static let messageLimit: Int = 512
     /// The upper half of a seed that holds a point. The lower half has 20 bits of seed, 9 of message and 3 of action.
     private static let tag: UInt64 = 0xc7a5_4ed0
@@ -35,13 +35,13 @@ package struct CrashPoint: Equatable, Sendable {
         self.action = action
     }
 
-    /// Splits a seed into that of the run without a fault, and the point. An ordinary seed has no point.
+    /// Splits a seed into the fault-free run's seed and the crash point. An ordinary seed has no crash point.
     package static func split(_ seed: UInt64) -> (seed: UInt64, point: CrashPoint?) {
         guard seed >> 32 == tag, let action = Action(rawValue: seed & 7) else { return (seed, nil) }
         return (shortened(seed >> 12), CrashPoint(message: Int(seed >> 3 & 511), action: action))
     }
 
-    /// The part of a seed that fits beside a point.
+    /// The low 20 bits of a seed, which are all that a crash point's seed can store.
     package static func shortened(_ seed: UInt64) -> UInt64 { seed & 0xf_ffff }
 
     /// The seed of the run at this point.

@@ -86,7 +86,7 @@ package struct FaultProfile: Sendable, Equatable {
     var requestDelay: ClosedRange<Duration>?
     /// The probability that a reply is held back for a long time.
     var replyHold = 0.0
-    /// The probability that a server crashes right after a reply has left it, which arrives all the same.
+    /// The probability that a server crashes right after sending a reply. The reply is still delivered.
     var crashAfterReply = 0.0
     /// The probability that a server loses its power right after a save.
     var crashAfterSave = 0.0

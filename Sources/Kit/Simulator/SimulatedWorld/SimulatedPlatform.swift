@@ -14,9 +14,9 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         let answer: @Sendable ([UInt8]) async -> [UInt8]?
     }
 
-    private static let lives = Atomic(0)
+    private static let incarnations = Atomic(0)
 
-    package let life = lives.add(1, ordering: .relaxed).newValue
+    package let life = incarnations.add(1, ordering: .relaxed).newValue
     package let machine: Machine
     package let world: World
     package let disk: SimulatedDisk

@@ -1,7 +1,7 @@
 import LabRPC
 
-// A test's invalid argument ends the run with a `testError`, so that the solution is not blamed for it. The first
-// error counts, so a call that checks before it delegates is the one that is named.
+// A test's invalid argument ends the run with a `testError`, so that the solution is not blamed for it. Only the first
+// error is reported, so a method that checks its arguments before delegating gets named in the report.
 
 extension LabFailure {
     /// A test's mistake in a call.
@@ -67,7 +67,7 @@ extension ReplicaGroup {
         numbers.indices.contains(server) || world.accepts(false, absence(of: server), in: call)
     }
 
-    /// Checks servers that would otherwise be ignored.
+    /// Reports invalid server indexes that would otherwise be silently ignored.
     package func check(_ servers: [Int], in call: StaticString = #function) {
         for server in servers { world.check(numbers.indices.contains(server), absence(of: server), in: call) }
     }

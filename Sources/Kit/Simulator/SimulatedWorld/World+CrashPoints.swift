@@ -40,7 +40,7 @@ extension World {
     }
 }
 
-/// Lists the crash points of the messages that it sees, and injects the run's own.
+/// Collects the possible crash points of each message, and injects the fault that this run's seed selects.
 private final class CrashPointInjector: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -49,7 +49,7 @@ private final class CrashPointInjector: @unchecked Sendable {
     private unowned let world: World
     private(set) var messages: Int = 0
     private(set) var hasCrashedClient: Bool = false
-    /// A machine whose crash must wait for the end of its step. Nothing leaves it meanwhile.
+    /// A machine whose crash must wait for the end of its step. Its messages are dropped until then.
     private var doomed: Int?
 
     init(_ faults: [PointFault], outage: Duration, in world: World) {

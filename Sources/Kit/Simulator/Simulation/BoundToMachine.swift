@@ -3,7 +3,7 @@
 /// A machine keeps these items in a doubly linked list, in the order in which they were bound. Binding and releasing
 /// take constant time, and a crash always ends the items in the same order.
 open class BoundToMachine {
-    // Unowned: the one before holds this one, and takes itself out before it goes.
+    // Unowned, because the predecessor retains this item, and is unlinked before it is deallocated.
     fileprivate unowned(unsafe) var previous: BoundToMachine?
     fileprivate var next: BoundToMachine?
     fileprivate var isListed = false
@@ -18,7 +18,7 @@ open class BoundToMachine {
     open func clockDidChange() {}
 }
 
-/// What is bound to one machine, oldest first.
+/// The items that are bound to one machine, oldest first.
 struct BoundList {
     private var first: BoundToMachine?
     private unowned(unsafe) var last: BoundToMachine?
@@ -32,7 +32,7 @@ struct BoundList {
         if first == nil { first = item }
     }
 
-    /// Takes something out; does nothing if it isn't listed any more.
+    /// Removes an item; does nothing if it is not in the list.
     mutating func remove(_ item: BoundToMachine) {
         guard item.isListed else { return }
         item.isListed = false

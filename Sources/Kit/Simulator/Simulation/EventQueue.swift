@@ -15,8 +15,8 @@ extension Event {
 
 /// Events in order of time, and in the order they were scheduled where times are equal.
 ///
-/// A binary heap of plain numbers; the events themselves stay put in numbered slots, so that moving through the heap
-/// costs no reference counting.
+/// A binary heap of plain numbers; the events themselves stay in numbered slots, so that heap operations need no
+/// reference counting.
 struct EventQueue {
     private struct Entry {
         var time: UInt64
@@ -51,7 +51,7 @@ struct EventQueue {
         siftUp(entry, from: heap.count - 1)
     }
 
-    /// Takes out the next event.
+    /// Removes and returns the earliest event.
     mutating func removeFirst() -> any Event {
         let first = heap[0]
         let last = heap.removeLast()
@@ -62,7 +62,7 @@ struct EventQueue {
         return event
     }
 
-    /// The first time, within bounds, of the events that a condition is true of; nil if there is none.
+    /// The earliest time within `bounds` of an event that satisfies `condition`; nil if there is none.
     func firstTime(in bounds: ClosedRange<UInt64>, where condition: (any Event) -> Bool) -> VirtualTime? {
         let times = heap.filter { entry in
             bounds.contains(entry.time) && slots[entry.slot].map(condition) == true
@@ -70,8 +70,8 @@ struct EventQueue {
         return times.map(\.time).min().map { VirtualTime(nanoseconds: $0) }
     }
 
-    /// Puts events off.
-    /// - Parameter delay: by how many nanoseconds; 0 leaves an event where it is.
+    /// Postpones events.
+    /// - Parameter delay: returns an event's delay in nanoseconds, which may be 0.
     mutating func postpone(by delay: (any Event) -> UInt64) {
         let entries = heap
         heap.removeAll(keepingCapacity: true)

@@ -12,7 +12,7 @@ enum GlobalExecutorHook {
     /// The simulation whose run is in progress; read and written on the run's thread only.
     nonisolated(unsafe) static var simulator: Simulator?
 
-    /// The runtime's variable, for programs in which it can't be found by its name.
+    /// The address of the runtime's hook variable, for programs in which `dlsym` cannot find it.
     nonisolated(unsafe) static var variable: UnsafeMutableRawPointer?
 
     /// Sets the hook, once in a process.
@@ -22,7 +22,7 @@ enum GlobalExecutorHook {
             return false
         }
         let hook: Hook = { job, original in
-            // Outside a run, and on XCTest's own threads during one, jobs go where they always went.
+            // Outside a run, and on XCTest's own threads during one, jobs go to the default executor.
             if RunThread.isCurrent, let simulator, let machine = simulator.machineForGlobalJob {
                 simulator.makeReady(job, on: machine, isIsolated: false)
             } else {

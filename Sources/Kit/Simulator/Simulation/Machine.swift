@@ -8,7 +8,7 @@
 /// machine.crash()
 /// ```
 public final class Machine: @unchecked Sendable {
-    // @unchecked: a run has one thread. Work from any other is turned away by the executor.
+    // @unchecked: a run has one thread. The executor rejects work from any other.
 
     /// The number that identifies the machine in traces and on the network. A restart does not change it.
     public let number: Int
@@ -25,27 +25,27 @@ public final class Machine: @unchecked Sendable {
     let actorExecutor: MachineActorExecutor
     let taskExecutor: MachineTaskExecutor
     private var bound = BoundList()
-    /// Jobs run at the instant `busyInstant`, to find the one that loops without sleeping.
+    /// The number of jobs run at `busyInstant`, to identify a machine that loops without sleeping.
     var stepsAtInstant = 0
     var busyInstant = VirtualTime.zero
     /// Jobs run after the crash.
     var stepsAfterCrash = 0
     /// Whether its clock has always shown true time.
     private var isClockTrue: Bool
-    /// When the rate of its clock was last changed, and what it showed then.
+    /// The simulator's time and the local time at the last change of the clock's rate.
     private var clockChange = (time: VirtualTime.zero, local: VirtualTime.zero)
-    /// Until when it stands still; nil if it doesn't.
+    /// When the current pause ends; nil if the machine is not paused.
     private var pauseEnd: VirtualTime?
-    /// What became ready while it stood still.
+    /// The jobs that became ready during the pause.
     private var heldJobs: [(work: Work, isIsolated: Bool)] = []
 
-    /// What the static variables of lab code hold for it; nil if it shares them with others.
+    /// This machine's copy of the lab code's static variables; nil if it uses the shared copy.
     var staticValues: StaticVariables.Values?
 
-    /// The process in which its code runs; nil if that is this one.
+    /// The separate process in which the machine's code runs, if any.
     package var process: (any MachineProcess)?
 
-    /// Whether the trace is silent about it.
+    /// Whether this is a hidden copy of a server, which the trace omits.
     private let isTrial: Bool
 
     init(number: Int, name: String, clockRate: Double, isTrial: Bool = false, simulator: Simulator) {
@@ -61,7 +61,7 @@ public final class Machine: @unchecked Sendable {
         taskExecutor.machine = self
     }
 
-    /// Forgets the simulation when the run is over, so that a task that never ends keeps nothing else.
+    /// Releases the simulator after the run, so that a task that never ends does not keep it alive.
     func retire() {
         process?.runDidEnd()
         process = nil
@@ -184,7 +184,7 @@ public final class Machine: @unchecked Sendable {
         guard local > clockChange.local else { return clockChange.time }
         let nanoseconds = (Double(local.nanoseconds - clockChange.local.nanoseconds) / clockRate).rounded(.up)
         guard nanoseconds < 0x1p63 else { return VirtualTime(nanoseconds: .max) }
-        // Rounding may have lost the last nanosecond, and whoever wakes must find the deadline reached.
+        // Correct any rounding error, because a task that wakes must find that its deadline has passed.
         var time = clockChange.time.advanced(byNanoseconds: UInt64(nanoseconds))
         while localTime(at: time) < local { time.nanoseconds += 1 }
         return time
@@ -198,7 +198,7 @@ public final class Machine: @unchecked Sendable {
     public func sleep(until deadline: VirtualTime, isolation: isolated (any Actor)? = #isolation) async throws {
         guard isOnRunThread() else { throw CancellationError() }
         guard isRunning, !Task.isCancelled, let simulator else {
-            // Never without a step: a loop that ignores the error can then be counted and stopped.
+            // Always yield, so that a loop that ignores the error takes steps and is stopped by the step limit.
             await Task.yield()
             throw CancellationError()
         }
@@ -238,7 +238,8 @@ public final class Machine: @unchecked Sendable {
         if let pauseEnd, let simulator, pauseEnd <= simulator.now { endPause() }
     }
 
-    /// Whether it stands still. Then it keeps the job until it goes on.
+    /// Defers a job if the machine is paused.
+    /// - Returns: whether the job was deferred.
     func holds(_ work: Work, isIsolated: Bool) -> Bool {
         guard pauseEnd != nil else { return false }
         heldJobs.append((work, isIsolated))
@@ -246,7 +247,7 @@ public final class Machine: @unchecked Sendable {
     }
 }
 
-/// The moment at which a machine goes on that stood still.
+/// The event that resumes a paused machine.
 private final class PauseEnd: Event {
     private let paused: Machine
 
@@ -266,7 +267,7 @@ private final class RootTask: BoundToMachine, @unchecked Sendable {
     override func machineDidCrash() { task?.cancel() }
 }
 
-/// A task asleep: woken by its time, by cancellation or by a crash, whichever comes first.
+/// A sleeping task, which wakes at its deadline, on cancellation or on a crash, whichever comes first.
 private final class Sleeper: BoundToMachine, Event, @unchecked Sendable {
     private let sleeping: Machine
     private let deadline: VirtualTime
@@ -281,10 +282,10 @@ private final class Sleeper: BoundToMachine, Event, @unchecked Sendable {
     }
 
     var machine: Machine? { sleeping }
-    // A sleep that is over stays in the queue, but wakes nobody.
+    // A sleep that has ended early stays in the event queue, but no longer counts as a timer.
     var isTimer: Bool { continuation != nil }
 
-    /// - Returns: false if the sleep was over before it began.
+    /// - Returns: false if the sleep was already cancelled, or the machine has crashed.
     func begin(_ continuation: UnsafeContinuation<Void, any Error>) -> Bool {
         guard !isCancelled, sleeping.bind(self) else {
             continuation.resume(throwing: CancellationError())
@@ -295,7 +296,7 @@ private final class Sleeper: BoundToMachine, Event, @unchecked Sendable {
     }
 
     func happen() {
-        // If the clock was slowed down meanwhile, the end was scheduled again, for later.
+        // If the clock has slowed down, this event is early, and `clockDidChange` has scheduled a later one.
         if sleeping.localTime >= deadline { end(.success(())) }
     }
 
@@ -311,7 +312,7 @@ private final class Sleeper: BoundToMachine, Event, @unchecked Sendable {
 
     override func machineDidCrash() { end(.failure(CancellationError())) }
 
-    /// Wakes the task; later endings change nothing.
+    /// Wakes the task. Only the first call has an effect.
     private func end(_ result: Result<Void, any Error>) {
         guard let continuation else { return }
         self.continuation = nil

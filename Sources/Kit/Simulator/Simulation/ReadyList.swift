@@ -1,8 +1,8 @@
-/// A job, by what runs it.
+/// A job in this process or in a machine's separate process.
 enum Work {
     /// A job of this process.
     case here(UnownedJob)
-    /// A job of a machine that has a process of its own, where it has this number.
+    /// A job in a machine's separate process, identified by its ID there.
     case elsewhere(Int)
 }
 
@@ -15,10 +15,9 @@ struct ReadyJob {
     fileprivate let number: UInt32
 }
 
-/// The jobs that could run now. The run's choices say which does, so that interleavings vary by seed and repeat by
-/// seed.
+/// The jobs that are ready to run. The seed selects the next one, so interleavings vary but are reproducible.
 struct ReadyList {
-    /// In no order.
+    /// Unordered, because a removed job is swapped with the last one.
     private var jobs: [ReadyJob] = []
     private var added: UInt32 = 0
     /// Whether the newest job usually runs first.
@@ -29,7 +28,7 @@ struct ReadyList {
         added &+= 1
     }
 
-    /// Takes one out; nil if there is none.
+    /// Removes and returns a randomly chosen job; nil if none is ready.
     mutating func draw(using choices: inout ChoiceStream) -> ReadyJob? {
         guard jobs.count > 1 else { return jobs.popLast() }
         var index = Int(choices.seeded(below: UInt64(jobs.count)))
@@ -41,16 +40,16 @@ struct ReadyList {
         return jobs.removeLast()
     }
 
-    /// In a book such a choice is two: which machine goes on, and with which of its jobs. Zero is who has waited
-    /// longest. So the order on one machine stays what it is, whatever others do.
+    /// Passes a scheduling decision to the `ChoiceBook` as two choices: the machine, and then one of its jobs. In both,
+    /// 0 selects the one that has waited longest. One machine's job order is then independent of other machines.
     private func decide(_ drawn: Int, using choices: ChoiceStream) -> Int {
         let waiting = jobs.indices.sorted { jobs[$0].number < jobs[$1].number }
         var machines: [Int] = []
         for index in waiting where !machines.contains(jobs[index].machine.number) {
             machines.append(jobs[index].machine.number)
         }
-        let place = machines.firstIndex(of: jobs[drawn].machine.number) ?? 0
-        let machine = machines[choices.decide(place, below: machines.count, about: ChoiceTopic("machine"))]
+        let machineIndex = machines.firstIndex(of: jobs[drawn].machine.number) ?? 0
+        let machine = machines[choices.decide(machineIndex, below: machines.count, about: ChoiceTopic("machine"))]
         let own = waiting.filter { jobs[$0].machine.number == machine }
         return own[choices.decide(own.firstIndex(of: drawn) ?? 0, below: own.count, about: ChoiceTopic("job", machine))]
     }

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// The one thread on which a run happens, and what arrived from any other.
+/// Tracks the thread that executes the run, and detects work that arrives from other threads.
 enum RunThread {
     /// The identity of the thread with a run in progress; 0 when there is none.
     private static let current = Atomic<UInt>(0)

@@ -20,8 +20,8 @@ final class StaticVariables {
         module.dropFirst(3).first?.isNumber == true && !["Grading", "Rules", "Tests"].contains(where: module.hasSuffix)
     }
 
-    private let places: [UnsafeMutableRawBufferPointer]
-    /// Their bytes when the process started.
+    private let regions: [UnsafeMutableRawBufferPointer]
+    /// The variables' bytes when the process started.
     private let initial: [UInt8]
     /// The values that are loaded; nil for the initial ones.
     private var loaded: Values?
@@ -32,10 +32,10 @@ final class StaticVariables {
         let symbols = Symbol.table.symbols.filter { isWanted($0.module) }
         let setters = Set(symbols.lazy.filter(\.isSetter).map(\.name))
         let variables = symbols.filter { !$0.isSetter }
-        // If one can change, all count: an initializer may be for several.
+        // If any variable is mutable, swap all of them, because several can share one initializer.
         guard variables.contains(where: { !$0.isConstant(setters) }) else { return nil }
-        places = variables.map(\.place)
-        initial = places.flatMap { Array($0) }
+        regions = variables.map(\.region)
+        initial = regions.flatMap { Array($0) }
     }
 
     func makeValues() -> Values { Values(initial) }
@@ -57,9 +57,9 @@ final class StaticVariables {
     private func read(into bytes: inout [UInt8]) {
         bytes.withUnsafeMutableBytes { bytes in
             var start = 0
-            for place in places {
-                bytes.baseAddress!.advanced(by: start).copyMemory(from: place.baseAddress!, byteCount: place.count)
-                start += place.count
+            for region in regions {
+                bytes.baseAddress!.advanced(by: start).copyMemory(from: region.baseAddress!, byteCount: region.count)
+                start += region.count
             }
         }
     }
@@ -67,9 +67,9 @@ final class StaticVariables {
     private func write(_ bytes: [UInt8]) {
         bytes.withUnsafeBytes { bytes in
             var start = 0
-            for place in places {
-                place.baseAddress!.copyMemory(from: bytes.baseAddress!.advanced(by: start), byteCount: place.count)
-                start += place.count
+            for region in regions {
+                region.baseAddress!.copyMemory(from: bytes.baseAddress!.advanced(by: start), byteCount: region.count)
+                start += region.count
             }
         }
     }
@@ -82,9 +82,9 @@ extension Simulator {
 
 /// A symbol of a global or static variable: its storage, the flag that it is initialised, or its setter.
 private struct Symbol {
-    /// What the linker calls it, such as `$s8Lab2Raft6TimingO9heartbeats8DurationVvpZ`.
+    /// The mangled name, such as `$s8Lab2Raft6TimingO9heartbeats8DurationVvpZ`.
     let name: String
-    let place: UnsafeMutableRawBufferPointer
+    let region: UnsafeMutableRawBufferPointer
 
     /// The symbols of all modules whose names begin like a lab's, and whether all of them could be found.
     nonisolated(unsafe) static let table: (symbols: [Symbol], isComplete: Bool) = {
@@ -92,9 +92,9 @@ private struct Symbol {
         let isComplete = withUnsafeMutablePointer(to: &all) { all in
             quorum_visit_static_variables(
                 { all, name, start, size in
-                    let place = UnsafeMutableRawBufferPointer(start: start, count: size)
+                    let region = UnsafeMutableRawBufferPointer(start: start, count: size)
                     let name = String(Substring(String(cString: name!).utf8.prefix { $0 != UInt8(ascii: ".") }))
-                    let symbol = Symbol(name: name, place: place)
+                    let symbol = Symbol(name: name, region: region)
                     all!.assumingMemoryBound(to: [Symbol].self).pointee.append(symbol)
                 }, all)
         }
@@ -110,11 +110,11 @@ private struct Symbol {
 
     var isSetter: Bool { name.hasSuffix("vs") || name.hasSuffix("vsZ") }
 
-    /// Types whose values hold nothing that could change, as they are mangled: Int, Bool, Double, String, Duration, and
-    /// a range of these.
+    /// The mangled names of types that hold no mutable references: Int, Bool, Double, String, Duration and a range of
+    /// Duration.
     private static let simpleTypes = ["Si", "Sb", "Sd", "SS", "s8DurationV", "SNys8DurationVG"]
 
-    /// Whether it keeps its first value. The type stands at the end of a name.
+    /// Whether the variable never changes after initialisation. A mangled name ends with the variable's type.
     func isConstant(_ setters: Set<String>) -> Bool {
         if name.hasSuffix("_Wz") { return true }
         // Only a static variable ends in Z. A global one has no setter, so it looks like a constant.

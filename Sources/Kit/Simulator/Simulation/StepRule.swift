@@ -15,7 +15,8 @@ struct RunningJob {
     /// A loop that polls by hopping must let the task that it waits for run. The optimiser changes the count, so the
     /// limit is far above that of a loop which applies a whole log.
     private static let changesOfExecutorInOneStep: Int = 50_000
-    /// What a step that reaches the limit counts for, so that an endless loop of hops soon becomes a livelock.
+    /// The number of steps charged for reaching that limit, so that an endless loop of hops is soon reported as a
+    /// livelock.
     static let stepsOfLongStep: Int = 500
 
     private let address: UInt
@@ -53,7 +54,7 @@ struct RunningJob {
 }
 
 extension UnownedJob {
-    /// A task is the same job each time that it is enqueued.
+    /// Identifies a task, whose job has the same address each time that it is enqueued.
     fileprivate var address: UInt { unsafeBitCast(self, to: UInt.self) }
 
     /// The runtime's other jobs free themselves when they start, so a new job can get the same address.

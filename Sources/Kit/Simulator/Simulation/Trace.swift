@@ -72,7 +72,7 @@ public final class Trace {
 
     /// The run's clock.
     var now = VirtualTime.zero
-    /// Set when the run is over: how it is cleaned up is not part of it.
+    /// Set when the run ends, so that its cleanup is not traced.
     var isClosed = false
 
     private let capacity: Int

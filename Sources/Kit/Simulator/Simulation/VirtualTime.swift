@@ -59,7 +59,7 @@ extension VirtualTime: CustomStringConvertible {
 extension Duration {
     /// The duration in nanoseconds, between 0 and `UInt64.max`.
     public var wholeNanoseconds: UInt64 {
-        // Below 18 seconds, as nearly always, 64 bits are enough: dividing 128 takes ten times as long.
+        // Most durations are below 18 seconds and fit into 64 bits. A 128-bit division takes ten times as long.
         if let attoseconds = UInt64(exactly: attoseconds) { return attoseconds / 1_000_000_000 }
         let (seconds, attoseconds) = components
         guard seconds >= 0, attoseconds >= 0 else { return 0 }

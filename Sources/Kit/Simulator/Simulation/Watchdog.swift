@@ -59,7 +59,7 @@ public enum Watchdog {
     ///   - used: the processor time that the thread used in that second.
     ///   - isAsleep: whether the thread is asleep at its end; nil if the system does not say.
     static func charge(used: Double, isAsleep: Bool?) -> Double {
-        // A thread that gets less than a millisecond in a second is almost certainly not asking for more.
+        // If the state is unknown, a thread that used less than a millisecond in a second is almost certainly asleep.
         isAsleep ?? (used < 0.001) ? 1 : min(max(used, 0), 1)
     }
 
@@ -68,7 +68,7 @@ public enum Watchdog {
         var processorTime = quorum_watched_thread_seconds()
         var charged = 0.0
         while true {
-            // However long a stalled machine makes this take, it counts as one second at most.
+            // This sleep counts as one second at most, even if an overloaded machine makes it last longer.
             Thread.sleep(forTimeInterval: 1)
             let (beat, used) = (beats.load(ordering: .relaxed), quorum_watched_thread_seconds() - processorTime)
             processorTime += used

@@ -28,7 +28,7 @@ public struct Comparison: Codable, Sendable {
 
     /// A value is significantly worse if it is larger by this factor and also by the metric's `grain`.
     public static let notable = 1.5
-    /// The percentile that tells of the slowest.
+    /// The quantile that represents the tail of a metric.
     private static let tail = 0.99
 
     /// What was measured.
@@ -55,7 +55,7 @@ public struct Comparison: Codable, Sendable {
             return shares.map { share in
                 let values = (Self.quantile(share, of: samples.0), Self.quantile(share, of: samples.1))
                 let isWorse = Self.isWorse(values.0, than: values.1, by: figure.grain)
-                // What was never achieved has no likely reason: somebody has yet to write it.
+                // A missing value means that the feature is not implemented yet, so suggest no cause for it.
                 if isWorse, values.0 != nil { worse.insert(figure.name) }
                 return Row(
                     name: share == 0.5 ? figure.name : "99th percentile", unit: figure.unit, learner: values.0,
@@ -67,19 +67,20 @@ public struct Comparison: Codable, Sendable {
 
     private static func isWorse(_ value: Double?, than other: Double?, by grain: Double) -> Bool {
         guard let other else { return false }
-        // What a solution never achieves is worse than anything that takes long.
+        // A missing value means that the operation never completed, which is worse than any measured value.
         guard let value else { return true }
         return value > notable * other && value - other >= grain
     }
 
-    /// The smallest value that is not exceeded by such a share of them; nil if there is none.
+    /// The nearest-rank quantile of the values; nil if there are none.
     static func quantile(_ share: Double, of values: [Double]) -> Double? {
         guard !values.isEmpty else { return nil }
         let rank = Int((share * Double(values.count)).rounded(.up))
         return values.sorted()[max(0, rank - 1)]
     }
 
-    /// One cause has many effects, and is told once: the first reason that fits takes along all that it explains.
+    /// Attributes each worse metric to the first cause that applies, so that a cause with many effects is reported
+    /// once.
     private static func findings(for worse: Set<String>, by yardstick: Yardstick) -> [Finding] {
         var open = worse
         return yardstick.reasons.compactMap { reason in

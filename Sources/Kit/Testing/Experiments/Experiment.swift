@@ -39,7 +39,7 @@ public struct Outcome: Codable, Sendable {
         public let message: String
         /// Whether an invariant was violated, as opposed to an expectation of the test.
         public let isOfRule: Bool
-        /// Whether it is only a slip against efficiency or convention.
+        /// Whether the failure concerns only efficiency or convention.
         public var isSlip: Bool?
         /// Whether it is a violation of safety.
         package var isUnsafe: Bool = false
@@ -81,7 +81,7 @@ public struct Outcome: Codable, Sendable {
     public var measured: Measured?
     /// The seed of the run, if it was a later one of a series.
     public var seed: UInt64?
-    /// The processor time that the experiment took, in seconds. It decides nothing in a run.
+    /// The processor time that the experiment took, in seconds. It does not affect the run.
     public var processorTime: Double?
 
     /// - Parameters:

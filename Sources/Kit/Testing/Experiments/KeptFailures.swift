@@ -35,7 +35,7 @@ public struct KeptFailures: Sendable {
     }
 
     private let folder: String
-    /// What new runs are made with.
+    /// The profile and the kit version to store with new runs.
     package var origin: (profile: Profile, kit: KitVersion?) = (.standard, nil)
     /// The failures that occur with the current solution.
     public private(set) var known: [Name: Known] = [:]

@@ -51,7 +51,7 @@ public struct MomentSearch {
 
     /// The number of intervals of the curve.
     private static let parts: Int = 6
-    /// The steps that the curve may take, and the bounds on the reruns for each of its points.
+    /// The step budget for sampling the curve, and the maximum and minimum number of reruns for each point.
     private static let (steps, mostRuns, fewestRuns): (Int, Int, Int) = (100_000, 20, 10)
     /// A smaller difference between two points may be chance.
     private static let leastRise: Double = 0.3
@@ -133,8 +133,8 @@ public struct MomentSearch {
 
     private func points(at steps: [Int]) throws -> [Point] {
         let outcomes = try run(steps.flatMap { step in (0..<runs).map { experiment(from: step, number: $0) } })
-        return steps.enumerated().map { place, step in
-            Point(step: step, fails: outcomes[(place * runs)..<((place + 1) * runs)].map(isSame))
+        return steps.enumerated().map { index, step in
+            Point(step: step, fails: outcomes[(index * runs)..<((index + 1) * runs)].map(isSame))
         }
     }
 

@@ -12,7 +12,7 @@ public struct Proportion: Sendable, Equatable {
     ///   - runs: the total number of runs.
     public init(hits: Int = 0, runs: Int = 0) { (self.hits, self.runs) = (hits, runs) }
 
-    /// The 97.5 % quantile of the normal distribution: one run in forty is above, one in forty below.
+    /// The 97.5 % quantile of the normal distribution, for a two-sided 95 % interval.
     private static let quantile = 1.959964
 
     /// The 95 % confidence interval for the true fraction. It is `0...1` if there were no runs.
@@ -27,7 +27,7 @@ public struct Proportion: Sendable, Equatable {
         let centre = share + square / (2 * count)
         let reach = Self.quantile * (share * (1 - share) / count + square / (4 * count * count)).squareRoot()
         let scale = 1 + square / count
-        // Rounding would otherwise leave a trace of a share where there is none.
+        // Make the bounds 0 and 1 exact, despite rounding errors.
         let least = hits == 0 ? 0 : max(0, (centre - reach) / scale)
         let most = hits == runs ? 1 : min(1, (centre + reach) / scale)
         return least...most
@@ -38,7 +38,7 @@ public struct Proportion: Sendable, Equatable {
         "\(Self.percent(interval.lowerBound)) to \(Self.percent(interval.upperBound)) %"
     }
 
-    /// Two digits that say something.
+    /// Formats a fraction as a percentage with about two significant digits.
     private static func percent(_ share: Double) -> String {
         let percent = share * 100
         let text = String(format: percent >= 9.95 ? "%.0f" : percent >= 0.995 ? "%.1f" : "%.2f", percent)

@@ -17,7 +17,7 @@ import Simulation
 /// ```
 /// `choices` is a `ChoiceScript`, and any choice that it omits takes its default. If `choices` is absent, the seed
 /// makes all choices. Version 1 has no `kit` and no `profile`, and its runs are those of the profiles' first version.
-/// Version 3 is that of a run without the test's expectations, which an older kit would misread.
+/// Version 3 marks a run without the test's expectations, which an older kit would misread.
 public struct RunFile: Codable, Sendable {
     /// An error in reading a run file.
     public struct Problem: Error, CustomStringConvertible {
@@ -48,14 +48,14 @@ public struct RunFile: Codable, Sendable {
         self.init(test: test, rule: rule, seed: seed, choices: choices, profile: .standard, kit: nil)
     }
 
-    /// - Parameter profile: the one with which the run was made.
+    /// - Parameter profile: the profile with which the run was made.
     package init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?, profile: Profile, kit: KitVersion?) {
         (version, self.profile, self.kit) = (choices?.omitsExpectations == true ? 3 : 2, profile.label, kit)
         (self.test, self.rule, self.choices) = (test, rule, choices)
         self.seed = "0x" + String(seed, radix: 16)
     }
 
-    /// The profile that reproduces the run. The same choices make another run under another version.
+    /// The profile that reproduces the run. The same choices produce a different run under another version.
     /// - Parameter chosen: the profile that would apply otherwise.
     package func profile(insteadOf chosen: Profile) -> Profile {
         profile.flatMap { Profile($0) } ?? Profile(chosen.name, at: .first)

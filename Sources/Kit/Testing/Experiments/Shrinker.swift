@@ -1,6 +1,6 @@
 import Simulation
 
-/// Thrown by a runner that may spend no more. A search then ends with what it has found.
+/// Thrown by a runner whose budget is used up. The search then returns its best result so far.
 package struct OutOfBudget: Error {
     package init() {}
 }
@@ -49,7 +49,7 @@ public struct Shrinker {
     private var allowance: Int = 0
     private var patience: Int = 0
     private var best: Run
-    /// The best run when the patience was last renewed.
+    /// The best run at the last significant improvement, or at the start of the pass.
     private var lastGain: Run
     private var tried: Set<Experiment> = []
     private var random: SeededGenerator = SeededGenerator(seed: 1)
@@ -124,7 +124,7 @@ public struct Shrinker {
         }
     }
 
-    /// A test that polls does so more often if its waits are cut, which only adds calls to the run.
+    /// Restores omitted waits where that helps: with shorter waits, a test polls more often and the run grows.
     private mutating func restoreWaits() throws {
         let name = "\(Spare.purpose) waiting"
         var length = best.script[name].count
@@ -258,7 +258,7 @@ public struct Shrinker {
 }
 
 extension Shrinker.Run {
-    /// Whether it is smaller by enough to justify searching on.
+    /// Whether this run is sufficiently smaller than `other` to justify continuing the search.
     fileprivate func isGain(over other: Self) -> Bool { size < other.size - other.size / 32 }
 }
 

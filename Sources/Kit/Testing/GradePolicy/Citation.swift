@@ -1,4 +1,4 @@
-/// What a run found, as summaries and score sheets cite it.
+/// A failure or a warning, as summaries and score sheets cite it.
 package struct Citation: Codable, Hashable, Sendable {
     /// The kind of failure, such as `twoLeaders`.
     package let kind: String

@@ -8,8 +8,8 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
         /// The labs of MIT's 6.5840, under MIT's numbers.
         case mit = "MIT"
 
-        /// The most digits that a lab's number has. A longer number, as in `MIT6824Exam` or `Lab2026Exam`, is no lab's.
-        /// Package.swift has the same rule, and `ManifestTests` compares the two.
+        /// The most digits that a lab's number has. A longer number, as in `MIT6824Exam` or `Lab2026Exam`, does not
+        /// name a lab. Package.swift has the same rule, and `ManifestTests` compares the two.
         fileprivate var digitLimit: Int { self == .mit ? 1 : 2 }
     }
 
@@ -18,7 +18,7 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
     /// Empty for a whole lab.
     private let letter: Substring
 
-    /// The labs that are their own only part. A capital after their number begins a word, as in `MIT1Tests`.
+    /// The labs that are not divided into parts. A capital after their number begins a word, as in `MIT1Tests`.
     private static let undivided: [String] = ["MIT1"]
 
     /// The lab or part that a longer name begins with: `Lab2A` for `Lab2ATests`. Of a lab's folder, such as `Lab2Raft`,
@@ -46,7 +46,7 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
     }
 
     package var description: String { lab + letter }
-    /// The lab that it is, or that it is a part of.
+    /// The lab's name, without a part's letter.
     package var lab: String { track.rawValue + digits }
     package var number: Int { Int(digits) ?? .max }
     package var isPart: Bool { !letter.isEmpty || Self.undivided.contains(lab) }

@@ -1,9 +1,10 @@
-/// Which tests count, what they are worth, which findings fail them, and which run each seed makes.
+/// A grading profile. It determines the tests, their points, the findings that fail them, and each seed's run.
 package struct Profile: Hashable, Sendable {
     package enum Name: String, CaseIterable, Sendable {
         /// MIT's tests, which fail for what MIT's tester would fail or for a safety violation.
         case mit
-        /// All tests. A slip costs points once, and a safety violation caps the lab's total.
+        /// All tests. An efficiency or convention violation costs points once, and a safety violation caps the lab's
+        /// total.
         case standard
         /// Every finding ends the run and fails the test.
         case strict
@@ -47,7 +48,7 @@ package struct Profile: Hashable, Sendable {
     /// The percentage of a lab's points that an unsafe solution can get in the standard profile, unless one is chosen.
     package static let defaultSafetyCap: Int = 75
 
-    /// What to write instead of a name that is not a profile.
+    /// The advice in the error message for an unknown profile.
     package static var advice: String {
         "write mit, standard or strict, alone or with a version from 1 to \(standard.version), such as 'standard 1'."
     }

@@ -5,13 +5,13 @@ package struct Requirement: Codable, Sendable {
     package let severity: Severity
     /// One plain sentence. It writes the bounds that tests enforce in digits, and all other numbers in words.
     package let sentence: String
-    /// The kinds of failure that break it. All have its severity.
+    /// The kinds of failure that violate the requirement. They all have its severity.
     package let kinds: [String]
-    /// The tests that are about it. A slip fails these tests and no others.
+    /// The tests that target the requirement. An efficiency or convention violation fails only these tests.
     package let tests: [String]
     /// Other tests that check it.
     package let alsoIn: [String]
-    /// Whether it is checked in any test, also in those of later labs.
+    /// Whether every test checks the requirement, including the tests of later labs.
     package let isGeneral: Bool
     /// Whether MIT's tester enforces it wherever MIT's tests check it, so that the mit profile does too.
     package let isMITs: Bool

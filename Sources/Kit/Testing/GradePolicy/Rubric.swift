@@ -9,8 +9,8 @@ package struct Rubric: Codable, Sendable {
     package let standardPoints: [String: Int]
     /// The tests that only the standard profile has.
     package let standardOnly: [String]
-    /// The numbers of the requirements that a published design breaks. From the second revision on, a slip against them
-    /// is only a warning in the standard profile. So it is in the mit profile, unless MIT's tester enforces them.
+    /// The numbers of the requirements that a published design violates. From the second revision on, violating one is
+    /// only a warning in the standard profile, and also in the mit profile unless MIT's tester enforces it.
     package let advice: [String]
     /// The rubrics whose requirements still hold here, the nearest first.
     package let buildsOn: [Rubric]
@@ -37,7 +37,7 @@ package struct Rubric: Codable, Sendable {
         position(of: test) != nil && mitTests.contains(where: test.matches)
     }
 
-    /// What a test is worth. A test that somebody has added is worth the same in every profile.
+    /// What a test is worth. A test that the rubric does not list is worth the same in every profile.
     /// - Parameter declared: the points in its source.
     /// - Returns: nil if the profile does not have the test.
     package func points(of test: TestName, declared: Int, in profile: Profile) -> Int? {

@@ -9,7 +9,7 @@ public enum Severity: String, CaseIterable, Codable, Comparable, Sendable {
     /// A rule about timers or roles is broken, without harm to safety or progress in this run.
     case convention
 
-    /// Whether such a finding lets the run go on.
+    /// Whether the finding concerns only efficiency or convention, so that the run can continue.
     public var isSlip: Bool { self > .liveness }
 
     /// The more serious severity is the smaller one.

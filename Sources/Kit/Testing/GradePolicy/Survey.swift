@@ -1,14 +1,14 @@
-/// What the graders say about one test when `LAB_SURVEY` names a file. They then run nothing.
+/// One test's metadata. If `LAB_SURVEY` names a file, the graders write these lines to it instead of running tests.
 package struct SurveyLine: Codable, Sendable {
     /// The variable that asks for these lines.
     package static let variable: String = "LAB_SURVEY"
 
     /// `Target.Class/method`.
     package let test: String
-    /// What it is worth, by the label of each profile that has it. A name alone stands for the newest version.
+    /// The test's points, keyed by profile label. A name without a version stands for the newest version.
     package let points: [String: Int]
     package let isMITs: Bool
-    /// The requirements that it is held to. Only the first test of a lab has them.
+    /// The requirements that the test checks. Only the line of a lab's first test includes them.
     package let rubric: Rubric?
     /// The name of that rubric, such as `Lab2Raft`.
     package let lab: String
@@ -30,9 +30,9 @@ package struct AuditLine: Codable, Hashable, Sendable {
 
     /// `Target.Class/method`.
     package let test: String
-    /// As a requirement must state it, such as `30 RPCs`.
+    /// The bound as the requirement's text must state it, such as `30 RPCs`.
     package let bound: String
-    /// What a run that exceeds it would cite.
+    /// The requirement that a failure cites if a run exceeds the bound.
     package let citation: Citation
 
     package init(test: String, bound: String, citation: Citation) {

@@ -1,4 +1,4 @@
-/// The name of a test, taken apart.
+/// The components of a test's name.
 package struct TestName: Sendable {
     /// `2A` if its target is `Lab2ATests`, and `MIT2A` if it is `MIT2ATests`. Nil for any other target, such as that of
     /// a hidden test.
@@ -15,7 +15,8 @@ package struct TestName: Sendable {
         owners = name.prefix { $0 != "/" }.split(separator: ".")
     }
 
-    /// The part that its points count for: `Lab2A` if the target or the class begins so, and otherwise the target.
+    /// The part that its points count for: `Lab2A` if the target or the class starts with that name, and otherwise the
+    /// target.
     package var coursePart: String {
         owners.compactMap(LabName.init(startOf:)).first(where: \.isPart)?.description ?? String(owners.first ?? "")
     }

@@ -64,7 +64,7 @@ package struct Totals: Sendable {
         for lab in Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) }).sorted() { cap(lab, at: safetyCap) }
     }
 
-    /// Rounds to the nearest point, and a half up.
+    /// Scales a part to a new total. Earned points are rounded to the nearest integer, with halves rounded up.
     private mutating func scale(_ index: Int, to worth: Int) {
         let part = parts[index]
         guard part.worth > 0, part.worth != worth else { return }

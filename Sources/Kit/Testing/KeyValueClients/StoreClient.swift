@@ -1,21 +1,21 @@
 import Harness
 
-/// A client of a store under test, whatever else it can do.
+/// The operations that the clients of all key/value stores under test support.
 package protocol StoreClient: Sendable {
     /// Replaces a key's value.
     func put(_ key: String, _ value: String) async throws
-    /// A key must have this value.
+    /// Reads a key, and throws unless it has the expected value.
     func expect(_ expected: String, at key: String) async throws
 }
 
 extension KVClient: StoreClient {}
 
 extension StoreClient {
-    /// When every fault of a scenario has ended, a new client must soon have written and read.
+    /// Checks that this new client can complete a put and a get soon after all faults have ended.
     /// - Parameters:
     ///   - servers: the store's servers.
     ///   - section: the section of the lab's paper on recovery, if there is one.
-    ///   - situation: a sentence on what they are doing instead, if there is more to say.
+    ///   - situation: an optional description of the servers' state, for the failure message.
     ///   - question: what the student should check.
     /// - Throws: `notRecovered`.
     package func expectRecovery(

@@ -54,7 +54,7 @@ package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
     private let persistence: Double
     private var writes: Int = 0
     private var lastWritten: String?
-    /// An operation on a key that only this lab has.
+    /// An additional, lab-specific operation on a key.
     package var other: ((Client, _ key: String) async throws -> Void)?
 
     /// - Parameters:

@@ -16,7 +16,7 @@ enum ReferencePage {
             "## Variables", "`swift test` and `labs` read these from the environment.",
             table(["Variable", "Effect"], Variable.all.map { ($0.example, $0.help) }),
         ]
-        // Not one expression with the list above, which would take seconds to type-check in every first build.
+        // Keep this separate from the array literal: a single expression takes seconds to type-check.
         for (title, commands) in groups { blocks += ["## \(title)"] + commands.flatMap(section) }
         return blocks.joined(separator: "\n\n")
     }

@@ -1,9 +1,9 @@
 import Experiments
 
-/// Figures that have several values for each of many things, such as `lease: messages` and `lease: saves`: a line for
-/// each thing, and in each cell the learner's value and the other's.
+/// A table of metrics with names such as `lease: messages` and `lease: saves`. The prefix selects the row, and the rest
+/// selects the column. Each cell has the learner's value and the other solution's.
 struct CompareTable {
-    /// One thing.
+    /// The metrics that share a prefix.
     struct Line {
         let name: String
         let cells: [Comparison.Row]
@@ -13,7 +13,7 @@ struct CompareTable {
     let columns: [String]
     let rows: [Line]
 
-    /// - Returns: nil if the figures are of another kind.
+    /// - Returns: nil unless every metric's name has the form `row: column`.
     init?(_ comparison: Comparison) {
         var (columns, rows): ([String], [Line]) = ([], [])
         for row in comparison.rows {
@@ -39,7 +39,7 @@ struct CompareTable {
         value?.formatted(.number.precision(.fractionLength(0...2)).grouping(.never)) ?? "-"
     }
 
-    /// For a terminal.
+    /// The table, formatted for a terminal.
     var lines: [String] {
         func line(_ name: String, _ cells: [String]) -> String {
             name.padding(toLength: 36, withPad: " ", startingAt: 0) + cells.map { column($0, 15) }.joined()

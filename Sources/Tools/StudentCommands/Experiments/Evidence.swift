@@ -20,16 +20,16 @@ package struct Evidence {
     package static let shareOfShrinking: Double = 0.7
 
     var outcome: Outcome
-    /// The record as it was written, and as it was read. They are nil if the run is too long.
+    /// The raw record and its parsed form. Both are nil if the run is too long.
     var record: Data?
     var run: RecordedRun?
     /// Whether other seeds all have the same failure; nil if the time ran out.
     var failsWithEverySeed: Bool?
-    /// The share of failing reruns that diverge at some times. It is empty if it was not measured.
+    /// The fraction of reruns that fail, by the time at which they diverge. It is empty if it was not measured.
     var curve: [(time: UInt64, share: Double)] = []
     var turningPoint: TurningPoint?
 
-    /// When the harm was done, which can be long before it was detected.
+    /// When the violation occurred, which can be long before it was detected.
     var harm: UInt64 { min(outcome.end, run?.failure?["t"]?.number.map(UInt64.init(clamping:)) ?? .max) }
 }
 

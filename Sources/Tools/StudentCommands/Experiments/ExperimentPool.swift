@@ -3,8 +3,8 @@ import Foundation
 import GradePolicy
 import Synchronization
 
-/// Some processes in which one test runs with changed choices, over and over (see `ExperimentBench`). Where lab code
-/// takes one of them down, that is an outcome like any other, and another takes its place.
+/// A pool of processes that run one test repeatedly with modified choices (see `ExperimentBench`). If lab code crashes
+/// a process, the crash is the experiment's outcome, and a new process replaces it.
 final class ExperimentPool: Sendable {
     private let test: String
     private let workers: [Worker]
@@ -49,17 +49,17 @@ final class ExperimentPool: Sendable {
         let state = Mutex(State(outcomes: Array(repeating: nil, count: experiments.count)))
         DispatchQueue.concurrentPerform(iterations: min(workers.count, experiments.count)) { number in
             while true {
-                let place: Int? = state.withLock { state in
+                let index: Int? = state.withLock { state in
                     guard state.next < experiments.count, !state.isOver, state.problem == nil else { return nil }
                     defer { state.next += 1 }
                     return state.next
                 }
-                guard let place else { return }
+                guard let index else { return }
                 do {
-                    let outcome = try run(experiments[place], on: number)
+                    let outcome = try run(experiments[index], on: number)
                     state.withLock {
-                        $0.outcomes[place] = outcome
-                        if isEnough(place, outcome) { $0.isOver = true }
+                        $0.outcomes[index] = outcome
+                        if isEnough(index, outcome) { $0.isOver = true }
                     }
                 } catch {
                     state.withLock { $0.problem = error }
@@ -82,7 +82,7 @@ final class ExperimentPool: Sendable {
 
 /// One process, started when it is needed.
 private final class Worker: @unchecked Sendable {
-    // @unchecked: only one thread at a time has it.
+    // @unchecked: only one thread at a time uses it.
 
     private struct Running {
         let process: Process
@@ -101,7 +101,7 @@ private final class Worker: @unchecked Sendable {
     private let environment: [String: String]
     private var running: Running?
     private var unread = Data()
-    /// How much of that is known to hold no end of a line.
+    /// The number of bytes at the start of `unread` that are known to contain no newline.
     private var searched = 0
 
     init(bundle: String, test: String, environment: [String: String]) {
@@ -170,10 +170,10 @@ private final class Worker: @unchecked Sendable {
         }
     }
 
-    /// The process gave no answer.
+    /// The outcome for a process that exited or hung without answering.
     private func outcome(ofEnd running: Running) throws -> Outcome {
         self.running = nil
-        // Its end of the pipe closes a moment before it is gone.
+        // The pipe closes shortly before the process exits, so wait briefly.
         for _ in 0..<100 where running.process.isRunning { usleep(10_000) }
         let isStuck = running.process.isRunning
         end(running)

@@ -5,12 +5,12 @@ import Synchronization
 /// The fast build of the graders, which is used for as long as it agrees with the ordinary one.
 package final class FastGraders: Sendable {
     private struct State {
-        /// By test.
+        /// The number of runs of each test.
         var runs: [String: Int] = [:]
         var disagreement: String?
     }
 
-    /// One of this many passing runs of a test is repeated, beginning with the first.
+    /// The ordinary build repeats one in this many runs of a test, starting with the first, even if it passed.
     private static let runsForEachSample: Int = 100
 
     let bundle: String
@@ -21,7 +21,8 @@ package final class FastGraders: Sendable {
     /// What to tell the user; nil if the builds have always agreed.
     var disagreement: String? { state.withLock { $0.disagreement } }
 
-    /// Makes a run in the fast build. The ordinary one repeats every failure and some passes, and decides.
+    /// Makes a run in the fast build. The ordinary one repeats every failure and some passes, and its outcome takes
+    /// precedence.
     func outcome(of test: String, seed: UInt64, fast: () throws -> Outcome, ordinary: () throws -> Outcome) rethrows
         -> Outcome
     {

@@ -35,7 +35,7 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
 }
 
 extension FailedRun {
-    /// The failure, and what shrinking made of its run.
+    /// Describes the failure and the result of shrinking its run.
     func summary(of shrunk: Shrunk) -> [String] {
         let (outcome, script) = (shrunk.run.outcome, shrunk.run.script)
         let found = outcome.failure ?? failure

@@ -3,7 +3,7 @@ import Simulation
 
 /// The text and the timeline of `labs why`.
 struct WhyReport {
-    /// The most events that are shown of a step, and before it.
+    /// The maximum number of events to show from the marked step, and also from before it.
     private static let eventsShown: Int = 14
     private static let barWidth: Double = 40
 
@@ -16,8 +16,8 @@ struct WhyReport {
         Array([Terminal.paragraph(diagnosis.text), events, bars].filter { !$0.isEmpty }.joined(separator: [""]))
     }
 
-    /// The marked step, or else the moment of the harm, with what led to it. Earlier messages are left out, because
-    /// most are heartbeats.
+    /// The marked step, or else the moment of the violation, with what led to it. Earlier messages are left out,
+    /// because most are heartbeats.
     private var events: [String] {
         guard let run = evidence.run else { return [] }
         let text = ColumnText(run, width: Terminal.width - 4, isColoured: Terminal.isColoured)
@@ -34,7 +34,7 @@ struct WhyReport {
         return (time > 0 ? text.lines(filter) : heading).map { "    \($0)" } + step
     }
 
-    /// A curve without a turning point would only suggest one.
+    /// A bar chart of the failure rate. It is omitted if there is no turning point, because it would be misleading.
     private var bars: [String] {
         guard let point = evidence.turningPoint else { return [] }
         let bars = curve.map { time, share in

@@ -11,7 +11,7 @@ package final class Explorer: Sendable {
         package let experiment: Experiment
         package let failure: Outcome.Failure
         package let steps: Int
-        /// A run that was kept earlier can have another version.
+        /// The run's profile. A run that was saved earlier may use a different version than the current one.
         package var profile: Profile = .chosen
     }
 
@@ -34,7 +34,7 @@ package final class Explorer: Sendable {
     private let fast: FastGraders?
     private let progress: Mutex<Progress>
 
-    /// - Parameter corpora: those of an earlier search, by test.
+    /// - Parameter corpora: the progress of an earlier search, by test.
     package init(
         tests: [String], in bundle: String, environment: [String: String] = [:],
         corpora: [String: Corpus] = [:], fast: FastGraders? = nil

@@ -12,13 +12,13 @@ package final class PlayEngine: @unchecked Sendable {
     private let lock: NSRecursiveLock = NSRecursiveLock()
     private var file: MovesFile
     private var process: PlayProcess?
-    /// Whether the start still lacks its moment, or the run of its seed that fails.
+    /// Whether the engine must still find the time at which play starts, or which of the seed's runs fails.
     private var findsMoment: Bool = false
     /// The value of `--servers`.
     private var askedServers: Int?
     private var firstOutlook: String?
 
-    /// The start, which the first build completes, and the moves of the file that was named.
+    /// The game's starting configuration, which the first build completes, and any moves that were loaded from a file.
     package var game: MovesFile { lock.withLock { file } }
 
     /// What the first build has found out about the test's failure.
@@ -159,8 +159,8 @@ package final class PlayEngine: @unchecked Sendable {
         }
     }
 
-    /// Lets a new cluster be that of another part of its lab.
-    /// - Throws: `CommandError` if it cannot. The part then stays.
+    /// Switches a new cluster to another part of the same lab.
+    /// - Throws: `CommandError` if that is not possible. The part is then unchanged.
     package func change(toPart part: String) throws {
         try lock.withLock {
             var start = file.start

@@ -11,7 +11,7 @@ struct SavedMoves {
     private let reply: PlayReply
 
     /// Builds the graders, and makes the moves.
-    /// - Throws: `CommandError` if a move does not fit.
+    /// - Throws: `CommandError` if a move is not possible in its state.
     init(at path: String, graders: String?) throws {
         self.path = path
         engine = PlayEngine(try MovesFile(named: path), graders: graders)
@@ -70,7 +70,7 @@ struct SavedMoves {
         return 0
     }
 
-    /// Makes moves, leaving out each one that does not fit.
+    /// Replays moves, skipping any that are no longer possible.
     /// - Returns: the moves up to a failure of this kind; nil if there is none, or if the time is up.
     private func failing(_ moves: [String], with kind: String, until end: ContinuousClock.Instant) throws -> [String]? {
         var moves = moves

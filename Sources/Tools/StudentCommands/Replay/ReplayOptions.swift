@@ -2,7 +2,7 @@ import Experiments
 import Foundation
 import RunRecord
 
-/// How `labs replay` was called.
+/// The command-line options of `labs replay`.
 struct ReplayOptions {
     /// The output formats other than text.
     enum Output: String, CaseIterable {
@@ -18,11 +18,11 @@ struct ReplayOptions {
         }
     }
 
-    /// The test to run, whole or in part; nil if there is a `file`.
+    /// The full or partial name of the test to run; nil if there is a `file`.
     let test: String?
     /// The record to read, or the moves to make.
     let file: String?
-    /// The file of `labs shrink` whose run is made.
+    /// The run file to replay, such as one from `labs shrink`.
     let shrunk: String?
     let seed: String
     let graders: String?
@@ -70,7 +70,7 @@ struct ReplayOptions {
 
     // MARK: - What to print
 
-    /// - Throws: `CommandError` if a machine is asked for that the run doesn't have.
+    /// - Throws: `CommandError` if the filter names a machine that the run doesn't have.
     func expectMachines(in run: RecordedRun) throws {
         let names = run.servers.map(\.name)
         let known = Set(names).union(run.events.compactMap(\.machine))
@@ -109,7 +109,7 @@ struct ReplayOptions {
             filter.times = (from ?? 0)...(to ?? .max)
         }
         if let centre = try option("--around", advice, nanoseconds) {
-            // A quarter of a second holds an election and what led to it.
+            // A quarter of a second is enough to show an election and what led to it.
             let reach: UInt64 = 125_000_000
             filter.times = (centre - min(centre, reach))...(centre + reach)
         }

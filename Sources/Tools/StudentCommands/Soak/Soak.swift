@@ -45,13 +45,13 @@ func soak(_ arguments: inout Arguments) throws -> Int32 {
     print(
         "\(counted(report.runs, "run")) of \(counted(report.tests, "test")) in \(Int((.now - start) / .seconds(1))) s")
     guard !report.hasFailed else { return 1 }
-    // The first runs of a process always take some more.
+    // Memory use always grows during a process's first runs, so check only long soaks for leaks.
     if options.seeds >= 1000 { try checkMemory(peaks) }
     return 0
 }
 
-/// A run that never frees a server that crashed would make the last round, which has ten times as many seeds, hold
-/// several times as much as the one before.
+/// Checks for a leak. The last round has about ten times as many seeds as the previous one, so leaking crashed servers
+/// would multiply its peak memory.
 private func checkMemory(_ peaks: [Int?]) throws {
     guard peaks.count > 1, let last = peaks[peaks.count - 1], let earlier = peaks[peaks.count - 2] else { return }
     func megabytes(_ bytes: Int) -> Int { bytes / 1_048_576 }
@@ -61,7 +61,7 @@ private func checkMemory(_ peaks: [Int?]) throws {
     }
 }
 
-/// How `labs soak` was called.
+/// The command-line options of `labs soak`.
 struct SoakOptions {
     /// `Lab2`, a test's name, or nil for all.
     let name: String?
@@ -83,7 +83,7 @@ struct SoakOptions {
         name = words.first
     }
 
-    /// The tests that are meant.
+    /// The tests that `name` selects.
     func tests(in bundle: String) throws -> [String] {
         if let name, LabName(name) == nil { return [try TestBundle.find(name, in: bundle)] }
         return try Grader(bundle: bundle, lab: name).tests()

@@ -44,7 +44,7 @@ struct SoakReport {
 
     private static func method(of test: String) -> String { String(test.split(separator: "/").last ?? test[...]) }
 
-    /// The rules that were broken, each in the run with the fewest events to read.
+    /// Describes each kind of failure, using its shortest run.
     private var words: [String] {
         guard hasFailed else { return [] }
         let sorted = failures.sorted { ($0.value.steps, $0.value.path) < ($1.value.steps, $1.value.path) }

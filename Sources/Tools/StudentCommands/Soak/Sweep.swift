@@ -8,9 +8,9 @@ struct Tally: Sendable {
     /// `Target.Class/method`.
     let test: String
     private(set) var share = Proportion()
-    /// How often each rule was broken.
+    /// The number of failures of each kind.
     private(set) var rules: [String: Int] = [:]
-    /// The events of the first run of seed 1.
+    /// The digest of the first run of seed 1.
     private var digest: String?
     /// The processor time of the runs that `share` counts.
     private var seconds: Double = 0
@@ -20,11 +20,12 @@ struct Tally: Sendable {
     /// This many failures estimate the failure rate well enough, so more runs add nothing.
     var isKnown: Bool { share.hits >= 50 }
 
-    /// The processor time of a run that the fast build would speed up. A test that fails is soon left out.
+    /// The mean processor time of a run, to decide whether the fast build pays off. It is 0 for a failing test, which
+    /// will stop early.
     var secondsForEachSeed: Double { share.hits == 0 ? seconds / Double(max(1, share.runs)) : 0 }
 
     /// Counts a run. A second run of seed 1 is not counted, but must behave like the first.
-    /// - Returns: what was wrong.
+    /// - Returns: the run's failure, if any.
     mutating func add(_ outcome: Outcome, seed: UInt64) -> Outcome.Failure? {
         var failure = outcome.failure
         if let digest, seed == 1 {
@@ -40,7 +41,7 @@ struct Tally: Sendable {
             if seed == 1 { digest = outcome.digest }
         }
         guard let failure else { return nil }
-        // A seed that differs from run to run may have been counted already.
+        // A nondeterministic seed may already have been counted as a failure.
         share.hits = min(share.hits + 1, share.runs)
         rules[failure.rule, default: 0] += 1
         return failure
@@ -75,13 +76,13 @@ final class Sweep: Sendable {
 
     /// The results of each test so far.
     var tallies: [Tally] { state.withLock { $0.tallies } }
-    /// Each distinct failure that happens now.
+    /// The distinct failures that occur with the current solution.
     var failures: [KeptFailures.Name: KeptFailures.Known] { state.withLock { $0.failures.known } }
     /// The peak memory of any worker process in bytes, or nil if the operating system does not report it.
     var peakMemory: Int? { state.withLock { $0.peakMemory } }
 
     /// Repeats the runs that failed earlier.
-    /// - Returns: one line about it; nil if nothing was kept of these tests.
+    /// - Returns: a one-line summary; nil if these tests have no saved failures.
     func tryKept() throws -> String? {
         let runs = state.withLock { $0.failures.runs }.filter { tests.contains($0.run.test) }
         guard !runs.isEmpty else { return nil }
@@ -99,13 +100,13 @@ final class Sweep: Sendable {
 
     /// Runs these seeds of each test that has not failed often enough, until Ctrl-C.
     func run(_ seeds: ClosedRange<UInt64>, fast: FastGraders? = nil) throws {
-        for place in tests.indices where !Interruption.isAsked {
-            guard !state.withLock({ $0.tallies[place].isKnown }) else { continue }
-            // Repeating it at the end, in a process that has run other seeds, reveals nondeterminism.
+        for index in tests.indices where !Interruption.isAsked {
+            guard !state.withLock({ $0.tallies[index].isKnown }) else { continue }
+            // Repeating seed 1 at the end, in a process that has run other seeds, reveals nondeterminism.
             let numbers = Array(seeds) + (seeds.lowerBound == 1 ? [1] : [])
-            let pool = ExperimentPool(bundle: bundle, test: tests[place], fast: fast)
+            let pool = ExperimentPool(bundle: bundle, test: tests[index], fast: fast)
             try pool.run(numbers.map { Experiment(seed: $0) }) { number, outcome in
-                self.add(outcome, place, seed: numbers[number], until: seeds.upperBound)
+                self.add(outcome, index, seed: numbers[number], until: seeds.upperBound)
             }
             try state.withLock { state in
                 if let problem = state.problem { throw problem }
@@ -114,26 +115,26 @@ final class Sweep: Sendable {
         }
     }
 
-    /// - Returns: whether no more are wanted of this test.
-    private func add(_ outcome: Outcome, _ place: Int, seed: UInt64, until last: UInt64) -> Bool {
+    /// - Returns: whether to stop running this test.
+    private func add(_ outcome: Outcome, _ index: Int, seed: UInt64, until last: UInt64) -> Bool {
         state.withLock { state in
-            if let failure = state.tallies[place].add(outcome, seed: seed) {
+            if let failure = state.tallies[index].add(outcome, seed: seed) {
                 do {
-                    try state.failures.keep(failure, of: tests[place], seed: seed, steps: outcome.steps)
+                    try state.failures.keep(failure, of: tests[index], seed: seed, steps: outcome.steps)
                 } catch {
                     state.problem = CommandError("a failure cannot be saved: \(error.localizedDescription)")
                 }
             }
-            let tally = state.tallies[place]
+            let tally = state.tallies[index]
             let failed = state.tallies.reduce(0) { $0 + $1.share.hits }
             note.say(
-                "test \(place + 1) of \(tests.count), \(tally.share.runs) of \(last) seeds, \(failed) runs failed")
+                "test \(index + 1) of \(tests.count), \(tally.share.runs) of \(last) seeds, \(failed) runs failed")
             return tally.isKnown || state.problem != nil || Interruption.isAsked
         }
     }
 
     /// A one-line summary of the results for this number of seeds.
-    /// - Parameter wanted: how many were wanted, if that may be more.
+    /// - Parameter wanted: the requested number of seeds, if the sweep may have stopped early.
     func summary(seeds: Int, of wanted: Int? = nil) -> String {
         let failed = tallies.filter { $0.share.hits > 0 }.count
         let result = failed == 0 ? "no failure" : "\(failed) of \(counted(tests.count, "test")) failed"

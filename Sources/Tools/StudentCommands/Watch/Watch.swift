@@ -53,7 +53,7 @@ private func test(_ grader: Grader, _ screen: inout WatchScreen, while isCurrent
                 guard !run.isOver else {
                     let results = try run.finish()
                     done += results
-                    // Lab code took the process down; the tests that were to follow run in another one.
+                    // If lab code has crashed the process, run its remaining tests in a new one.
                     if let next = try grader.restart(run, after: results, environment: environment) {
                         going.append(next)
                     }

@@ -76,7 +76,7 @@ struct WatchScreen {
         lines += (totals.caps + (warnings.isEmpty ? [] : ["warnings: " + warnings.joined(separator: ", ")])).map {
             "  \($0)"
         }
-        // Three lines for each, and some around them.
+        // Each failure takes four lines, including a blank one. Five more are reserved for the footer.
         let most = max(1, (Terminal.height - 5 - lines.count) / 4)
         for (test, first) in failures.prefix(most) {
             let method = test.split(separator: "/").last ?? test[...]

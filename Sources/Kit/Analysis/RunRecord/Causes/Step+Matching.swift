@@ -1,7 +1,7 @@
 import Foundation
 
 extension Step {
-    /// A hash of what the step says, apart from its time.
+    /// A hash of the step's contents, excluding its time.
     /// - Parameter isExact: false to ignore numbers, texts and machines, which leaves the kind of exchange and its
     ///   outcome.
     func signature(isExact: Bool) -> Int {
@@ -9,7 +9,7 @@ extension Step {
         hasher.combine(trigger?.kind)
         hasher.combine(trigger?["why"]?.text)
         if isExact { hasher.combine([machine, peer]) }
-        // A fault or a call is never a copy of another.
+        // Include the line number, so that two faults or two calls never count as duplicates.
         if isExact, message == nil { hasher.combine(trigger?.line) }
         hasher.combine(isStillOpen)
         let response = laterReply?.message ?? sent.first { isExact || $0.isReply || trigger == nil }
@@ -32,7 +32,7 @@ extension Step {
     func mentions(_ subject: String, in run: RecordedRun) -> Bool {
         if let message, message.mentions(subject) { return true }
         if changes.contains(where: { $0.name == subject }) { return true }
-        // A variable can hold commands in words, which quote their keys and values.
+        // A variable can hold descriptions of commands, in which keys and values are quoted.
         if changes.contains(where: { $0.new.hasText { $0.containsWord("'\(subject)'") } }) { return true }
         if sent.contains(where: { $0.isReply && $0.mentions(subject) }) { return true }
         return (effects + [trigger].compactMap(\.self)).contains { event in
@@ -67,7 +67,7 @@ extension Step.Change {
         "waitingRequests",
     ]
 
-    /// Whether it is part of replicating and executing any entry.
+    /// Whether the change is part of the normal replication and execution of an entry.
     var isRoutine: Bool { name == "log" ? old?.number ?? 0 < new.logStart : Self.counters.contains(name) }
 }
 

@@ -1,4 +1,4 @@
-/// Something that happened to a machine, together with all that the machine did about it at that instant.
+/// An event on a machine, together with everything that the machine did in response at that instant.
 struct Step {
     /// A variable that changed. For a log, `old` is the index at which it ended.
     struct Change {
@@ -11,7 +11,7 @@ struct Step {
     let trigger: RecordEvent?
     let machine: String
     let time: UInt64
-    /// The record's lines that belong to it.
+    /// The numbers of the record's lines that belong to this step.
     var lines: [Int] = []
     /// The message that arrived, was lost or was held.
     var message: RecordedRun.Message?
@@ -21,7 +21,7 @@ struct Step {
     /// Notes, applied entries and returning operations.
     var effects: [RecordEvent] = []
     var sent: [RecordedRun.Message] = []
-    /// Whether the same request arrived, or the same machine started, before.
+    /// Whether the step is a duplicate delivery of a request, or a restart.
     var isRepeat: Bool = false
     /// Whether the request's handler returned nil.
     var isUnanswered: Bool = false
@@ -29,26 +29,26 @@ struct Step {
     var otherReplies: [RecordedRun.Message] = []
     /// The reply to its request, if a later step sent it.
     var laterReply: (message: RecordedRun.Message, time: UInt64)?
-    /// Whether it is a request to which the record shows no reply.
+    /// Whether the step received a request to which the record shows no reply.
     var isStillOpen: Bool = false
-    /// Whether the record could be missing that reply.
+    /// Whether a reply may have been sent but not recorded.
     var mayMissReply: Bool = false
 
     var isRequest: Bool { trigger?.kind == .receive && message?.isReply == false }
     /// Whether a call of this machine ends, with or without a reply.
     var endsCall: Bool { trigger?.kind == .lost || trigger?.kind == .receive && !isRequest }
     var isFault: Bool { [.start, .crash, .cut, .mend, .network, .test].contains(trigger?.kind) }
-    /// Whether it only sets the run up.
+    /// Whether the step is only part of the run's setup.
     var isSetUp: Bool {
         trigger?.kind == .start && !isRepeat || time == 0 && trigger?["text"] == .text("is connected")
     }
-    /// Whether it did more than pass messages.
+    /// Whether the step did more than send and receive messages.
     var hasEffect: Bool { !isIdleCall && (!changes.isEmpty || !effects.isEmpty || trigger?.kind == .call) }
-    /// Whether the test only offered a command to a server that does not lead.
+    /// Whether the test only submitted a command to a server that is not the leader.
     var isIdleCall: Bool {
         trigger?.kind == .call && changes.isEmpty && effects.map { $0["output"] } == [.text("not the leader")]
     }
-    /// Whether an operation returns in it.
+    /// Whether an operation returns in this step.
     var hasReturn: Bool { effects.contains { $0.kind == .answer } }
     /// The machine at the other end of its message.
     var peer: String? { message.map { $0.from == machine ? $0.to : $0.from } }
@@ -58,7 +58,7 @@ struct Step {
 struct StepBuilder {
     private let run: RecordedRun
     private(set) var steps: [Step] = []
-    /// Each machine's steps at the latest instant at which it had one. The last is the one that is acting.
+    /// The steps of each machine's most recent instant. The last one is in progress.
     private var open: [String: [Int]] = [:]
     /// The step that sent each message, and the last one that received it.
     private var senders: [Int: Int] = [:]
@@ -70,7 +70,7 @@ struct StepBuilder {
 
     init(_ run: RecordedRun) {
         self.run = run
-        // The test's own words say which links it cut.
+        // Skip link events that coincide with a test action, whose description already covers them.
         let tests = Set(run.events.filter { $0.kind == .test }.map(\.time))
         var line: Int = 0
         for event in run.events {

@@ -27,6 +27,6 @@ struct PerfettoSlices {
         }
     }
 
-    /// How long a slice may be if the next one on its thread starts at least a step later.
+    /// The maximum length of a slice, given that the next one on its thread starts at least `step` later.
     static func length(from start: UInt64, to next: UInt64) -> UInt64 { next - start - gap }
 }

@@ -2,8 +2,8 @@ import Wire
 
 /// A run in the Trace Event Format of Chrome, which Perfetto (https://ui.perfetto.dev) opens.
 ///
-/// Each machine is a thread. What happens to it, messages included, are short slices, and an arrow, which the format
-/// calls a flow, leads from each sending to each arrival. A server has a second thread for its role and term.
+/// Each machine is a thread. Its events, including messages, are short slices, and an arrow, which the format calls a
+/// flow, leads from each sending to each arrival. A server has a second thread for its role and term.
 package struct PerfettoTrace {
     private static let process = 1
 
@@ -12,7 +12,7 @@ package struct PerfettoTrace {
     private let text = JSONText(capacity: 1 << 16)
     /// The number of each machine's thread. The thread of its roles has the next number, and so is shown below it.
     private var threads: [String: Int] = [:]
-    /// The role and term that each server has had since a time.
+    /// Each server's current role and term, and when they began.
     private var roles: [String: (role: String?, term: Int?, since: UInt64)] = [:]
     private var roleThreads: Set<Int> = []
     private var flows = 0
@@ -86,7 +86,7 @@ package struct PerfettoTrace {
 
     private mutating func thread(of machine: String) -> Int {
         if let known = threads[machine] { return known }
-        // Perfetto takes the thread that has the number of its process for the main one.
+        // Perfetto treats a thread whose ID equals the process ID as the main thread, so avoid that ID.
         let number = Self.process + 1 + 2 * threads.count
         threads[machine] = number
         name(thread: number, machine)
@@ -130,7 +130,7 @@ extension RecordEvent {
 }
 
 extension JSONText {
-    /// Appends nanoseconds as microseconds, which the format counts in.
+    /// Appends a time in microseconds, the format's unit.
     fileprivate func append(microseconds nanoseconds: UInt64) {
         append(Int(nanoseconds / 1000))
         let rest = String(nanoseconds % 1000)

@@ -1,7 +1,7 @@
 /// A run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/), which draws it by vector clocks.
 ///
-/// Each event is two lines: what happened, and the machine with its clock. Times between events are lost; what could
-/// have caused what is exact.
+/// Each event is two lines: what happened, and the machine with its clock. The log preserves the happens-before
+/// relation, but not the times.
 package enum ShiVizLog {
     /// ShiViz takes an uploaded file's first line as the expression for an event, and its second as the delimiter
     /// between executions. It anchors an expression given here, unlike its default, so text can't pass for a clock.
@@ -10,13 +10,13 @@ package enum ShiVizLog {
     /// - Parameter run: the run.
     /// - Returns: the log, with a line end after each line.
     package static func text(of run: RecordedRun) -> String {
-        /// For each machine, how many events of each machine it has heard of.
+        /// Each machine's vector clock.
         var clocks: [String: [String: Int]] = [:]
-        /// The clock with which each message left.
+        /// The sender's vector clock for each message.
         var carried: [Int: [String: Int]] = [:]
         var text = header
         for event in run.events {
-            // Where a message is lost nothing happens on any machine.
+            // A lost message is not an event on any machine.
             guard let machine = event.machine, event.kind != .lost else { continue }
             let host = replacing(in: machine, with: "-") { $0.properties.isWhitespace || $0 == "\"" || $0 == "\\" }
             var clock = clocks[host] ?? [:]
@@ -27,7 +27,7 @@ package enum ShiVizLog {
             clocks[host] = clock
             if event.kind == .send, let id = event["id"]?.number { carried[id] = clock }
             let entries = clock.sorted { $0.key < $1.key }.map { "\"\($0.key)\": \($0.value)" }
-            // These are the characters at which JavaScript's expressions end a line.
+            // JavaScript's regular expressions treat these characters as line terminators.
             let line = replacing(
                 in: sentence(event, in: run), with: " ", "\n\r\u{2028}\u{2029}".unicodeScalars.contains)
             text += "\(line)\n\(host) {\(entries.joined(separator: ", "))}\n"

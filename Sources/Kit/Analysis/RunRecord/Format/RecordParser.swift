@@ -1,11 +1,11 @@
-/// Reads JSON, and keeps the fields in the order in which they were written: people read them in that order.
+/// A JSON parser that preserves the order of fields, because reports display them in that order.
 struct RecordParser {
     // Failure reports read records in debug builds, where a pointer is much faster than an array.
     private let bytes: UnsafePointer<UInt8>
     private let count: Int
     private var offset: Int = 0
 
-    /// - Returns: the value; nil if the bytes are no JSON.
+    /// - Returns: the value; nil if the bytes are not valid JSON.
     static func value(of bytes: ArraySlice<UInt8>) -> RecordValue? {
         bytes.withUnsafeBufferPointer { buffer in
             guard let start = buffer.baseAddress else { return nil }
@@ -72,7 +72,7 @@ struct RecordParser {
     /// A number, or a word such as `true`.
     private mutating func word() -> RecordValue? {
         let start = offset
-        // It ends at a space, a comma or a closing bracket.
+        // The token ends at a space, a comma or a closing bracket.
         while let byte = next, byte > 0x20, byte != 0x2c, byte != 0x5d, byte != 0x7d { offset += 1 }
         let text = text(from: start, to: offset)
         switch text {
@@ -81,7 +81,7 @@ struct RecordParser {
         case "false": return .flag(false)
         default:
             if let number = Int(text) { return .number(number) }
-            // Where a solution's message holds a fraction, people read it as it stands.
+            // Floating-point numbers in a solution's messages are only displayed, so keep them as text.
             return Double(text) == nil ? nil : .text(text)
         }
     }

@@ -1,33 +1,30 @@
 import Wire
 
-/// Writes the events of a run as lines of JSON. README.md beside this folder says what each field means; `RecordReader`
+/// Writes the events of a run as lines of JSON. README.md beside this folder says what each field means; `RecordedRun`
 /// reads them back.
 package struct RecordWriter {
-    /// Changes when a field changes its meaning or goes. New fields and kinds may come without that: readers pass over
-    /// them.
+    /// Incremented when a field is removed or changes its meaning. New fields and kinds need no new version, because
+    /// readers ignore unknown ones.
     package static let version = 1
 
-    /// The lines so far.
     private let text = JSONText(capacity: 1 << 16)
 
-    /// Nothing yet.
     package init() {}
 
     /// The lines so far, in UTF-8.
     package var bytes: [UInt8] { text.bytes }
 
-    /// Whether there is no line yet.
     package var isEmpty: Bool { text.count == 0 }
 
-    /// Appends lines that are written already.
+    /// Appends the lines of another writer.
     package func append(_ other: RecordWriter) { text.append(other.text) }
 
-    /// Appends lines that are written already.
+    /// Appends lines that are already encoded.
     package func append(_ lines: [UInt8]) {
         lines.withUnsafeBufferPointer { if let start = $0.baseAddress { text.append(json: start, $0.count) } }
     }
 
-    /// Begins anew, and keeps the memory.
+    /// Removes all lines, but keeps the buffer's capacity.
     package func removeAll() { text.cut(to: 0) }
 
     /// Appends a line.
@@ -51,15 +48,15 @@ package struct RecordWriter {
     }
 }
 
-/// What kind of event a line tells.
+/// The kind of event that a line records.
 package enum RecordKind: String, Codable, Sendable, CaseIterable {
     case run, machine, start, crash, send, receive, lost, held, state, apply, cut, mend, network, test, call, note,
         verdict
     case answer = "return"
-    /// Not written down by a run: stands in a shortened record for messages that are left out.
+    /// Marks omitted messages in a shortened record. A run never writes this kind.
     case gap
 
-    /// The name in the lines: `rawValue` would make a string for each.
+    /// The kind's name in the record. Unlike `rawValue`, it does not create a string for each line.
     fileprivate var name: StaticString {
         switch self {
         case .run: "run"
@@ -92,7 +89,7 @@ package enum RecordValue: Equatable, Sendable {
     case number(Int)
     case text(String)
     case list([RecordValue])
-    /// In the order in which they are to be read.
+    /// An object, with its fields in display order.
     case fields([(String, RecordValue)])
 
     package static func == (left: RecordValue, right: RecordValue) -> Bool {
@@ -108,9 +105,7 @@ package enum RecordValue: Equatable, Sendable {
         }
     }
 
-    /// The number, or none.
     package static func optional(_ number: Int?) -> RecordValue { number.map(RecordValue.number) ?? .none }
-    /// The text, or none.
     package static func optional(_ text: String?) -> RecordValue { text.map(RecordValue.text) ?? .none }
 }
 
@@ -124,7 +119,7 @@ package struct RecordFields {
         text.append(value)
     }
 
-    /// Appends what the encoded bytes of a message say.
+    /// Appends a field that holds a wire-encoded message, converted to JSON.
     package func append(_ name: StaticString, wire bytes: [UInt8]) {
         begin(name)
         text.append(wire: bytes)
@@ -146,15 +141,15 @@ extension JSONText {
         case .text(let text): append(text)
         case .list(let values):
             raw("[")
-            for (place, value) in values.enumerated() {
-                if place > 0 { raw(",") }
+            for (index, value) in values.enumerated() {
+                if index > 0 { raw(",") }
                 append(value)
             }
             raw("]")
         case .fields(let fields):
             raw("{")
-            for (place, (name, value)) in fields.enumerated() {
-                if place > 0 { raw(",") }
+            for (index, (name, value)) in fields.enumerated() {
+                if index > 0 { raw(",") }
                 append(name)
                 raw(":")
                 append(value)

@@ -1,26 +1,26 @@
-/// A recorded run, read back.
+/// The parsed record of a run.
 ///
 /// ```swift
 /// let record = try RecordedRun(reading: bytes)
 /// for event in record.events where event.kind == .crash { print(event.time, event.machine) }
 /// ```
 package struct RecordedRun: Sendable {
-    /// What is wrong with a file that is no record.
+    /// The reason why a file is not a valid record.
     package struct Malformed: Error, CustomStringConvertible {
         package let description: String
     }
 
-    /// A message, from its sending to its end.
+    /// A request or a reply in the record.
     package struct Message: Sendable {
         package let id: Int
         /// The index of the event with which it was sent.
         package let sending: Int
         package let from: String
         package let to: String
-        /// The procedure that is called, or was.
+        /// The name of the RPC.
         package let rpc: String
         package let body: RecordValue
-        /// The body in the lab's own words, if the record has them.
+        /// The lab's own description of the body, if the record has one.
         package let text: String?
         /// The ID of the request that it answers; nil for a request.
         package let request: Int?
@@ -28,7 +28,7 @@ package struct RecordedRun: Sendable {
         package var isReply: Bool { request != nil }
     }
 
-    /// What was run: the fields of the first line.
+    /// The record's first line, which identifies the run.
     package private(set) var header: RecordEvent
     /// All other events, in order.
     package private(set) var events: [RecordEvent] = []
@@ -36,13 +36,13 @@ package struct RecordedRun: Sendable {
     package private(set) var servers: [(name: String, group: String)] = []
     /// All messages, by their numbers.
     package private(set) var messages: [Int: Message] = [:]
-    /// The places of the calls of clients and of their answers, by the numbers of the operations.
+    /// The indexes in `events` of each client operation's call and return, by operation ID.
     private(set) var operations: [Int: (call: Int, answer: Int?)] = [:]
     /// The last known role of each server.
     private var roles: [String: String] = [:]
 
     /// - Parameter bytes: the lines of a record.
-    /// - Throws: `Malformed` if they are none, or of a version that is not known here.
+    /// - Throws: `Malformed` if the bytes are not a record, or its version is too new.
     package init(reading bytes: [UInt8]) throws {
         var lines = bytes.split(separator: UInt8(ascii: "\n")).makeIterator()
         guard let first = lines.next().flatMap({ RecordEvent($0[...]) }), first.kind == .run else {
@@ -73,8 +73,8 @@ package struct RecordedRun: Sendable {
     private mutating func add(_ event: RecordEvent) {
         if event.kind == .machine {
             if event["server"] == .flag(true) { servers.append((event.machine ?? "", event.machine ?? "")) }
-            if let group = event["group"]?.text, let place = servers.firstIndex(where: { $0.name == event.machine }) {
-                servers[place].group = group
+            if let group = event["group"]?.text, let index = servers.firstIndex(where: { $0.name == event.machine }) {
+                servers[index].group = group
             }
             return
         }
@@ -95,16 +95,17 @@ package struct RecordedRun: Sendable {
         events.append(event)
     }
 
-    /// The call that an event belongs to, and its return if that came at once; nil for any other event.
+    /// The call of the operation that an event belongs to, and its return if that happened at the same instant. Nil if
+    /// the event is neither a call nor a return.
     func operation(of event: RecordEvent) -> (call: RecordEvent, immediateAnswer: RecordEvent?)? {
-        guard event.kind == .call || event.kind == .answer, let id = event["id"]?.number, let places = operations[id]
+        guard event.kind == .call || event.kind == .answer, let id = event["id"]?.number, let indexes = operations[id]
         else { return nil }
-        let call = events[places.call]
-        let answer = places.answer.map { events[$0] }
+        let call = events[indexes.call]
+        let answer = indexes.answer.map { events[$0] }
         return (call, answer?.time == call.time ? answer : nil)
     }
 
-    /// The message that an event is about; nil if it is about none, or was left out.
+    /// The message that an event refers to; nil if there is none, or if the record omits it.
     package func message(of event: RecordEvent) -> Message? {
         switch event.kind {
         case .send, .receive, .lost, .held: event["id"]?.number.flatMap { messages[$0] }
@@ -112,10 +113,10 @@ package struct RecordedRun: Sendable {
         }
     }
 
-    /// The verdict; nil if the record ends before.
+    /// The verdict; nil if the record is incomplete.
     package var verdict: RecordEvent? { events.last.flatMap { $0.kind == .verdict ? $0 : nil } }
 
-    /// What was wrong; nil if the run passed.
+    /// The run's failure; nil if it passed.
     package var failure: RecordValue? { verdict?["failure"] }
 }
 
@@ -123,9 +124,9 @@ package struct RecordedRun: Sendable {
 package struct RecordEvent: Sendable {
     /// When it happened, in nanoseconds of virtual time.
     package let time: UInt64
-    /// What kind of event it is; nil for one that is not known here.
+    /// Nil if this reader does not know the kind.
     package let kind: RecordKind?
-    /// On which machine; nil for none.
+    /// The machine on which the event happened, if any.
     package let machine: String?
     /// All fields of the line.
     package let fields: RecordValue
@@ -141,7 +142,7 @@ package struct RecordEvent: Sendable {
         self.line = line
     }
 
-    /// - Returns: nil if these are no fields of a line.
+    /// - Returns: nil if the fields lack a valid time or a kind.
     init?(_ fields: RecordValue) {
         guard let time = fields["t"]?.number, time >= 0, let kind = fields["kind"]?.text else { return nil }
         self.time = UInt64(time)
@@ -171,7 +172,7 @@ extension RecordValue {
     /// The values, if it is a list.
     package var list: [RecordValue]? { if case .list(let list) = self { list } else { nil } }
 
-    /// On one line, for people.
+    /// A short, human-readable description on one line.
     package var brief: String {
         switch self {
         case .none: "none"
@@ -183,7 +184,7 @@ extension RecordValue {
                 ? "[\(values[0].inner), … \(values.count - 2) more …, \(values[values.count - 1].inner)]"
                 : "[\(values.map(\.inner).joined(separator: ", "))]"
         case .fields(let fields):
-            // A case of an enum is one field that holds its values.
+            // An enum case is encoded as a single field that holds its associated values.
             fields.map { name, value in
                 guard Self.isUnnamed(name) else { return value == .fields([]) ? name : "\(name) \(value.inner)" }
                 return fields.count == 1 ? value.brief : value.inner
@@ -191,7 +192,7 @@ extension RecordValue {
         }
     }
 
-    /// Swift calls a value of an enum's case `_0` where the code gives it no name.
+    /// Whether a field is an unlabelled associated value, which `Codable` names `_0`, `_1` and so on.
     static func isUnnamed(_ name: String) -> Bool {
         name.first == "_" && Int(name.dropFirst()) != nil
     }

@@ -1,28 +1,28 @@
 import Wire
 
-/// Two runs in one record, each event at its own time, so that one picture shows both on one axis.
+/// Merges two runs into one record in time order, so that one timeline shows both.
 package enum SideBySide {
-    /// What the numbers of the second run's messages and operations begin after.
+    /// Added to the IDs of the second run's messages and operations, to keep them distinct from the first run's.
     private static let offset = 1_000_000_000
 
     /// - Parameters:
     ///   - first: the lines of a record.
-    ///   - second: those of another.
-    ///   - mark: what the names of the second run's machines begin with.
+    ///   - second: the lines of another record.
+    ///   - mark: the prefix for the names of the second run's machines.
     /// - Returns: the lines of both. The verdict is that of the first run that failed.
-    /// - Throws: `RecordedRun.Malformed` if one is no record.
+    /// - Throws: `RecordedRun.Malformed` if either input is not a valid record.
     package static func record(of first: [UInt8], and second: [UInt8], marked mark: String) throws -> [UInt8] {
         var (one, other) = (try events(of: first), try events(of: second).map { marked($0, mark) })
         let header = one.removeFirst()
         other.removeFirst()
-        let verdicts = (take(&one), take(&other))
+        let verdicts = (takeVerdict(&one), takeVerdict(&other))
         let text = JSONText(capacity: first.count + second.count)
         append(Self.header(header, mark), to: text)
-        var (place, otherPlace) = (0, 0)
-        while place < one.count || otherPlace < other.count {
-            let isFirst = otherPlace == other.count || (place < one.count && one[place].time <= other[otherPlace].time)
-            append(isFirst ? one[place].fields : other[otherPlace].fields, to: text)
-            if isFirst { place += 1 } else { otherPlace += 1 }
+        var (index, otherIndex) = (0, 0)
+        while index < one.count || otherIndex < other.count {
+            let isFirst = otherIndex == other.count || (index < one.count && one[index].time <= other[otherIndex].time)
+            append(isFirst ? one[index].fields : other[otherIndex].fields, to: text)
+            if isFirst { index += 1 } else { otherIndex += 1 }
         }
         let hasOnlySecondFailed = verdicts.0?["failure"] == nil && verdicts.1?["failure"] != nil
         if let verdict = hasOnlySecondFailed ? verdicts.1 : verdicts.0 {
@@ -33,12 +33,12 @@ package enum SideBySide {
     }
 
     private static func events(of record: [UInt8]) throws -> [RecordEvent] {
-        // It says what is wrong with one that is none.
+        // Parse the record only to validate it.
         _ = try RecordedRun(reading: record)
         return record.split(separator: UInt8(ascii: "\n")).compactMap { RecordEvent($0) }
     }
 
-    private static func take(_ events: inout [RecordEvent]) -> RecordEvent? {
+    private static func takeVerdict(_ events: inout [RecordEvent]) -> RecordEvent? {
         events.last?.kind == .verdict ? events.removeLast() : nil
     }
 

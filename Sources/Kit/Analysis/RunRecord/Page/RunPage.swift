@@ -26,7 +26,7 @@ package struct RunPage: Sendable {
             """.utf8)
         html += text(quorum_run_page_style()) + Array("</style>\n</head>\n<body>\n".utf8)
         html += text(quorum_run_page_body())
-        // No line holds a '<', which could end the script.
+        // The record escapes every '<', so it cannot close the script element.
         html += Array("<script type=\"application/jsonl\" id=\"record\">\n".utf8)
         html += ShortenedRecord.lines(of: record, limit: limit)
         html += Array("</script>\n<script type=\"module\">\n".utf8)

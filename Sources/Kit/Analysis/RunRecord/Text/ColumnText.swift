@@ -1,32 +1,32 @@
-/// A run for people: a line for each event, in the column of its server.
+/// Formats a run as text, with a line for each event in the column of its server.
 package struct ColumnText {
     private let run: RecordedRun
     private let width: Int
     private let isColoured: Bool
-    /// Who has a column: the servers that are asked for.
+    /// The servers that get a column.
     private let columns: [String]
 
-    /// No column is narrower; where all would be, each line names its machine.
-    private static let narrowest = 18
+    /// The minimum column width. If the columns do not fit, each line names its machine instead.
+    private static let minimumColumnWidth = 18
     private static let timeWidth = 12
 
     /// - Parameters:
     ///   - run: the run.
     ///   - width: how many characters a line may have.
-    ///   - isColoured: whether to write colours, as terminals understand them.
+    ///   - isColoured: whether to use ANSI colours.
     ///   - machines: the servers that have a column; all if it is empty.
     package init(_ run: RecordedRun, width: Int, isColoured: Bool, only machines: Set<String> = []) {
         (self.run, self.width, self.isColoured) = (run, max(width, 40), isColoured)
         columns = run.servers.map(\.name).filter { machines.isEmpty || machines.contains($0) }
     }
 
-    /// Whether servers have columns, and not lines that name them.
-    private var hasColumns: Bool { !columns.isEmpty && columnWidth >= Self.narrowest }
+    /// Whether the columns fit. If not, each line names its machine.
+    private var hasColumns: Bool { !columns.isEmpty && columnWidth >= Self.minimumColumnWidth }
     private var columnWidth: Int { (width - Self.timeWidth) / max(columns.count, 1) }
 
-    /// The lines of all events that a filter lets through, with a head that names the columns.
+    /// A header that names the columns, followed by the lines of all events that match a filter.
     package func lines(_ filter: RecordFilter) -> [String] {
-        // Of links that are cut because the test says so, the test's words say enough.
+        // Skip link events that coincide with a test action, whose description already covers them.
         let tests = Set(run.events.filter { $0.kind == .test }.map(\.time))
         let events = run.events.filter { ($0.kind != .cut && $0.kind != .mend) || !tests.contains($0.time) }
         var shown = events.compactMap { event in
@@ -42,18 +42,18 @@ package struct ColumnText {
     private func lines(of event: RecordEvent, _ words: EventWords) -> [String] {
         let time = pad(secondsText(event.time), Self.timeWidth)
         let blank = pad("", Self.timeWidth)
-        // What a test asks of a server stands with the server.
+        // A test's call to a server appears in that server's column.
         let machine = event["at"]?.text ?? event.machine ?? ""
         guard hasColumns, let column = columns.firstIndex(of: machine) else {
             let who = event.machine.map { "\($0) " } ?? ""
             let text = Self.wrapped(who + words.text, to: width - Self.timeWidth - 2)
-            return text.enumerated().map { place, line in
-                (place == 0 ? time : blank + "  ") + paint(line, words.weight)
+            return text.enumerated().map { index, line in
+                (index == 0 ? time : blank + "  ") + paint(line, words.weight)
             }
         }
         let indent = pad("", column * columnWidth)
-        return Self.wrapped(words.text, to: columnWidth - 1).enumerated().map { place, line in
-            (place == 0 ? time : blank) + indent + paint(line, words.weight)
+        return Self.wrapped(words.text, to: columnWidth - 1).enumerated().map { index, line in
+            (index == 0 ? time : blank) + indent + paint(line, words.weight)
         }
     }
 

@@ -1,4 +1,4 @@
-/// The levels of a printed run: what kinds of events there are to see.
+/// The categories by which the events of a printed run can be filtered.
 package enum RecordLevel: String, CaseIterable, Sendable {
     /// Crashes, cuts, and whatever else the test does.
     case faults
@@ -8,22 +8,22 @@ package enum RecordLevel: String, CaseIterable, Sendable {
     case messages
     /// Entries: added, committed, applied.
     case log
-    /// What code notes with `node.log`.
+    /// Lines that lab code logs with `node.log`.
     case notes
     /// Clients' calls and their results, and the test's own calls.
     case clients
 }
 
-/// An event in few words, for the column of its machine.
+/// A short description of an event, for the column of its machine.
 struct EventWords {
     let level: RecordLevel
     let text: String
-    /// How much it matters: what stands out on a terminal.
+    /// How strongly a terminal highlights the event.
     let weight: Weight
 
     enum Weight { case quiet, plain, strong, bad }
 
-    /// - Returns: nil for what only machines want to know, such as that a message is on its way.
+    /// - Returns: nil for an event that is not displayed, such as the sending of a message.
     init?(_ event: RecordEvent, in run: RecordedRun) {
         func field(_ name: String) -> String { event[name].map(\.brief) ?? "" }
         switch event.kind {
@@ -107,13 +107,13 @@ struct EventWords {
         case "log":
             let (start, all) = (value["from"]?.number ?? 1, value["terms"]?.list ?? [])
             if all.isEmpty { return start == 1 ? "" : "log ends at \(start - 1)" }
-            // Nobody knows the terms of what a snapshot replaced.
+            // Entries that a snapshot has replaced are recorded with term 0, because their terms are unknown.
             let terms = Array(all.drop { $0 == .number(0) })
             let (from, last) = (start + all.count - terms.count, start + all.count - 1)
             if terms.isEmpty { return "" }
             return "log \(last == from ? "\(from)" : "\(from)-\(last)") of term \(RecordValue.list(terms).brief)"
         case "commitIndex": return "commits \(value.brief)"
-        // It changes with every entry.
+        // The state size changes with every entry, so showing it would only add noise.
         case "stateSize": return ""
         case "lastApplied", "snapshotIndex":
             // The `apply` lines already show how far a server has applied.

@@ -1,8 +1,8 @@
 extension String {
-    /// The same in characters of one byte.
+    /// The text, converted to ASCII.
     ///
-    /// SwiftPM shows what tests print in pieces of up to 4,096 bytes. A piece that ends within a character is no UTF-8,
-    /// and is dropped, as is the next one: a whole report can vanish.
+    /// SwiftPM relays test output in chunks of up to 4,096 bytes. If a chunk ends inside a multi-byte character, it and
+    /// the next one are dropped as invalid UTF-8, so a whole report can vanish.
     package var plain: String {
         utf8.allSatisfy { $0 < 0x80 } ? self : unicodeScalars.map(Self.spelling(of:)).joined()
     }

@@ -1,18 +1,18 @@
 /// Which events of a run to print. By default all.
 package struct RecordFilter: Sendable {
-    /// Only these kinds.
+    /// The categories of events to show.
     package var levels = Set(RecordLevel.allCases)
-    /// Only what happens on these machines, or is sent by them.
+    /// Selects events on these machines, and messages from them. Empty selects all machines.
     package var machines: Set<String> = []
-    /// Only what has to do with this term.
+    /// Selects events that mention this term.
     package var term: Int?
-    /// Only what has to do with the entry at this index.
+    /// Selects events that concern the log entry at this index.
     package var index: Int?
-    /// Only what holds this text, in any case.
+    /// Selects events whose description contains this text, ignoring case.
     package var text: String?
-    /// Only what happens in this time, in nanoseconds.
+    /// Selects events in this time range, in nanoseconds.
     package var times: ClosedRange<UInt64> = 0...UInt64.max
-    /// Only the last events of all that are left; nil for all.
+    /// How many of the last matching events to show; nil shows all.
     package var last: Int?
 
     package init() {}
@@ -33,7 +33,7 @@ package struct RecordFilter: Sendable {
 }
 
 extension RecordValue {
-    /// Whether a field whose name ends so has this value, here or inside.
+    /// Whether any field, at any depth, has a name that ends with `name` and the value `number`.
     fileprivate func has(_ number: Int, called name: String) -> Bool {
         switch self {
         case .fields(let fields):
@@ -42,7 +42,7 @@ extension RecordValue {
                     || (field == "terms" && name == "term" && value.list?.contains(.number(number)) == true)
             }
         case .list(let values): values.contains { $0.has(number, called: name) }
-        // What was applied is told in words.
+        // Applied entries are recorded as text, so search it for the name followed by the number.
         case .text(let text):
             text.split(whereSeparator: { ", ".contains($0) }).adjacent { $0 == name && $1 == "\(number)" }
         default: false

@@ -5,7 +5,7 @@ package enum Confirmation {
         "the optimised build made other runs than the ordinary one, so only the ordinary one counts"
 
     /// Repeats every test that did not pass, and a sample of the others.
-    /// - Parameter rules: those of the ordinary build.
+    /// - Parameter rules: the settings for running the ordinary build.
     /// - Returns: the results, with the ordinary build's failures; nil if the builds disagree.
     /// - Throws: `ChildProcess.Problem` if a process could not be started.
     package static func confirm(
@@ -20,7 +20,7 @@ package enum Confirmation {
             try Examiner(failed, seeds: seeds, rules: rules, isGivenUp: isGivenUp).hold().verdicts, into: fast)
     }
 
-    /// - Returns: nil if a test passed other seeds in the two builds, or passed them with other runs.
+    /// - Returns: nil if the two builds differ in the seeds that a test passed, or in the digests of those runs.
     static func merging(_ ordinary: [String: TestResult], into fast: [String: TestResult]) -> [String: TestResult]? {
         ordinary.allSatisfy { fast[$0.key]?.digests == $0.value.digests } ? fast.merging(ordinary) { $1 } : nil
     }

@@ -2,7 +2,7 @@
 package enum Layer: String, Codable, CaseIterable, Sendable {
     case processes, network, files, user, limits
 
-    /// What a run can do without it.
+    /// The risk of running without this layer.
     package var risk: String {
         switch self {
         case .processes: "a run can see other processes, and leave its own behind"

@@ -11,7 +11,7 @@ package enum Repetition {
     ) throws -> [String] {
         let passed = exam.tests.filter { verdicts[$0.name]?.isPassed == true }
         guard let seed = seeds.randomElement(), passed.count > 1 else { return [] }
-        // A random sample, so that most tests follow another test than they did the first time.
+        // Sample randomly, so that most tests have a different predecessor than they had the first time.
         let chosen = Set(passed.shuffled().prefix(sample).map(\.name))
         let tests = passed.filter { chosen.contains($0.name) }
         var rules = rules

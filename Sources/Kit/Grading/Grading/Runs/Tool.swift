@@ -2,7 +2,7 @@ import Foundation
 
 /// Runs a program, such as the compiler, and collects its output.
 enum Tool {
-    /// In bytes. Further output is discarded.
+    /// The output limit in bytes. Further output is discarded.
     static let longestOutput = 16 << 20
 
     /// - Parameters:

@@ -27,7 +27,7 @@ package enum JSONSheet {
         let seeds: Int
         let profile: String
         let kit: KitVersion?
-        /// By part, after the cap.
+        /// The points of each part, after the safety cap.
         let parts: [String: Int]
         let caps: [String]
         let mitPoints, mitMaxPoints: Int?

@@ -25,7 +25,7 @@ package struct Outcome: Codable, Equatable, Sendable {
     /// The name and an ID on the roster; without a roster, the name of the submission.
     package let student: String
     package var steps: [Step] = []
-    /// On the scale of the sheet. Nil if the student is excused or has no grade.
+    /// The final points, out of the sheet's maximum. Nil if the student is excused or has no grade.
     package var result: Double?
     package var isExcused: Bool = false
 

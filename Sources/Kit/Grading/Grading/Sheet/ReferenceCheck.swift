@@ -6,7 +6,7 @@ package struct ReferenceCheck: Codable, Equatable, Sendable {
     package var basis: String = ""
     /// The tests that ran.
     package var tests: [String] = []
-    /// The results of those that failed.
+    /// The results of the tests that failed.
     package var failures: [String: TestResult] = [:]
     /// Why nothing was checked; nil if the tests ran.
     package var obstacle: String?

@@ -1,5 +1,5 @@
 extension String {
-    /// In bytes.
+    /// The maximum length of capped text, in bytes.
     private static let limit = 4096
 
     /// The text with invisible and control characters escaped, and cut off at 4 kB. Submitted code chooses some of the

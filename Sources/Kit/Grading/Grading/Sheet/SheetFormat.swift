@@ -42,7 +42,7 @@ extension ScoreSheet {
         warnings.map { "Warning in \(counted($0.runs, "run")) (no points lost): \($0.citation.line)" }
     }
 
-    /// A sentence for each choice that intake made.
+    /// A note for each decision that was made while reading the submission's files.
     var intakeLines: [String] { (intakeNotes ?? []).map { "Note: \($0)" } }
 
     /// The score and what lowered it, for the student.
@@ -54,7 +54,7 @@ extension ScoreSheet {
             .capped
     }
 
-    /// How to find a failure whose seed the sheet does not show; nothing if no public test has one.
+    /// Advice on reproducing a failure whose seed the sheet hides; empty if no public test has such a failure.
     var seedAdvice: [String] {
         guard showsReplay != true, let line = failedLines.first(where: { !$0.test.isHidden && $0.verdict?.seed != nil })
         else { return [] }

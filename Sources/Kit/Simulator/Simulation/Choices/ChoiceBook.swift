@@ -12,10 +12,10 @@ public final class ChoiceBook: @unchecked Sendable {
         public let purpose: String
         /// The topic within that stream.
         public let topic: ChoiceTopic
-        /// Among how many things, where nobody said what it is about.
+        /// The number of alternatives, which distinguishes unnamed topics; 0 for a named topic.
         let bound: UInt64
 
-        /// The name of their list in a script.
+        /// The name of this sequence's list in a script.
         var text: String {
             let words = [purpose, topic.word].filter { !$0.isEmpty }
             let numbers = [topic.first, topic.second].compactMap { $0.map { "\($0)" } }
@@ -23,21 +23,21 @@ public final class ChoiceBook: @unchecked Sendable {
         }
     }
 
-    /// All choices about one thing.
+    /// The scripted and the recorded choices of one topic.
     private final class List {
-        let given: [UInt64]
+        let scripted: [UInt64]
         var taken: [UInt64] = []
         var count = 0
-        /// What lab code draws if nothing is said about it.
+        /// Generates the numbers that lab code draws unless the script overrides them.
         var usual: SeededGenerator
 
-        init(given: [UInt64], usual: SeededGenerator) {
-            (self.given, self.usual) = (given, usual)
+        init(scripted: [UInt64], usual: SeededGenerator) {
+            (self.scripted, self.usual) = (scripted, usual)
         }
 
         func next() -> UInt64 {
             defer { count += 1 }
-            return count < given.count ? given[count] : 0
+            return count < scripted.count ? scripted[count] : 0
         }
     }
 
@@ -45,15 +45,15 @@ public final class ChoiceBook: @unchecked Sendable {
     private let plan: ChoicePlan
     private let isKept: Bool
     private var lists: [Name: List] = [:]
-    /// What was chosen in the latest steps in which something was, the last of them last.
+    /// The choices made in the most recent steps, oldest first.
     private var latest: [(step: Int, name: Name)] = []
-    /// Whether timers were put off.
-    private var isLate = false
-    /// Which messages are lost when the run goes another way.
+    /// Whether the pending timers have already been delayed at the divergence point.
+    private var hasDelayedTimers = false
+    /// Decides which additional messages are lost after the run diverges.
     private var losses: SeededGenerator
     /// The actions that a smaller run could omit, keyed by the names of their lists.
     public private(set) var spare: [String: Spare] = [:]
-    /// The run that it is for, once there is one.
+    /// The run's simulator; nil until it has been created.
     weak var simulator: Simulator?
     /// The last step of the run, once it has ended. The clean-up of its tasks is not counted.
     public private(set) var lastStep: Int?
@@ -81,35 +81,35 @@ public final class ChoiceBook: @unchecked Sendable {
 
     func runDidEnd() { lastStep = simulator?.steps }
 
-    /// What choices are drawn from now, if that isn't the run's seed any more.
+    /// The seed for redrawn choices; nil until the run reaches the plan's divergence point.
     var seedOfRest: UInt64? {
         guard let turn = plan.turn, simulator?.steps ?? 0 >= turn.step else { return nil }
         return turn.seed
     }
 
-    /// How late timers are, when the run goes another way; nil at all other times.
+    /// Returns the delays for pending timers once, when the run diverges; nil at all other times.
     func takeLateness() -> Lateness? {
-        guard !isLate, let turn = plan.turn, turn.lateness > 0, seedOfRest != nil else { return nil }
-        isLate = true
+        guard !hasDelayedTimers, let turn = plan.turn, turn.lateness > 0, seedOfRest != nil else { return nil }
+        hasDelayedTimers = true
         return Lateness(most: turn.lateness, generator: SeededGenerator(seed: turn.seed, purpose: "lateness"))
     }
 
-    /// Whether a message that arrives now is lost, because the run goes another way.
+    /// Whether to drop an arriving message because of the plan's additional loss after the run diverges.
     package func losesArrival() -> Bool {
         guard let turn = plan.turn, turn.loss > 0, lastStep == nil, seedOfRest != nil else { return false }
         return losses.chance(turn.loss)
     }
 
-    /// How much less a test does of something than it says. That is no choice of a seed, which never says so, but a
-    /// failure may not need all of it: a script can leave it out, whatever else is drawn anew.
+    /// How much of a test's action to omit while shrinking. Only a script can omit actions, never a seed, and its
+    /// omissions still apply after the run diverges.
     /// - Parameters:
-    ///   - thing: what it is, in a word.
-    ///   - most: all of it that can be left out.
-    /// - Returns: from 0, nothing less, to `most`.
+    ///   - thing: a one-word name for the action.
+    ///   - most: the largest amount that can be omitted.
+    /// - Returns: the amount to omit, from 0 to `most`.
     package func omission(of thing: String, atMost most: UInt64) -> UInt64 {
         guard isKept || plan.script != nil, most > 0, lastStep == nil, allowsOmissions else { return 0 }
         let name = Name(purpose: Spare.purpose, topic: ChoiceTopic(thing), bound: 0)
-        let list = lists[name] ?? List(given: plan.script?[name.text] ?? [], usual: losses)
+        let list = lists[name] ?? List(scripted: plan.script?[name.text] ?? [], usual: losses)
         lists[name] = list
         let choice = min(list.next(), most)
         if isKept {
@@ -119,27 +119,29 @@ public final class ChoiceBook: @unchecked Sendable {
         return choice
     }
 
-    /// What is given for the next choice of a list; nil if the choice is free.
-    private func given(_ list: List) -> UInt64? {
+    /// The next scripted choice of a list; nil if there is no script, or the run has diverged from it.
+    private func scripted(_ list: List) -> UInt64? {
         guard plan.script != nil, seedOfRest == nil else { return nil }
         return list.next()
     }
 
-    /// - Parameter drawn: what the seed says.
+    /// Makes and records a bounded choice.
+    /// - Parameter drawn: the generator's value, which applies unless the script overrides it.
     func decide(_ drawn: UInt64, below bound: UInt64, for purpose: String, about topic: ChoiceTopic) -> UInt64 {
         guard bound > 1, lastStep == nil else { return 0 }
         let list = takeList(Name(purpose: purpose, topic: topic, bound: topic == .unnamed ? bound : 0))
-        let choice = given(list).map { min($0, bound - 1) } ?? drawn
+        let choice = scripted(list).map { min($0, bound - 1) } ?? drawn
         if isKept { list.taken.append(choice) }
         return choice
     }
 
-    /// - Parameter drawn: what the seed says.
+    /// Makes an unbounded choice, and records it as an offset from the default value.
+    /// - Parameter drawn: the generator's value, which applies unless the script overrides it.
     func anyNumber(for purpose: String, drawn: UInt64) -> UInt64 {
         guard lastStep == nil else { return drawn }
         let list = takeList(Name(purpose: purpose, topic: .unnamed, bound: 0))
         let usual = list.usual.next()
-        let choice = given(list).map { usual &+ $0 } ?? drawn
+        let choice = scripted(list).map { usual &+ $0 } ?? drawn
         if isKept { list.taken.append(choice &- usual) }
         return choice
     }
@@ -151,7 +153,7 @@ public final class ChoiceBook: @unchecked Sendable {
         latest.append((step, name))
         if let list = lists[name] { return list }
         let list = List(
-            given: plan.script?[name.text] ?? [], usual: SeededGenerator(seed: seed, purpose: name.purpose))
+            scripted: plan.script?[name.text] ?? [], usual: SeededGenerator(seed: seed, purpose: name.purpose))
         lists[name] = list
         return list
     }
@@ -173,12 +175,12 @@ public struct Spare: Codable, Sendable, Equatable {
     public init(count: Int, most: UInt64) { (self.count, self.most) = (count, most) }
 }
 
-/// How late each of the timers is that run at some moment.
+/// Random delays for the timers that are pending when a run diverges.
 struct Lateness {
     let most: UInt64
     var generator: SeededGenerator
 
-    /// In nanoseconds. The test's own timers are never late: it measures with them.
+    /// The delay in nanoseconds. The test's own timers are never delayed, because it measures time with them.
     mutating func delay(of event: any Event) -> UInt64 {
         guard event.isTimer, let machine = event.machine, machine.number >= 0 else { return 0 }
         return generator.next(below: most)

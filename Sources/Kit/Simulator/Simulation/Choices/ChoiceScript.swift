@@ -53,7 +53,7 @@ extension ChoiceScript: Codable {
         try container.encode(lists.mapValues(Self.text))
     }
 
-    /// No run makes more choices about one thing; a file that says so is malformed, and would take all memory.
+    /// A limit on a list's length that no real run reaches. It keeps a malformed file from exhausting memory.
     private static let longest: UInt64 = 100_000_000
 
     private static func list(in text: String) -> [UInt64]? {

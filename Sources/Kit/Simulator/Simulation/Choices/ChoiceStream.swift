@@ -11,8 +11,8 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
     @usableFromInline var generator: SeededGenerator
     @usableFromInline let book: ChoiceBook?
     private let purpose: String
-    /// Whether the generator is that of the run's second part.
-    private var isAnew = false
+    /// Whether the generator has been reseeded at the run's divergence point.
+    private var isReseeded = false
 
     /// - Parameters:
     ///   - seed: the run's seed.
@@ -74,11 +74,11 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
 
     // MARK: - With a book
 
-    /// What the seed says, or that of the run's second part.
+    /// Draws from the generator, first reseeding it if the run has just diverged.
     @usableFromInline
     mutating func draw<Value>(for book: ChoiceBook, _ body: (inout SeededGenerator) -> Value) -> Value {
-        if !isAnew, let seed = book.seedOfRest {
-            isAnew = true
+        if !isReseeded, let seed = book.seedOfRest {
+            isReseeded = true
             generator = SeededGenerator(seed: seed, purpose: purpose)
         }
         return body(&generator)
@@ -89,22 +89,22 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
         book.anyNumber(for: purpose, drawn: draw(for: book) { $0.next() })
     }
 
-    /// - Parameter drawn: what the seed says.
+    /// - Parameter drawn: the generator's value, which applies unless the book overrides it.
     @usableFromInline
     func decide(_ drawn: UInt64, below bound: UInt64, about topic: ChoiceTopic, in book: ChoiceBook) -> UInt64 {
         book.decide(drawn, below: bound, for: purpose, about: topic)
     }
 
-    /// Whether there is a book, and what the seed says must be put into its words.
+    /// Whether a `ChoiceBook` records or overrides this stream's choices.
     var isInBook: Bool { book != nil }
 
-    /// What the seed says, whatever a book does.
+    /// Draws a number that the book neither records nor overrides.
     mutating func seeded(below bound: UInt64) -> UInt64 {
         guard let book else { return generator.next(below: bound) }
         return draw(for: book) { $0.next(below: bound) }
     }
 
-    /// The same as `next(below:)` where what the seed says had to be put into other words.
+    /// Lets the book record or override a choice that the caller has already drawn.
     package func decide(_ drawn: Int, below bound: Int, about topic: ChoiceTopic) -> Int {
         guard let book else { return drawn }
         return Int(decide(UInt64(drawn), below: UInt64(bound), about: topic, in: book))

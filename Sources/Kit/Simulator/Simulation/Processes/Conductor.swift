@@ -1,16 +1,16 @@
-/// Who decides what runs when in the process of a single machine: the simulation of all machines, which is in another
-/// process. The one here only holds the machine and its jobs.
+/// Forwards scheduling from a machine's own process to the main simulator in another process. The local simulator only
+/// holds the machine and its jobs.
 package protocol Conductor: AnyObject {
-    /// A job could run now.
+    /// Called when a job becomes ready to run.
     func jobIsReady(_ job: UnownedJob, isIsolated: Bool)
-    /// An event is to happen when the machine's clock shows `time`.
+    /// Called when an event is scheduled for `time` on the machine's clock.
     func eventIsScheduled(_ event: any Event, at time: VirtualTime)
 }
 
 extension Simulator {
-    /// Hands all decisions to somebody else. From now on this thread is that of the run.
+    /// Delegates all scheduling, and makes the calling thread the run's thread.
     /// - Parameters:
-    ///   - conductor: who decides.
+    ///   - conductor: receives the jobs and events to schedule.
     ///   - hook: the runtime's `swift_task_enqueueGlobal_hook`.
     package func follow(_ conductor: any Conductor, hook: UnsafeMutableRawPointer) {
         GlobalExecutorHook.variable = hook
@@ -27,7 +27,7 @@ extension Simulator {
         perform(as: machine) { run(.here(job), on: machine, isIsolated: isIsolated) }
     }
 
-    /// What the machine's code has done that no simulation allows; nil if nothing.
+    /// The forbidden action, such as a real sleep, that the machine's code has performed; nil if there is none.
     package var astray: SimulationFailure.Kind? {
         if RunThread.takeForeignWork() != nil { return .foreignThread }
         guard case .failure(let error as SimulationFailure) = ending else { return nil }

@@ -1,17 +1,15 @@
-/// The process in which a machine's code runs, if it has one of its own.
+/// The separate process in which a machine's code runs.
 ///
-/// The simulation treats its jobs like all others: they wait in the same list and run when they are drawn, one at a
-/// time, so a run goes as if all machines were here.
+/// Its jobs share the simulator's ready list and run one at a time, so the run is the same as in a single process.
 package protocol MachineProcess: AnyObject {
-    /// Runs a job that the process has called ready, until it suspends.
+    /// Runs a job that the process has reported as ready, until it suspends.
     func run(job number: Int)
-    /// The run is over, and the process can go.
+    /// Called when the run has ended and no longer needs the process.
     func runDidEnd()
 }
 
 extension Machine {
-    /// Does something for the machine's code, which runs in a process of its own and waits for it: now, as far as it
-    /// goes without suspending.
+    /// Runs `body` immediately, until it suspends, on behalf of a machine whose separate process is waiting for it.
     package func runErrand(_ body: @escaping @Sendable () async -> Void) {
         _ = Task(executorPreference: taskExecutor) { await body() }
         simulator?.runErrands()
@@ -19,18 +17,18 @@ extension Machine {
 }
 
 extension Simulator {
-    /// A job is ready in the process of a machine.
+    /// Adds a job of a machine's separate process to the ready list.
     /// - Parameters:
-    ///   - number: what the process calls the job.
+    ///   - number: the job's ID in that process.
     ///   - machine: the machine.
     ///   - isIsolated: whether it is isolated to one of the machine's actors.
     package func makeReady(jobElsewhere number: Int, on machine: Machine, isIsolated: Bool) {
         append(.elsewhere(number), of: machine, isIsolated: isIsolated)
     }
 
-    /// The code of a machine has done in its own process what no simulation allows.
+    /// Fails the run because of a forbidden action in a machine's separate process.
     package func fail(_ kind: SimulationFailure.Kind, elsewhereOn machine: Machine) { fail(kind, machine: machine) }
 
-    /// The run waits for a machine's process, and knows for how long: that is no blocked thread.
+    /// Resets the watchdog while the run waits for a machine's process. That wait has its own timeout.
     package func isWaiting(for machine: Machine) { Watchdog.beat(machine: machine.number) }
 }

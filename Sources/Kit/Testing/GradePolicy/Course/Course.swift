@@ -12,31 +12,31 @@ package struct Course: Equatable, Sendable {
     package var seeds: Int?
     /// The total to which each of these parts is scaled.
     package var partPoints: [String: Int] = [:]
-    /// By `Lab2A/testName`.
+    /// The points of individual tests, keyed by names such as `Lab2A/testName`.
     package var testPoints: [String: Int] = [:]
     /// The tests that are switched off, as `Lab2A/testName`.
     package var testsOff: Set<String> = []
     /// The instructor's own files and folders that a release includes.
     package var extraFiles: [String] = []
-    /// The points of each puzzle that it sets, by number.
+    /// The points of each assigned puzzle, by its number.
     package var puzzles: [Int: Int] = [:]
 
-    /// The names below `[hidden points]` that are not among the tests at hand.
+    /// The names below `[hidden points]` that match no available test.
     package var absentTests: [String] = []
-    /// That of the deadlines, and of the local times in downloads.
+    /// The time zone of deadlines, and of local submission times in a course system's downloads.
     package var timeZone: TimeZone?
-    /// What applies unless an assignment's own policy says otherwise.
+    /// The default late policy, which an assignment can override.
     package var latePolicy: LatePolicy = LatePolicy()
-    /// By lab or part.
+    /// The late policies of individual assignments, keyed by lab or part.
     package var latePolicies: [String: LatePolicy] = [:]
 
-    /// A course that changes nothing.
+    /// Creates a course with all default settings.
     package init() {}
 
     /// The profile that applies unless a variable or an option names another.
     package var effectiveProfile: Profile { profile ?? Profile(.standard, at: defaultRevision) }
 
-    /// A file that names no version keeps the one that was newest when its format was introduced.
+    /// The revision for a course file that names no profile version: the newest when the file's format was introduced.
     var defaultRevision: Revision { format.map { $0 == 1 ? .first : .second } ?? .newest }
 
     /// The course file's name, in the kit's top folder.
@@ -44,7 +44,7 @@ package struct Course: Equatable, Sendable {
     /// The variable that names another course file, or `none`.
     package static let variable: String = "LAB_COURSE"
 
-    /// The part that its puzzles form.
+    /// The name of the part under which puzzles are scored.
     package static let puzzlePart: String = "Puzzles"
 
     /// The name of a puzzle among the tests of a score sheet.

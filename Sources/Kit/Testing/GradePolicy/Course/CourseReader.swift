@@ -10,7 +10,7 @@ package struct CourseReader {
         case puzzles
         /// The deadline of a lab or part.
         case assignment(String)
-        /// After a heading with a mistake, whose lines would only add more.
+        /// A section with an invalid heading. Its lines are skipped to avoid follow-up errors.
         case unknown
     }
 
@@ -27,13 +27,13 @@ package struct CourseReader {
     private var course: Course = Course()
     private var lineNumber: Int = 0
     private var section: Section = .top
-    /// As it was written. Its version can depend on a later line, the format.
+    /// The unparsed profile. Its default version depends on `format`, which may be set on a later line.
     private var profile: String?
     /// The line on which each setting, part and test was set.
     private var lines: [String: Int] = [:]
     private var mistakes: [Course.Problem] = []
 
-    /// - Parameter file: what errors call the file.
+    /// - Parameter file: the file's name in error messages.
     /// - Throws: all mistakes, each with its line and the nearest valid name.
     package static func read(_ data: Data, named file: String, against catalogue: TestCatalogue)
         throws(Course.Problem) -> Course
@@ -43,7 +43,7 @@ package struct CourseReader {
             throw Course.Problem(description: "\(file) \(error.reason)")
         }
         var reader = CourseReader(file: file, catalogue: catalogue)
-        // What a later format means is not known, so its other lines are not called mistakes.
+        // Stop at an unsupported format version, because the remaining lines may be valid in that format.
         for line in lines where reader.mistakes.count <= mostMistakes && reader.course.format ?? 1 <= format {
             do { try reader.read(line.trimmed) } catch { reader.mistakes.append(error) }
         }
@@ -52,7 +52,7 @@ package struct CourseReader {
             let all = reader.mistakes.prefix(mostMistakes).map(\.description) + more
             throw Course.Problem(description: all.joined(separator: "\n"))
         }
-        // A failed save must not pass for a course with all labs.
+        // Reject an empty file, such as one left by a failed save, because it would silently select all labs.
         guard !reader.lines.isEmpty else {
             throw Course.Problem(description: "\(file) has no settings. Restore it, or delete it to use the defaults.")
         }
@@ -123,7 +123,7 @@ package struct CourseReader {
         }
     }
 
-    /// A name without what people vary: case, spaces, hyphens and underscores.
+    /// Normalises a name by ignoring case, spaces, hyphens and underscores.
     private static func folded(_ name: some StringProtocol) -> String {
         name.lowercased().filter { !$0.isWhitespace && !"-_–".contains($0) }
     }
@@ -152,7 +152,9 @@ package struct CourseReader {
             guard profile.flatMap({ Profile($0) }) != nil else {
                 let hasVersion = text.contains(where: \.isNumber)
                 // The newest published version wins a tie.
-                let names = Profile.all.reversed().filter { !$0.isOpen }.map { hasVersion ? $0.label : $0.name.rawValue }
+                let names = Profile.all.reversed().filter { !$0.isOpen }.map {
+                    hasVersion ? $0.label : $0.name.rawValue
+                }
                 throw unknown(text, "a profile", among: names)
             }
         case "safety-cap": course.safetyCap = try number(text.replacing("%", with: "").trimmed, in: 0...100, for: key)

@@ -2,12 +2,12 @@ import Foundation
 
 /// When an assignment is due, and what it costs to be late. Lengths of time are in minutes.
 package struct LatePolicy: Codable, Equatable, Sendable {
-    /// What late work loses.
+    /// The deduction for a late submission.
     package struct Penalty: Codable, Equatable, Sendable, CustomStringConvertible {
         private let amount: Double
         /// Whether the amount is a percentage of the assignment's maximum, and not a number of points.
         private let isPercentage: Bool
-        /// The amount is lost for each of these that has begun: `day` or `hour`. Nil if it is lost once.
+        /// The penalty applies for each started `day` or `hour`. Nil if it applies only once.
         private let period: String?
 
         /// Reads `10% per day`, `2 points per hour` or `20%`.
@@ -39,7 +39,7 @@ package struct LatePolicy: Codable, Equatable, Sendable {
 
     package init() {}
 
-    /// The same, with what it does not set taken from another.
+    /// This policy, with its unset fields taken from `other`.
     package func completed(by other: LatePolicy?) -> LatePolicy {
         var policy = self
         policy.deadline = deadline ?? other?.deadline

@@ -2,7 +2,7 @@ import Foundation
 
 /// A date and time as an instructor or a course system writes it, with or without an offset from UTC.
 package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible {
-    /// What the clock showed, in whole minutes since 1970. Seconds are dropped, so 23:59:40 meets a deadline of 23:59.
+    /// The wall-clock time, in whole minutes since 1970. Seconds are dropped, so 23:59:40 meets a deadline of 23:59.
     private var minutes: Int
     /// In minutes east of UTC; nil for local time.
     private let offset: Int?
@@ -60,7 +60,7 @@ package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible 
         } else if let match = text.prefixMatch(of: /([0-9]{1,2})\.([0-9]{1,2})\.([0-9]{4})/) {
             return day(match.3, Int(match.2), match.1, match.range.upperBound)
         } else if let match = text.prefixMatch(of: /([0-9]{1,2})\/([0-9]{1,2})\/([0-9]{4})/) {
-            // As a spreadsheet saves it. Only a day above 12 shows which number is the month.
+            // Spreadsheets write D/M/Y or M/D/Y. The order is clear only if the day is above 12 or equals the month.
             let numbers = [match.1, match.2].compactMap { Int($0) }.sorted()
             guard numbers[1] > 12 || numbers[0] == numbers[1] else { return nil }
             return day(match.3, numbers[0], "\(numbers[1])", match.range.upperBound)
@@ -94,7 +94,7 @@ package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible 
         return later
     }
 
-    /// How much later this is, by the clocks of a time zone.
+    /// The minutes from `other` to this time, in a time zone's local time.
     /// - Returns: nil if only one of the two is a local time, and the zone is not known.
     package func minutes(after other: Timestamp, in zone: TimeZone?) -> Int? {
         guard zone != nil || (offset == nil) == (other.offset == nil) else { return nil }

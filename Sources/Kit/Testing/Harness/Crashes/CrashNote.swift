@@ -6,7 +6,7 @@ struct CrashNote {
     /// Names the file's descriptor in a process that continues after a crash.
     static let variable: String = "LAB_JOURNAL"
 
-    /// What the processes before this one have written; nil if this is the first.
+    /// The journal that earlier, crashed processes have written; nil in the first process.
     static let inherited: (descriptor: Int32, filter: [String], entries: [Gradebook.Entry])? = {
         guard let descriptor = ProcessInfo.processInfo.environment[variable].flatMap({ Int32($0) }) else { return nil }
         unsetenv(variable)

@@ -8,7 +8,7 @@ import Simulation
 struct LabEnvironment: Sendable {
     /// The seeds to run, in order.
     package let seeds: [UInt64]
-    /// The order from `labs grade`; nil in any other process.
+    /// The seeds that `labs grade` has requested; nil in any other process.
     package let order: RunOrder?
     /// The run file to replay instead of running seeds, with its name.
     package let replay: (file: String, run: RunFile)?
@@ -37,7 +37,7 @@ struct LabEnvironment: Sendable {
     package let safetyCap: Int
     /// The files that `Survey` writes; nil for none.
     let survey, audit: String?
-    /// Whether each cluster only starts, idles and recovers. `labs vet` compares a test with that.
+    /// Whether each cluster only starts, idles and recovers. `labs vet` uses this as the baseline for a test.
     let emptiesScenarios: Bool
 
     /// How many events to show of a test's first seed, even if it passes; nil to show events only for failures.

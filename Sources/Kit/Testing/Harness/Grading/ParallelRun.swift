@@ -35,7 +35,7 @@ struct ParallelRun {
     }
 
     /// Whether the course and the profile leave out all selected graders, which is an error. Only the first grader's
-    /// process finds out, and only if its program holds them all.
+    /// process checks this, and only if its program holds them all.
     func leavesOutEverything(from test: String) -> Bool {
         let graders: [String] = tests.filter(SelectedTests.isGrader)
         guard graders.first == test, ScoreRelay.current == nil, let program = TestProcess.current.program,

@@ -37,7 +37,7 @@ struct ScoreRelay {
     /// - Parameters:
     ///   - target: the test target of this runner.
     ///   - targets: the targets of all runners that have graders to run.
-    ///   - session: what they have in common, and no other runner has.
+    ///   - session: identifies the `swift test` that started the runners.
     ///   - file: where they keep the score.
     init(target: String, among targets: Set<String>, session: String, file: URL) {
         (self.target, self.targets, self.file) = (target, targets, file)
@@ -69,7 +69,7 @@ struct ScoreRelay {
     }
 }
 
-/// Ends this runner's turn. `CTestRunner` calls it when the process exits.
+/// Saves the score, or prints it if this is the last runner. `CTestRunner` calls it when the process exits.
 @_cdecl("quorum_test_runner_will_exit")
 public func testRunnerWillExit() {
     guard let relay = ScoreRelay.current else { return }

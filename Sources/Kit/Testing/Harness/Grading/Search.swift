@@ -15,7 +15,7 @@ package struct SearchTarget {
         self.init(cluster, setupInRevision: { random, _ in setup(&random) }, attack: attack)
     }
 
-    /// The same for a setup that differs between revisions.
+    /// Creates a target whose setup depends on the graders' revision.
     package init<Subject: Cluster>(
         _ cluster: Subject.Type, setupInRevision setup: @escaping (inout SeededGenerator, Revision) -> Subject.Setup,
         attack: @escaping @Sendable (Subject) async throws -> Void
@@ -26,7 +26,7 @@ package struct SearchTarget {
         }
     }
 
-    /// The scenario of one run against one of some targets.
+    /// The scenario for one run, against a target that the seed selects.
     static func scenario(among targets: [SearchTarget], seed: UInt64, judge: Judge) -> any Runnable {
         var random = SeededGenerator(seed: seed, purpose: "setup")
         return targets[Int(random.next(below: UInt64(targets.count)))].scenario(&random, judge)

@@ -6,7 +6,7 @@ enum SelectedTests {
     /// The tests and classes that the command line names; empty if all tests run.
     static let filter: [String] = TestProcess.current.filter
 
-    /// The same for the first process, if this one continues after a crash.
+    /// The filter of the first process, which differs from `filter` if this one continues after a crash.
     static let original: [String] = CrashNote.inherited?.filter ?? filter
 
     /// The tests that run after a test, in order, including those that are not graders.
@@ -19,14 +19,14 @@ enum SelectedTests {
         NSClassFromString(String(test.prefix { $0 != "/" })) is LabTestCase.Type
     }
 
-    /// Whether a test was picked, rather than selected with all other tests of its target.
+    /// Whether the filter selects only some of the tests in this test's target.
     static func isPicked(_ test: String, by filter: [String] = original) -> Bool {
         let target = test.prefix { $0 != "." } + "."
         let siblings = all.filter { $0.hasPrefix(target) }
         return select(siblings, by: filter).count < siblings.count
     }
 
-    /// The same for the whole `swift test`, which may have given this process only one of its tests.
+    /// Like `isPicked`, but uses the filter of the whole `swift test`, which may have given this process only one test.
     static func isPickedByUser(_ test: String) -> Bool { isPicked(test, by: ParallelRun.current?.tests ?? original) }
 
     private static func select(_ tests: [String], by filter: [String]) -> [String] {

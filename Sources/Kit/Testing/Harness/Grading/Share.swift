@@ -1,5 +1,5 @@
-/// The runs that one process makes. The runs of all shared tests are dealt out in turn, test by test and seed by seed.
-/// Share 0 belongs to the process that started the others.
+/// The runs that one process makes. The runs of all shared tests are assigned round-robin, test by test and seed by
+/// seed. Share 0 belongs to the process that started the others.
 struct Share: Equatable {
     /// The variable that makes a process a worker. Its value is a share such as `1/4`.
     static let variable: String = "LAB_SHARE"

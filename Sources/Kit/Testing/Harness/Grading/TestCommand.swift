@@ -5,7 +5,7 @@ import Foundation
 struct TestCommand {
     /// Variables to set, besides those that this process was built with, such as `LAB_SEED=0x2a`.
     package var variables: [String] = []
-    /// The tests to run: `Target.Class/method` and no other, or a part such as `Lab2A`; for `labs` perhaps a file.
+    /// The tests to run: exactly one `Target.Class/method`, or a part such as `Lab2A`. For `labs`, it can be a file.
     package let filter: String
     /// The command of `labs`, such as `replay`, and what follows the name of the test; nil for `swift test`.
     var verb: (name: String, options: String)?
@@ -29,7 +29,7 @@ struct TestCommand {
         return TestCommand(filter: test, verb: ("replay", "--seed \(LabEnvironment.name(ofSeed: seed))"))
     }
 
-    /// Whether this is a fast build, whose commands name the ordinary one.
+    /// Whether this is an optimised build whose replay commands should use the debug build.
     static var replaysInAnotherBuild: Bool {
         #if DEBUG
             false
@@ -52,7 +52,7 @@ struct TestCommand {
         if let verb {
             return (words + ["labs", verb.name, filter, verb.options]).filter { !$0.isEmpty }.joined(separator: " ")
         }
-        // A filter is a regular expression: without its end, testFigure8 would run testFigure8Unreliable too.
+        // A filter is a regular expression: without the `$` anchor, testFigure8 would run testFigure8Unreliable too.
         words.append("--filter " + (filter.contains("/") ? "'\(filter)$'" : Self.quoted(filter)))
         return words.joined(separator: " ")
     }

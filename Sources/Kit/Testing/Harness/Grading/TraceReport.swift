@@ -6,15 +6,15 @@ import Simulation
 enum TraceReport {
     /// The default number of lines for a failure.
     static let usualLength = 30
-    /// Of events that differ only in their numbers, this many get lines of their own.
-    private static let alike = 3
+    /// The number of events that are shown individually among those that differ only in their numbers.
+    private static let similarEventLimit = 3
 
     private struct Line {
         let sentence: String
         /// The trace indices of the first and the last event that it stands for, and their count.
         var first, last, count: Int
         /// Whether the events differ in numbers.
-        let isOfMany: Bool
+        let mergesSimilarEvents: Bool
     }
 
     /// The last events that involve any of these servers, or any server if none is named.
@@ -29,26 +29,29 @@ enum TraceReport {
         let events = trace.events
         let length = length ?? usualLength
         var lines: [Line] = []
-        var places: [String: Int] = [:]
+        var lineIndexes: [String: Int] = [:]
         var shapes: [String: Int] = [:]
         for number in events.indices.reversed() where isShown(events[number], about: nodes) {
             let sentence = sentence(for: events[number], names)
             // A restart is not a repetition of the first start.
-            if let place = places[sentence], events[number].kind.code != TraceKind.started.code {
-                lines[place].count += 1
+            if let index = lineIndexes[sentence], events[number].kind.code != TraceKind.started.code {
+                lines[index].count += 1
                 continue
             }
             let shape = shape(of: events[number], sentence, names)
-            let isOfMany = shapes[shape, default: 0] == alike
-            let key = isOfMany ? shape : sentence
-            if let place = places[key] {
-                lines[place] = Line(
-                    sentence: sentence, first: number, last: lines[place].last, count: lines[place].count + 1,
-                    isOfMany: true)
+            let mergesSimilarEvents = shapes[shape, default: 0] == similarEventLimit
+            let key = mergesSimilarEvents ? shape : sentence
+            if let index = lineIndexes[key] {
+                lines[index] = Line(
+                    sentence: sentence, first: number, last: lines[index].last, count: lines[index].count + 1,
+                    mergesSimilarEvents: true)
             } else if lines.count < length {
-                places[key] = lines.count
-                if !isOfMany { shapes[shape, default: 0] += 1 }
-                lines.append(Line(sentence: sentence, first: number, last: number, count: 1, isOfMany: isOfMany))
+                lineIndexes[key] = lines.count
+                if !mergesSimilarEvents { shapes[shape, default: 0] += 1 }
+                lines.append(
+                    Line(
+                        sentence: sentence, first: number, last: number, count: 1,
+                        mergesSimilarEvents: mergesSimilarEvents))
             } else {
                 break
             }
@@ -64,7 +67,7 @@ enum TraceReport {
     private static func text(of line: Line, _ events: [TraceEvent]) -> String {
         let text = "\(events[line.first].time)  \(line.sentence)"
         guard line.count > 1 else { return text }
-        return line.isOfMany
+        return line.mergesSimilarEvents
             ? "\(text)  (and \(line.count - 1) more until \(events[line.last].time), with different numbers)"
             : "\(text)  (\(line.count) times)"
     }

@@ -11,17 +11,17 @@ struct Workers {
     private struct Worker {
         let process: Process
         var lines: LineReader
-        /// A result that was read before its turn.
+        /// A result that was read ahead, and belongs to a later run.
         var early: ResultLine?
     }
 
     /// The workers of this process. Only the thread that runs the tests uses them.
     nonisolated(unsafe) static var current: Workers = Workers()
 
-    /// A process is worth starting for this many steps, which take about five times as long as its start.
-    private static let stepsOfAProcess: Int = 25_000
-    /// The estimate for a run of a test that has not run yet.
-    private static let stepsOfARun: Int = 2_500
+    /// The minimum number of steps that justifies a worker. They take about five times as long as starting a process.
+    private static let minimumStepsPerWorker: Int = 25_000
+    /// The estimated number of steps in a run of a test that has not run yet.
+    private static let estimatedStepsPerRun: Int = 2_500
 
     private var workers: [Worker] = []
     /// The tests that are shared, in order.
@@ -38,8 +38,8 @@ struct Workers {
         end()
         let following = SelectedTests.following(test).filter(SelectedTests.isGrader)
         let (runsNow, runsLater) = (environment.seeds.count - 1, environment.seeds.count * following.count)
-        let work = runsNow * steps + runsLater * Self.stepsOfARun
-        let count = min(environment.jobs, runsNow + runsLater, work / Self.stepsOfAProcess)
+        let work = runsNow * steps + runsLater * Self.estimatedStepsPerRun
+        let count = min(environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker)
         for number in stride(from: 1, to: count, by: 1) {
             tests = [test] + following
             let (process, pipe) = (Process(), Pipe())
@@ -104,7 +104,7 @@ struct Workers {
             == share.number
         {
             let result = run(index)
-            // Lab code may have left a line open.
+            // Start a new line, because lab code may have written an unterminated one.
             guard let line = try? ResultsFile.line(for: result, test: test, points: 0),
                 (try? FileHandle.standardError.write(contentsOf: Data("\n".utf8) + line)) != nil
             else { _exit(0) }

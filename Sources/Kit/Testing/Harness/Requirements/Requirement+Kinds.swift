@@ -4,7 +4,8 @@ extension Requirement {
     ///   - sentence: the text for students. Bounds that tests enforce are in digits, and all other numbers in words.
     ///   - kinds: the failures that break it. They must share one severity, which becomes the requirement's.
     ///   - isGeneral: whether every test checks it, including those of later labs.
-    ///   - tests: the tests that are about it. A slip fails each of them, so name only one or two.
+    ///   - tests: the tests that target it. A slip (an efficiency or convention violation) fails each of them, so name
+    ///     only one or two.
     ///   - alsoIn: other tests that check it, in which a slip is only a warning.
     ///   - isMITs: whether, in the `mit` profile, a slip fails every test of MIT's that checks it.
     package init(

@@ -27,9 +27,9 @@ struct FieldsEncoders {
     }
 }
 
-/// A cache of one input's keyed decoding containers. A
-/// ``FieldsDecoder`` stores the offset of its fields, so it is reused only if nothing else references it. This cache and ``KnownMessages``
-/// together save up to 8 % of a test's instructions.
+/// A cache of one input's keyed decoding containers. A ``FieldsDecoder`` stores the offset of its fields, so it is
+/// reused only if nothing else references it. This cache and ``KnownMessages`` together save up to 8 % of a test's
+/// instructions.
 struct FieldsDecoders {
     private var slots: [(keys: ObjectIdentifier, fields: Fields, kept: AnyObject)?] =
         Array(repeating: nil, count: Places.count)

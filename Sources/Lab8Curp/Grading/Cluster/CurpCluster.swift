@@ -12,7 +12,7 @@ import Simulation
 ///     curp(CurpServer.self, Clerk.self, points: 5) { cluster in
 ///         let client = cluster.makeClient()
 ///         _ = try await cluster.settle(client)
-///         try await cluster.expect(roundTrips: 1) { try await client.put("x", "1") }
+///         try await cluster.expect(roundTrips: 1, since: "nothing conflicts") { try await client.put("x", "1") }
 ///     }
 /// }
 /// ```
@@ -101,7 +101,7 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
     /// Creates a clerk whose operations are not part of the history.
     public func makeClerk() -> Clerk { makeClerkAndMachine().clerk }
 
-    /// Creates such a clerk, and also returns the ID of its machine.
+    /// Like `makeClerk()`, but also returns the ID of the clerk's machine.
     func makeClerkAndMachine() -> (clerk: Clerk, machine: Int) {
         let platform = makeMachine()
         let node = Node(platform: platform)

@@ -35,6 +35,7 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             let entries = try list.shard(shard.number, of: shard.count).map { ($0, checked(try $0.read(folders))) }
             for sentence in list.skipped { note("skipped: \(sentence.capped)") }
             let download = entries.map { Submitted($0, source: GradeRecord.Basis.digest(of: $1)) }
+            try folder.adopt(options.forClass, for: [assignment])
             let grades = try ClassGrades(folder, about: [assignment], options: options.forClass, download: download)
             let preview = try grades.preview()
             guard !options.isDryRun, let out else {
@@ -80,7 +81,7 @@ private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> any
     if options.requiresSandbox, let gap = builder.sandbox.gaps.first {
         throw CommandError("--require-sandbox: \(gap).", status: 2)
     }
-    let screen = options.allowed.contains("all") ? nil : try builder.screen(allowing: options.allowed)
+    let screen = options.allowed.contains("all") ? nil : try builder.screening.screen(allowing: options.allowed)
     let grading = SubmissionGrading(builder: builder, options: options, screen: screen, notes: notes)
     guard !grading.exam.tests.isEmpty else {
         let labs = options.labs.joined(separator: ", ")

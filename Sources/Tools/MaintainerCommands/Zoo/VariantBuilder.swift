@@ -21,14 +21,14 @@ final class VariantBuilder {
         deinit { try? FileManager.default.removeItem(atPath: path) }
     }
 
-    enum Outcome {
+    enum BuildResult {
         case built(Program)
         case failed(SwiftBuild.Outcome)
     }
 
     /// `debug`, or `release` for many seeds.
     private let configuration: String
-    /// The folders of hidden tests to build instead of a lab's graders; empty for those.
+    /// The folders of hidden tests to build instead of a lab's graders; empty to build the graders.
     private let targets: [String]
     private var count: Int = 0
 
@@ -48,9 +48,9 @@ final class VariantBuilder {
     }
 
     /// - Parameter name: what the solution is, for the progress line.
-    func build(_ tree: SourceTree, named name: String, for lab: String) throws -> Outcome {
+    func build(_ tree: SourceTree, named name: String, for lab: String) throws -> BuildResult {
         try tree.write(to: Kit.path(Self.solution))
-        // Only this lab is built: another Raft need not offer what the reference of a later lab asks of it.
+        // Build only this lab, because an alternative Raft may lack what a later lab's reference needs.
         let only: String = targets.isEmpty ? lab : targets.joined(separator: ",")
         // SwiftPM caches a manifest until the environment changes, so it would miss a new folder.
         var folders: Fingerprint = Fingerprint()

@@ -1,9 +1,11 @@
 import GradePolicy
 import Grading
 
-/// A student's grade as the instructor sees it, with what it follows from. Changes are found by comparing two lists.
+/// A student's grade as the instructor sees it, with its inputs. Changes are found by comparing two lists.
 struct ListedGrade: Codable, Equatable {
     let student: String
+    /// Empty if the student has no ID; nil in grades that an earlier version stored.
+    private let id: String?
     /// The submissions that count.
     let submissions: [String]
     /// The author, as the download names it.
@@ -14,15 +16,16 @@ struct ListedGrade: Codable, Equatable {
     let text: String
     /// Whether a submission has no test results yet.
     let isPending: Bool
-    /// The value of each input, by what the instructor calls it.
+    /// The value of each input, keyed by the name that reports use for it.
     let inputs: [String: String]
 
-    /// - Parameter sheet: the one that decides; nil if there is none, or if duplicates disagree.
+    /// - Parameter sheet: the sheet that determines the grade; nil if there is none, or if duplicates disagree.
     init(
-        _ student: String, outcome: Outcome?, of own: [Submitted], sheet: ScoreSheet?, maximum: Int,
+        _ student: Roster.Student, outcome: Outcome?, of own: [Submitted], sheet: ScoreSheet?, maximum: Int,
         inputs: [String: String]
     ) {
-        self.student = student
+        self.student = student.shown
+        id = student.id
         self.inputs = inputs
         submissions = own.map(\.name)
         account = own.first.map { $0.author.identity ?? $0.name }
@@ -30,6 +33,13 @@ struct ListedGrade: Codable, Equatable {
         value = outcome.map { $0.isExcused ? "excused" : "\($0.resultText) of \(sheet?.maximum ?? maximum)" }
         let earned = sheet?.score ?? (own.isEmpty ? "no submission" : "no grade")
         text = earned + (outcome.flatMap { [value] in value == earned ? nil : ", adjusted to \($0.resultText)" } ?? "")
+    }
+
+    /// Identifies a student whose name has changed; nil if there is no ID.
+    var studentID: String? {
+        if let id { return id.isEmpty ? nil : id }
+        // Earlier versions stored only "Name (ID)".
+        return student.split(separator: " (").dropFirst().last.map { String($0.dropLast()) }
     }
 
     private var numbers: [Double] { value?.split(separator: " of ").compactMap { Double($0) } ?? [] }

@@ -19,8 +19,10 @@ struct WarmupHistory {
     /// What is wrong with the server's value of a key, if anything.
     func failure(ofStored value: String, at key: String) -> LabFailure? {
         for append in appends(to: key) {
-            if append.executions > 1 { return duplicate(append, in: value) }
-            if append.hasReturned, append.executions == 0 { return loss(of: append, from: value) }
+            if append.executions > 1 { return duplicate(append, in: value).showing(operations: [append.recordNumber]) }
+            if append.hasReturned, append.executions == 0 {
+                return loss(of: append, from: value).showing(operations: [append.recordNumber])
+            }
         }
         guard let flaw = flaw(of: value, at: key, required: []) else { return nil }
         return LabFailure(
@@ -35,7 +37,8 @@ struct WarmupHistory {
                 .unexpectedValue, nodes: [get.client.machine, server],
                 message: "\(get.client.name)'s \(get.call) returned \(oneLine(value)). \(flaw)",
                 question: "Does every get ask the server, and return the value in the server's reply?",
-                picture: get.picture)
+                picture: get.picture
+            ).showing(operations: [get.recordNumber])
         }
     }
 
@@ -48,7 +51,8 @@ struct WarmupHistory {
                 ? "Does the server reply to every request, including a duplicate? Is the clerk's timeout longer than "
                     + "a round trip, which can take 50 ms?"
                 : "Does the clerk pass a short timeout to call, and send the request again when call returns nil?",
-            picture: operation.picture)
+            picture: operation.picture
+        ).showing(operations: [operation.recordNumber])
     }
 
     /// - Parameter required: the letters that the value must have.

@@ -39,9 +39,9 @@ final class WarmupMonitor: StepObserver, LifeObserver, MessageWatcher, @unchecke
         let input: [(name: StaticString, value: RecordValue)] =
             letter.map { [("op", .text("append")), ("key", .text(key)), ("value", .text(String($0)))] }
             ?? [("op", .text("get")), ("key", .text(key))]
-        let number = world.recorder?.operationDidBegin(on: client.machine, input)
+        operation.recordNumber = world.recorder?.operationDidBegin(on: client.machine, input)
         let result = try await body()
-        if let number {
+        if let number = operation.recordNumber {
             world.recorder?.operationDidEnd(number, on: client.machine, output: letter == nil ? .text(result) : .none)
         }
         operation.hasReturned = true

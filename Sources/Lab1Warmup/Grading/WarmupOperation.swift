@@ -14,6 +14,8 @@ final class WarmupOperation: @unchecked Sendable {
     let letter: Character?
     /// The letters of the appends to its key that had returned when it began.
     let predecessors: [Character]
+    /// Its number in the run's record, if there is one.
+    var recordNumber: Int?
     var hasReturned: Bool = false
     var stage: Stage = .unsent
     /// Whether its clerk ran another operation at the same time. Its messages cannot be identified then.

@@ -136,8 +136,8 @@ extension Rubric {
             Requirement(
                 "4B.16",
                 """
-                A shard is served by its new group within 3 s, even if another group and one of the new group's \
-                servers are slow to reach.
+                A shard is served by its new group within 3 s, whether it is pushed or pulled, even if the old \
+                and the new group are each slow to reach one server of the other, and a third group is slow or down.
                 """,
                 kinds: [.tooSlow],
                 tests: ["testAGroupThatCannotBeReachedHoldsUpNobody"]),

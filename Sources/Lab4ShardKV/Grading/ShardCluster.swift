@@ -95,14 +95,17 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         clients.questionOfValues = """
             Was a command executed twice, or not at all? When its shard moved, did all the data and the duplicate \
             table move with it, as they were when the old owner stopped serving it? Does a group ignore a shard \
-            that it has already installed, also when the second copy is in its log?
+            that it has already installed, also when the second copy is in its log? Does the clerk keep a \
+            command's number when it retries, also at another group?
             """
         clients.questionOfOrder = """
             Did a group serve the key's shard after giving it away, or before it had arrived? Did the data and the \
             duplicate table arrive together, exactly once? If the shard did not move, did a deposed leader answer \
-            a get, or was a write executed twice?
+            a get, or was a write executed twice? Does the clerk keep a command's number when it retries, also at \
+            another group?
             """
         administrator = master.makeAdministrator()
+        world.recorder?.evidenceSources.append { [weak self] in self?.addingMigrations(to: $0) ?? $0 }
         master.checkTargetsOfMoves { [weak self] in self?.check(groups: [$0], in: "move(shard:to:)") }
     }
 

@@ -33,8 +33,8 @@ final class LockMonitor: @unchecked Sendable {
         let name: String
         let machine: Int
         let time: VirtualTime
-        /// For an acquisition, a sentence on the client's last put before it.
-        var lastPut: String = ""
+        /// For an acquisition, the client's last put before it.
+        var lastPut: LockWrites.Put?
     }
 
     private let world: World
@@ -45,8 +45,8 @@ final class LockMonitor: @unchecked Sendable {
     private var latest: [String: Event] = [:]
     /// The calls that have not returned, the oldest first.
     private var calls: [Event] = []
-    /// Each handle's latest put and its result in words, by the lock's name and the client's machine.
-    private var lastPuts: [String: [Int: String]] = [:]
+    /// By the lock's name.
+    private var writes: [String: LockWrites] = [:]
 
     init(in world: World) { self.world = world }
 
@@ -83,32 +83,71 @@ final class LockMonitor: @unchecked Sendable {
         latest[handle.name] = Event(method: "release", name: handle.name, machine: handle.machine, time: world.now)
     }
 
-    fileprivate func putDidReturn(_ words: String, for name: String, on machine: Int) {
-        lastPuts[name, default: [:]][machine] = "\(words), which returned at \(world.now)"
+    /// - Returns: the put's index, for `putDidReturn`.
+    fileprivate func putWillBegin(_ key: String, _ value: String, version: Int, for name: String, on machine: Int)
+        -> Int
+    {
+        let index: Int = writes[name]?.puts.count ?? 0
+        let put: LockWrites.Put = LockWrites.Put(
+            machine: machine, method: calls.last { $0.machine == machine && $0.name == name }?.method, key: key,
+            value: value, version: version, start: world.now, recordNumber: world.recorder?.nextOperation)
+        writes[name, default: LockWrites()].puts.append(put)
+        return index
+    }
+
+    fileprivate func putDidReturn(_ index: Int, _ result: PutResult, for name: String) {
+        writes[name]?.puts[index].end = (result, world.now)
+    }
+
+    fileprivate func didRead(_ found: VersionedValue, at key: String, for name: String) {
+        writes[name, default: LockWrites()].reads[key, default: [:]][found.version] = found.value
     }
 
     fileprivate func didAcquire(_ handle: LockHandle) {
-        let lastPut: String =
-            lastPuts[handle.name]?[handle.machine].map { "C\(handle.client)'s last put before it acquired was \($0)." }
-            ?? "C\(handle.client) acquired the lock before any put of its own had returned."
+        let acquisition: Event = Event(
+            method: "acquire", name: handle.name, machine: handle.machine, time: world.now,
+            lastPut: writes[handle.name]?.puts.last { $0.machine == handle.machine && $0.end != nil })
         world.note("holds lock '\(handle.name)'", by: handle.machine)
         if let holder = latest[handle.name], holder.method == "acquire", holder.machine != handle.machine {
-            world.violate(
-                LabFailure(
-                    .twoHolders, nodes: [holder.machine, handle.machine],
-                    message: """
-                        C\(handle.client)'s acquire() of the lock '\(handle.name)' returned, but \
-                        \(world.names[holder.machine]) has held that lock since \(holder.time) and has not released \
-                        it. \(holder.lastPut) \(lastPut)
-                        """,
-                    question: """
-                        Does acquire() return only when it knows that its own put took effect, also after maybe? Does \
-                        that put carry the version at which the lock was free? Do all clients have different IDs? Can \
-                        a release() that tries again free a lock that another client has taken since?
-                        """))
+            world.violate(twoHolders(holder, acquisition))
         }
-        latest[handle.name] = Event(
-            method: "acquire", name: handle.name, machine: handle.machine, time: world.now, lastPut: lastPut)
+        latest[handle.name] = acquisition
+    }
+
+    private func twoHolders(_ first: Event, _ second: Event) -> LabFailure {
+        let problem: String = """
+            \(world.names[second.machine])'s acquire() of the lock '\(second.name)' returned, but \
+            \(world.names[first.machine]) has held that lock since \(first.time) and has not released it.
+            """
+        let puts: [LockWrites.Put] = [first, second].compactMap(\.lastPut)
+        for put in puts {
+            guard let release = writes[first.name]?.foreignRelease(after: put) else { continue }
+            return LabFailure(
+                .twoHolders, nodes: [release.machine, first.machine, second.machine].uniqued(),
+                message: """
+                    \(problem) Version \(release.version) of the key was \(world.names[put.machine])'s, but \
+                    \(world.names[release.machine])'s release() called \(release.words).
+                    """,
+                question: """
+                    Can a release() that tries again free a lock that another client has taken since? Or did \
+                    \(world.names[release.machine])'s earlier acquire() return although its put had not taken effect?
+                    """
+            ).showing(operations: (puts + [release]).map(\.recordNumber))
+        }
+        let sentences: [String] = [first, second].map { holder in
+            let name: String = world.names[holder.machine]
+            return holder.lastPut.map { "\(name)'s last put before it acquired was \($0.words)." }
+                ?? "\(name) acquired the lock before any put of its own had returned."
+        }
+        return LabFailure(
+            .twoHolders, nodes: [first.machine, second.machine],
+            message: ([problem] + sentences).joined(separator: " "),
+            question: """
+                Does acquire() return only when it knows that its own put took effect, also after maybe? Does \
+                that put carry the version at which the lock was free? Do all clients have different IDs? Can \
+                a release() that tries again free a lock that another client has taken since?
+                """
+        ).showing(operations: puts.map(\.recordNumber))
     }
 
     /// Explains a run that reached its limit while a call had been waiting for a lock for seconds.
@@ -121,6 +160,19 @@ final class LockMonitor: @unchecked Sendable {
 
     /// - Parameter occasion: the beginning of the message.
     func unavailable(_ name: String, _ occasion: String) -> LabFailure {
+        for call in calls where call.name == name && call.method == "acquire" && latest[name]?.method != "acquire" {
+            guard let put = writes[name]?.currentPut(by: call.machine, since: call.time),
+                world.now - put.start > .seconds(5)
+            else { continue }
+            return LabFailure(
+                .lockUnavailable, nodes: [call.machine], since: put.start,
+                message: """
+                    \(occasion). \(world.names[call.machine]) has been in acquire() of the lock '\(name)' since \
+                    \(call.time), although the key holds the value of its own \(put.words).
+                    """,
+                question: "After maybe, does acquire() find out whether it has the lock, or does it wait for itself?"
+            ).showing(operations: [put.recordNumber])
+        }
         let (call, last) = (calls.first { $0.name == name }, latest[name])
         let waiting = call.map { "\(world.names[$0.machine]) has been in \($0.method)() since \($0.time). " }
         let state = last.map {
@@ -151,15 +203,16 @@ private actor ClerkOfLock<Clerk: VersionedOperations>: VersionedOperations {
 
     func get(_ key: String) async throws -> VersionedValue? {
         monitor.hasUsedStore = true
-        return try await client.recordedGet(key)
+        let found: VersionedValue? = try await client.recordedGet(key)
+        if let found { monitor.didRead(found, at: key, for: name) }
+        return found
     }
 
     func put(_ key: String, _ value: String, version: Int) async throws -> PutResult {
         monitor.hasUsedStore = true
+        let put: Int = monitor.putWillBegin(key, value, version: version, for: name, on: client.machineNumber)
         let result: PutResult = try await client.recordedPut(key, value, version: version)
-        let words: String = VersionedRegisterModel().describe(
-            .put(key: key, value: value, version: version), .init(result))
-        monitor.putDidReturn(words, for: name, on: client.machineNumber)
+        monitor.putDidReturn(put, result, for: name)
         return result
     }
 }

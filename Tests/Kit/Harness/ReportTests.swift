@@ -112,6 +112,18 @@ final class ReportTests: XCTestCase {
         XCTAssertEqual(lines[1], "  Test:        It votes.")
     }
 
+    func testTheScenarioIsNamedByItsPathInTheKit() {
+        let first = sampleResult(failure: sampleFailure)
+        let text = Report.failed([first], first: first, test: "T.C/m", source: SourceLine(file: #filePath, line: 7))
+        XCTAssert(text.contains("  Scenario:    Tests/Kit/Harness/ReportTests.swift:7\n"), text)
+    }
+
+    func testTheTimeIsRoundedDownAsInTheEvents() {
+        var first = sampleResult(failure: sampleFailure)
+        first.failure?.virtualTime = 0.1246938
+        XCTAssert(Report.failed([first], first: first, test: "T.C/m").contains("0.124693 s of virtual time"))
+    }
+
     func testHintsFollowTheMessage() {
         let first = sampleResult(failure: LabFailure(.noLeader, message: "oops"), hints: ["a", "b"])
         let text = Report.failed([first], first: first, test: "T.C/m")

@@ -109,6 +109,30 @@ final class CausesTests: XCTestCase {
         XCTAssertEqual(run.causes(on: "S0").entries.count(where: \.isViolation), 2)
     }
 
+    func testANamedOperationIsShownEvenInTheUnreadPartOfALongRecord() {
+        let run = Script()
+        for _ in 0..<100 { run.heartbeat() }
+        run.call(1, by: "C0", ["op": "put", "key": "early"])
+        run.reply(to: run.deliver("Put", from: "C0", to: "S2", ["key": "early"]), ["done": "yes"])
+        run.answer(1, by: "C0", .none)
+        for _ in 0..<24_000 { run.line(.machine, on: "S2", [:], after: 0) }
+        run.state("S0", ["term": .number(1)])
+        let entries = run.causes(on: "S0", ["operations": .list([.number(1)])], limit: 1).entries
+        XCTAssertEqual(entries.map(\.isEvidence), [true, true, true, false])
+        XCTAssert(entries.dropLast().allSatisfy { $0.cause.contains("early") })
+    }
+
+    func testANamedRequestIsShownWithTheReplyBeforeIt() {
+        let run = Script()
+        run.reply(to: run.deliver("AppendEntries", from: "S0", to: "S1", [:]), ["success": "no"])
+        run.state("S2", ["term": .number(1)])
+        let resend = run.deliver("AppendEntries", from: "S0", to: "S1", ["key": "large"])
+        for _ in 0..<50 { run.heartbeat() }
+        let text = run.causes(on: "S0", ["messages": .list([.number(resend)])], limit: 1).text
+        XCTAssert(text.contains { $0.hasPrefix("  * ") && $0.contains("large") }, "\(text)")
+        XCTAssert(text.contains { $0.contains(#"from S1: (success: "no")"#) }, "\(text)")
+    }
+
     func testTheLimitHolds() {
         let run = Script()
         for term in 1...100 { run.state("S0", ["term": .number(term)]) }

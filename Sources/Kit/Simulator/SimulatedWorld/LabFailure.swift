@@ -63,6 +63,8 @@ public struct LabFailure: Error, Sendable, Equatable {
     public package(set) var virtualTime: Double = 0
     /// Whether an invariant was violated. Otherwise, one of the test's own expectations failed.
     package var isOfRule = false
+    /// The messages and operations that the finding rests on. It is empty unless the run is recorded.
+    package var evidence: RecordedEvidence = RecordedEvidence()
     /// The assertion that failed, if one did.
     package var assertion: SourceLine?
     /// The time of the last event that matters, if that is before the failure was detected. Reports end there.

@@ -37,6 +37,12 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     /// Receives the variables of a machine whenever they change.
     package var didChange: ((_ machine: Int, [(name: String, value: RecordValue)]) -> Void)?
     private var descriptions: [[UInt8]: String] = [:]
+    /// All messages, in the order in which they were sent.
+    package private(set) var sent: [SentMessage] = []
+    /// The replies that arrived at the latest instant at which any did.
+    private var replies: [(number: Int, receiver: Int, time: UInt64)] = []
+    /// After the run, each of these can add evidence to its findings. They serve failures that many checks report.
+    package var evidenceSources: [(LabFailure) -> LabFailure] = []
 
     init(of simulator: Simulator) {
         self.simulator = simulator
@@ -122,6 +128,9 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     // MARK: - Clients
 
+    /// The number that the next operation will get.
+    package var nextOperation: Int { operations + 1 }
+
     /// Records a call of a client or of the test.
     /// - Parameters:
     ///   - machine: the caller's machine; negative for the test's own.
@@ -200,6 +209,12 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         handled = index.map { (arrivals.remove(at: $0).number, simulator.steps) }
     }
 
+    /// The request whose handler began in this step, or else the replies that have just reached some machines.
+    func messagesBeingHandled(by machines: [Int]) -> [Int] {
+        if let handled, handled.step == simulator.steps { return [handled.request] }
+        return replies.filter { $0.time == now && machines.contains($0.receiver) }.suffix(4).map(\.number)
+    }
+
     private func record(_ message: Message, _ event: TraceEvent) {
         let number = message.number
         // The test can hold a message before the trace says that it was sent.
@@ -208,6 +223,8 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         case TraceKind.requestSent.code, TraceKind.replySent.code: break
         case TraceKind.requestArrived.code, TraceKind.replyArrived.code:
             if !message.isReply, names.isServer(message.receiver) { arrivals.append(message) }
+            if replies.last?.time != now { replies.removeAll() }
+            if message.isReply { replies.append((number, message.receiver, now)) }
             line(.receive, on: name(message.receiver)) { $0.append("id", .number(number)) }
         case TraceKind.requestHeld.code, TraceKind.replyHeld.code:
             stepLine(.held, on: name(message.sender)) { $0.append("id", .number(number)) }
@@ -243,14 +260,27 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     }
 
     private func recordSending(of message: Message) {
+        sent.append(
+            SentMessage(
+                number: message.number, request: message.requestNumber, sender: message.sender,
+                receiver: message.receiver, method: name(of: message.method),
+                bytes: (message.reply ?? message.arguments).count, time: simulator.now))
         stepLine(.send, on: name(message.sender)) { line in
             line.append("id", .number(message.number))
             line.append("to", .text(name(message.receiver)))
             line.append("rpc", .text(name(of: message.method)))
             if let request = message.requestNumber { line.append("answers", .number(request)) }
             line.append("body", wire: message.reply ?? message.arguments)
-            if describesMessages, let text = description(of: message) { line.append("text", .text(text)) }
+            let text: String? = describesMessages ? description(of: message) : nilFields(of: message)
+            if let text { line.append("text", .text(text)) }
         }
+    }
+
+    /// The fields of a reply in which all are nil. The encoding omits such fields, so the reply would seem empty.
+    private func nilFields(of message: Message) -> String? {
+        guard message.reply == MachineDirectory.emptyReply, let text = description(of: message), text.hasSuffix("nil)")
+        else { return nil }
+        return String(text.drop { $0 != "(" })
     }
 
     /// Nil once a run has had so many different messages that describing more would take seconds.

@@ -56,6 +56,9 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         }
         machines.crash = { [weak self] in self?.crash($0, for: $1) }
         machines.setRunning = { [weak self] in $1 ? self?.start($0) : self?.stop($0) }
+        machines.actor = { [weak self] server in
+            self?.running[server].flatMap { $0.platform.process == nil ? life($0.replica) : nil }
+        }
         world.directory.add(machines, of: numbers)
     }
 
@@ -201,6 +204,8 @@ final class ReplicaMachines {
     var crash: ((_ server: Int, _ outage: Duration) -> Void)?
     /// Starts or crashes a server.
     var setRunning: ((_ server: Int, _ isRunning: Bool) -> Void)?
+    /// See `World.server(on:)`.
+    var actor: ((_ server: Int) -> (any LabActor)?)?
 
     /// - Parameter numbers: the machines' numbers, which are consecutive.
     init(numbers: [Int], nemesis: Nemesis, recorder: Recorder?) {
@@ -272,7 +277,7 @@ final class MachineDirectory: NetworkObserver {
     private static let noPostmark = -1
     /// The encoding of a struct without fields. Such a reply carries no information; the answer may follow in a
     /// request.
-    private static let emptyReply = try? WireEncoder().encode(Nothing())
+    static let emptyReply = try? WireEncoder().encode(Nothing())
 
     private struct Nothing: Encodable {}
 
@@ -292,6 +297,11 @@ final class MachineDirectory: NetworkObserver {
 
     private subscript(machine: Int) -> ReplicaMachines? {
         groups.indices.contains(machine) ? groups[machine] : nil
+    }
+
+    func server(on machine: Int) -> (any LabActor)? {
+        guard let group = self[machine], let server = group.place(of: machine) else { return nil }
+        return group.actor?(server)
     }
 
     func setRunning(_ machine: Int, _ isRunning: Bool) {

@@ -53,16 +53,20 @@ extension World {
     /// Ends the run because an invariant was violated.
     public func fail(_ failure: LabFailure) {
         if checks.excludes(failure) { return }
-        var failure = failure
-        failure.isOfRule = true
-        simulator.stop(with: failure)
+        simulator.stop(with: asViolation(failure))
     }
 
     /// Reports that an invariant is broken. This ends the run, unless the profile tolerates the finding.
     package func violate(_ failure: LabFailure) {
-        var failure = failure
-        failure.isOfRule = true
+        let failure: LabFailure = asViolation(failure)
         if !tolerates(failure) { simulator.stop(with: failure) }
+    }
+
+    /// Marks a finding as an invariant's, whose evidence includes the message that is being handled.
+    private func asViolation(_ failure: LabFailure) -> LabFailure {
+        var failure: LabFailure = failure
+        failure.isOfRule = true
+        return recorder.map { failure.showing(messages: $0.messagesBeingHandled(by: failure.nodes)) } ?? failure
     }
 
     /// Reports what a test's check has found. The test goes on if the profile tolerates the finding.

@@ -297,6 +297,9 @@ public final class World: @unchecked Sendable {
     /// The machine with this number; nil while it is down.
     package func machine(_ number: Int) -> Machine? { platforms[number]?.machine }
 
+    /// The solution's server on a machine. Nil if it is down, or if only a stand-in for it is in this process.
+    package func server(on machine: Int) -> (any LabActor)? { directory.server(on: machine) }
+
     /// Starts or crashes a server of any group.
     package func setRunning(_ server: Int, _ isRunning: Bool) { directory.setRunning(server, isRunning) }
 

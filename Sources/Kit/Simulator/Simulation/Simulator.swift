@@ -38,6 +38,8 @@ public final class Simulator: @unchecked Sendable {
     /// Called when the run reaches its limit, while the machines are still running. The callback can find out what is
     /// still pending and stop the run with a more specific failure.
     public var didRunOut: (() -> Void)?
+    /// Called after the run's last step, while the machines are still running. The trace is already closed.
+    package var willShutDown: (() -> Void)?
     /// While it is set, no event happens by itself and the end of the run's body does not end the run. It is called
     /// whenever no job is ready, and must eventually stop the run or unset itself. `labs play` sets it.
     package var director: (() -> Void)?
@@ -371,6 +373,8 @@ public final class Simulator: @unchecked Sendable {
     private func shutDown() {
         trace.isClosed = true
         choices?.runDidEnd()
+        willShutDown?()
+        willShutDown = nil
         for machine in machines + trials { machine.crash() }
         while let next = ready.draw(using: &order) { run(next) }
         events.removeAll()

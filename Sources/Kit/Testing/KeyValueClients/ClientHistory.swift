@@ -12,6 +12,8 @@ package struct ClientHistory<Object: RecordedModel>: Sendable {
     private var machines: [Int: Int] = [:]
     /// The numbers by which reports name clients, where they differ from those in the history.
     private var shownNumbers: [Int: Int] = [:]
+    /// The record's number for each operation, by its index; empty if the run is not recorded.
+    var recordNumbers: [Int: Int] = [:]
     private var lastTime = -1
     /// The indexes of operations that have returned, but of which another copy may still take effect.
     private var lateCopies: [Int] = []
@@ -70,6 +72,7 @@ extension ClientHistory {
             let original: Operation = operations[index]
             history.setMachine(
                 of: client, to: machine(of: original.client), shownAs: shownNumbers[original.client] ?? original.client)
+            history.recordNumbers[history.operations.count] = recordNumbers[index]
             history.operations.append(
                 Operation(client: client, input: original.input, output: nil, call: original.call, end: nil))
         }
@@ -115,6 +118,24 @@ extension ClientHistory {
         // The report should end at the evidence, which can be long before the end of the run.
         failure.lastEvent = evidence.core.map { operations[$0].end ?? operations[$0].call }.max()
             .map { VirtualTime(nanoseconds: UInt64($0)) }
-        return failure
+        return adding(involved, to: failure)
+    }
+
+    /// Adds the operation that has just returned a wrong value to a failure's evidence. Many tests check values
+    /// themselves.
+    func addingWrongRead(to failure: LabFailure) -> LabFailure {
+        guard failure.kind == .wrongValue else { return failure }
+        let time: Int = Int((failure.virtualTime * 1e9).rounded())
+        let latest: [Int] = operations.indices.filter { operations[$0].end ?? -1 >= time }
+        let read: Int? = latest.last { failure.nodes.contains(machine(of: operations[$0].client)) } ?? latest.last
+        return read.map { adding([$0], to: failure) } ?? failure
+    }
+
+    /// Adds the last of some operations to a failure's evidence, with the writes that their results contradict.
+    private func adding(_ involved: [Int], to failure: LabFailure) -> LabFailure {
+        guard !recordNumbers.isEmpty else { return failure }
+        let last: [Int] = involved.sorted { operations[$0].end ?? .max < operations[$1].end ?? .max }.suffix(6)
+        let writes: [Int] = last.flatMap { Object.writes(contradictedBy: operations[$0], in: operations) }.uniqued()
+        return failure.showing(operations: (last + writes.prefix(2)).map { recordNumbers[$0] })
     }
 }

@@ -10,6 +10,16 @@ package protocol RecordedModel: Model {
     static func fields(of input: Input) -> [(name: StaticString, value: RecordValue)]
     /// The `output` field of a return in the record.
     static func field(of output: Output) -> RecordValue
+    /// The indexes of the writes that a read's result repeats or lacks.
+    static func writes(
+        contradictedBy read: ClientOperation<Input, Output>, in history: [ClientOperation<Input, Output>]
+    ) -> [Int]
+}
+
+extension RecordedModel {
+    package static func writes(
+        contradictedBy read: ClientOperation<Input, Output>, in history: [ClientOperation<Input, Output>]
+    ) -> [Int] { [] }
 }
 
 /// The clients of a service under test: their machines, and the history of their operations.
@@ -53,8 +63,6 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
     private var disks: [Int: SimulatedDisk] = [:]
     /// By the operation's index in the history.
     private var waiting: [Int: Waiting] = [:]
-    /// The record's number for each waiting operation, by its index in the history.
-    private var recordNumbers: [Int: Int] = [:]
     /// Each client's latest operation, by its number in the history.
     private var latest: [Int: Int] = [:]
 
@@ -62,6 +70,7 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
     package init(world: World, makeClerk: @escaping (Node) -> Clerk) {
         self.world = world
         self.makeClerk = makeClerk
+        world.recorder?.evidenceSources.append { [weak self] in self?.history.addingWrongRead(to: $0) ?? $0 }
     }
 
     // MARK: - Machines
@@ -115,14 +124,14 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
                 "\(world.names[machine])'s previous operation has not returned. Use another client.", in: call)
         }
         if let recorder = world.recorder {
-            recordNumbers[operation] = recorder.operationDidBegin(on: machine, Object.fields(of: input))
+            history.recordNumbers[operation] = recorder.operationDidBegin(on: machine, Object.fields(of: input))
         }
         waiting[operation] = Waiting(machineNumber: machine, input: input, since: world.now)
         return operation
     }
 
     package func end(_ operation: Int, _ output: Object.Output) {
-        if let recorder = world.recorder, let number = recordNumbers.removeValue(forKey: operation) {
+        if let recorder = world.recorder, let number = history.recordNumbers[operation] {
             recorder.operationDidEnd(
                 number, on: waiting[operation]?.machineNumber ?? MachineNames.tester, output: Object.field(of: output))
         }

@@ -413,7 +413,8 @@ extension RaftCluster {
                     Does nextIndex advance after a success, and go back only as far as needed after a rejection? Is an \
                     entry sent again while its first copy is in flight? Can a late reply, or a copy made before an \
                     await, overwrite newer progress?
-                    """))
+                    """
+            ).showing(messages: world.recorder?.largestMessages(inLast: count) ?? []))
     }
 
     // MARK: - Helpers

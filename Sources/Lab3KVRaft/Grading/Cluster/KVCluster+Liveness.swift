@@ -28,7 +28,7 @@ extension KVCluster {
                 \(KeyValueModel().describe(waiting.input, nil)). \(servers.situation) \
                 \(holders.isEmpty ? "No request waits in any server." : "Requests wait in \(places).")
                 """,
-            question: """
+            question: questionOfRaft ?? """
                 If the request is waiting in a server, does the wait end when its entry is executed, when another \
                 entry takes its index, and when the server stops being the leader? If not, which server does the clerk \
                 try after a timeout or a refusal? Do two clients share an ID, so that a new command is treated as a \
@@ -40,6 +40,20 @@ extension KVCluster {
             failure.lastEvent = waiting.since + .seconds(2)
         }
         return failure
+    }
+
+    /// What to check if a leader holds entries of its own term, and has either committed nothing or needs no other
+    /// server to commit them.
+    private var questionOfRaft: String? {
+        let states: [RaftState] = (0..<size).compactMap { servers.inspect($0) }
+        guard size == 1 || states.allSatisfy({ $0.commitIndex == 0 }),
+            let leader = states.first(where: { $0.role == .leader && $0.lastTerm == $0.term }),
+            leader.commitIndex < leader.lastIndex
+        else { return nil }
+        return "Look at Raft first: its leader has not committed index \(leader.commitIndex + 1). "
+            + (size == 1
+                ? "A single server gets no replies. Does start() also try to advance commitIndex?"
+                : "Does your Raft pass the tests of Lab 2B?")
     }
 
     /// The failure at the time limit if no single client has waited too long; nil if no client is waiting.

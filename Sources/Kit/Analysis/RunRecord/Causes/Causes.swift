@@ -9,6 +9,10 @@ package struct Causes: Sendable {
         /// What the machine did about it; empty if nothing.
         package let consequences: String
         package let isViolation: Bool
+        /// Whether it belongs to a message or an operation that the check has named.
+        package let isEvidence: Bool
+        /// Whether operations of the failure's clients are left out before it.
+        let followsGap: Bool
     }
 
     /// In the order in which they happened.
@@ -37,7 +41,7 @@ package struct Causes: Sendable {
         let steps = selector.steps
         // Messages that arrive at one instant can be handled in another order.
         let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }
-        entries = chosen.map { index in
+        entries = zip(chosen, chosen.prefix(1) + chosen).map { index, previous in
             let isViolation = selector.violation.contains(index)
             var (cause, consequences) = steps[index].words(in: run, isDetailed: isViolation)
             if let (count, since, isExact) = selector.repeats[index] {
@@ -45,7 +49,10 @@ package struct Causes: Sendable {
                 cause += "  (\(times)\(isExact ? "" : ", with other values"))"
             }
             let time = secondsText(steps[index].time)
-            return Entry(cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation)
+            return Entry(
+                cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation,
+                isEvidence: selector.evidence.contains(index),
+                followsGap: selector.omitsOperation(between: previous, and: index))
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()
         violation = selector.violation.flatMap { steps[$0].lines }.sorted()
@@ -66,14 +73,19 @@ package struct Causes: Sendable {
     /// The indented lines of a report, with their heading.
     package var text: [String] {
         let marked: Int = entries.count(where: \.isViolation)
-        let legend: String =
+        var legend: [String] =
             marked == 0
-            ? "" : marked == 1 ? " (> marks the violating step)" : " (the violating step is one of those marked >)"
-        return ["  The events that led to it\(legend):"]
-            + entries.flatMap { entry -> [String] in
-                [(entry.isViolation ? "  > " : "    ") + entry.cause]
-                    + (entry.consequences.isEmpty ? [] : ["                  => " + entry.consequences])
-            }
+            ? [] : [marked == 1 ? "> marks the violating step" : "the violating step is one of those marked >"]
+        if entries.contains(where: \.isEvidence) { legend.append("* marks the evidence") }
+        var lines: [String] = [
+            "  The events that led to it\(legend.isEmpty ? "" : " (\(legend.joined(separator: "; ")))"):"
+        ]
+        for entry in entries {
+            if entry.followsGap { lines.append("    …") }
+            lines.append((entry.isViolation ? "  > " : entry.isEvidence ? "  * " : "    ") + entry.cause)
+            if !entry.consequences.isEmpty { lines.append("                  => " + entry.consequences) }
+        }
+        return lines
     }
 
     private static func hints(aboutHandlers unanswered: [Step]) -> [String] {
@@ -112,7 +124,8 @@ package struct Causes: Sendable {
         guard end > mostLines else { return ((0..<end).compactMap(event), true) }
         let onset = failure["since"]?.number.map { max(0, count(until: $0) - mostLines / 8) }
         // The first lines declare the servers.
-        let ranges = [0..<200, onset.map { $0..<$0 + mostLines / 2 } ?? 0..<0]
+        var ranges = [0..<200, onset.map { $0..<$0 + mostLines / 2 } ?? 0..<0]
+        ranges += NamedEvidence(of: failure).lines(in: record, starts: starts)
         let tail = end - (onset == nil ? mostLines : mostLines / 2)
         let indices = Set(ranges.joined()).filter { $0 < tail }.sorted() + (tail..<end)
         return (indices.compactMap(event), false)

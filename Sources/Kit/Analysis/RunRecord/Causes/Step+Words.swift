@@ -196,11 +196,19 @@ extension RecordValue {
             return "[\(values[0].literal()), … \(count - 2) more …, \(values[values.count - 1].literal())]"
         case .fields(let fields):
             // A case of an enum is encoded as one field that holds its values.
-            guard fields.count == 1, case .fields(let values) = fields[0].1 else {
+            guard fields.count == 1, case .fields(let values) = fields[0].1, !fields[0].1.isCase else {
                 return "(\(arguments(isShort: isShort)))"
             }
             return fields[0].0 + (values.isEmpty ? "" : "(\(fields[0].1.arguments(isShort: isShort)))")
         }
+    }
+
+    /// Whether it is an enum's case without labelled values. A case with labels looks like a structure.
+    private var isCase: Bool {
+        guard case .fields(let fields) = self, fields.count == 1, !Self.isUnnamed(fields[0].0),
+            case .fields(let values) = fields[0].1
+        else { return false }
+        return values.allSatisfy { Self.isUnnamed($0.0) }
     }
 
     fileprivate func arguments(isShort: Bool) -> String {

@@ -4,6 +4,8 @@ struct StepSelector {
     let steps: [Step]
     /// The step that violated the requirement. There are several if it could have handled any of several replies.
     private(set) var violation: [Int] = []
+    /// The other steps of the messages and operations that the failure names.
+    private(set) var evidence: Set<Int> = []
     private(set) var chosen: Set<Int> = []
     /// For a chosen step that stands for others: how many there are, and when the first happened.
     private(set) var repeats: [Int: (count: Int, since: UInt64, isExact: Bool)] = [:]
@@ -27,7 +29,7 @@ struct StepSelector {
     ///   - run: the run up to the failure.
     ///   - failure: the record's `failure`.
     ///   - isAtStep: whether one step caused the failure, and not the lack of one.
-    ///   - limit: the most steps to choose.
+    ///   - limit: the most steps to choose, apart from the evidence.
     init(_ run: RecordedRun, failure: RecordValue, isAtStep: Bool, limit: Int) {
         (self.run, self.failure, self.limit) = (run, failure, limit)
         steps = StepBuilder(run).steps
@@ -45,6 +47,7 @@ struct StepSelector {
         addRareSteps()
         // `LAB_EVENTS` can ask for more than the usual number.
         add(newestFirst.filter { !steps[$0].isSetUp && isInvolved($0) }, atMost: limit - Causes.usualLimit)
+        addEvidence()
         countCopies()
     }
 
@@ -175,6 +178,22 @@ struct StepSelector {
 
     // MARK: - What the failure names
 
+    private mutating func addEvidence() {
+        let named: NamedEvidence = NamedEvidence(of: failure)
+        evidence = Set(named.ownSteps(among: steps, in: run)).subtracting(violation)
+        let origins: [Int] = evidence.flatMap { named.origins(of: steps[$0], among: steps) }
+        chosen.formUnion(evidence.union(origins))
+    }
+
+    /// Whether an operation of a client that the failure names begins or ends, unseen, between two steps.
+    func omitsOperation(between first: Int, and second: Int) -> Bool {
+        let clients: [String] = failure["on"]?.list?.compactMap(\.text).filter { groups[$0] == nil } ?? []
+        return stride(from: first + 1, to: second, by: 1).contains {
+            !chosen.contains($0) && clients.contains(steps[$0].machine)
+                && (steps[$0].hasReturn || steps[$0].trigger?.kind == .call)
+        }
+    }
+
     /// Adds the steps that involve the failure's keys, values, slots, index and term.
     private mutating func addSubjects() {
         let subjects = Subjects(
@@ -217,7 +236,7 @@ struct StepSelector {
     }
 
     /// The last, the first, the last but one, and so on.
-    private static func fromBothEnds(_ steps: [Int]) -> [Int] {
+    static func fromBothEnds(_ steps: [Int]) -> [Int] {
         steps.indices.map { steps[$0.isMultiple(of: 2) ? steps.count - 1 - $0 / 2 : $0 / 2] }
     }
 

@@ -29,7 +29,9 @@ struct Subjects {
         texts += steps.prefix(1).flatMap(\.effects).compactMap { $0["output"]?.text }.filter { $0.count <= 48 }
         for event in steps.prefix(2).flatMap({ $0.effects + [$0.trigger].compactMap(\.self) }) {
             guard let call = run.operation(of: event)?.call, let key = call["key"]?.text else { continue }
-            texts += Self.suspects(in: event["output"]?.text, at: key, before: call, in: run)
+            if NamedEvidence(of: failure).operations.isEmpty {
+                texts += Self.suspects(in: event["output"]?.text, at: key, before: call, in: run)
+            }
             texts += [call["value"]?.text, key].compactMap(\.self)
         }
         var seen: Set<String> = []
@@ -40,7 +42,8 @@ struct Subjects {
         message.matches(of: /(?:^|[\s(])(?:'([^']+)'|"([^"]+)")/).compactMap { $0.1 ?? $0.2 }.map(String.init)
     }
 
-    /// The first writes since the key's last put that a result does not contain exactly once.
+    /// The first writes since the key's last put that a result does not contain exactly once. This is a guess, for
+    /// a check that names no operations.
     private static func suspects(in result: String?, at key: String, before read: RecordEvent, in run: RecordedRun)
         -> [String]
     {

@@ -47,6 +47,8 @@ function aboutFailure(failure) {
     failure.requirement && element('p', { text: `Requirement: ${failure.requirement}` }),
     question && element('p', { text: `Check: ${question}`, style: 'question' }),
     ...causeList(),
+    failure.variables && element('details', {}, element('summary', { text: `Your variables at ${seconds(failure.variables.t)}` }),
+      ...failure.variables.lines.map((text) => element('p', {}, element('code', { text })))),
     ...wordsOnElections(failure).map(({ text, event }) => (
       event ? element('p', { style: 'cause' }, link(event, text)) : element('p', { text }))),
     rest && element('p', { text: rest }),

@@ -269,7 +269,7 @@ function sentence(event) {
 
 /** Whether a field that may be missing or null holds a time. */
 const isTime = (value) => Number.isFinite(value);
-const seconds = (time) => `${(time / 1e9).toFixed(6)} s`;
+const seconds = (time) => `${(Math.floor(time / 1e3) / 1e6).toFixed(6)} s`;
 
 document.getElementById('record').textContent.trimStart().split('\n').forEach((line, number) => line && read(line, number));
 

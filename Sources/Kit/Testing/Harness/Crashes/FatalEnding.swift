@@ -160,7 +160,7 @@ enum FatalEnding {
         let name = test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
         let rest =
             successor?.hasTests == true ? "The other tests run in a new process; XCTest counts only those.\n" : ""
-        let report: String = Report.failed([result], first: result, test: test)
+        let report: String = Report.failed([result], first: result, test: test, source: source)
         return "\n\(source.file):\(source.line): error: \(name) : \(report)\n"
             + "Test Case '\(name)' failed (0.0 seconds)\n\(rest)"
     }

@@ -15,8 +15,7 @@ extension RunResult {
     /// The report of a failed run without the commands that repeat it, which do not apply to a player's run.
     package func reportOfPlay(named name: String) -> String {
         var result = self
-        (result.isOfCourse, result.beginning) = (false, nil)
-        let report = Report.failed([result], first: result, test: name, causes: causes())
-        return report.components(separatedBy: "\n").dropLast(3).joined(separator: "\n")
+        result.beginning = nil
+        return Report.failed([result], first: result, test: name, causes: causes(), hasCommands: false)
     }
 }

@@ -12,7 +12,7 @@ extension Scenario {
             ? nil : ChoiceBook(seed: experiment.seed, plan: experiment.plan, isKept: experiment.wantsScript)
         let world = world(seed: experiment.seed, steps: experiment.steps, choices: book)
         if let end = experiment.end {
-            world.simulator.schedule(End(of: world.simulator), at: VirtualTime(nanoseconds: end))
+            world.simulator.schedule(EarlyEnd(of: world.simulator), at: VirtualTime(nanoseconds: end))
         }
         let (_, finding, _) = hold(in: world)
         let failure = finding?.failure
@@ -56,8 +56,8 @@ extension Outcome.Failure {
     }
 }
 
-/// Stops a run at an experiment's time limit.
-private final class End: Event {
+/// Stops a run at a chosen time.
+final class EarlyEnd: Event {
     private unowned let simulator: Simulator
     let machine: Machine? = nil
 

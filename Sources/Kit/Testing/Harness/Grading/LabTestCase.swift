@@ -184,6 +184,7 @@ open class LabTestCase: XCTestCase {
         var logbook = Logbook(judge: judge, points: points, source: source)
         // A replay runs only its own test.
         if let replay = environment.replay, replay.run.test != test { return }
+        let start: ContinuousClock.Instant = .now
         let results = runSeeds(noting: &logbook, runSeed)
         let worst = results.compactMap(\.finding?.citation).min()
         let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: source.file) }
@@ -199,13 +200,15 @@ open class LabTestCase: XCTestCase {
             let isExplained = first.beginning == nil && environment.order == nil && repetition == nil
             let again = isExplained ? run(first.seed, true) : nil
             let causes = again?.finding?.citation == worst && again?.digest == first.digest ? again?.causes() : nil
+            if let again { first.addRecord(of: again) }
             first.picture = logbook.drawPictures(of: results) { run($0, true) }
             let leftOut = environment.seeds.count - results.count
             let report = Report.failed(
-                results, first: first, leftOut: leftOut, test: test, description: summary, causes: causes)
+                results, first: first, leftOut: leftOut, test: test, description: summary, source: source,
+                causes: causes)
             fail(repetition ?? "\n" + report, at: first.failure?.assertion ?? source)
         } else {
-            print(Report.passed(results, test: test))
+            print(Report.passed(results, test: test, elapsed: .now - start))
             if environment.events != nil { print(Report.events(of: results[0], among: results.count)) }
             if SelectedTests.filter == [test] { printWarnings(of: results, test: test, run: run) }
             // A later test may crash the process, which would lose buffered output.

@@ -107,7 +107,7 @@ struct Logbook {
             let failed = results.filter { $0.failure != nil }.prefix(Self.mostPictures)
             let files = try failed.map { result in
                 var result = result
-                result.record = run(result.seed).record
+                result.addRecord(of: run(result.seed))
                 return try RecordFiles.draw(result, of: test, in: folder)
             }
             return files.first

@@ -69,7 +69,12 @@ extension RunResult {
             line.append("digest", .text(digest))
             if let failure {
                 let numbers = causes().map { [("causes", $0.lines), ("violation", $0.violation)] } ?? []
-                let selection = numbers.map { ($0, RecordValue.list($1.map(RecordValue.number))) }
+                var selection = numbers.map { ($0, RecordValue.list($1.map(RecordValue.number))) }
+                if let variables {
+                    let time: RecordValue = .number(Int(variables.time.nanoseconds))
+                    let texts: RecordValue = .list(variables.lines.map(RecordValue.text))
+                    selection.append(("variables", .fields([("t", time), ("lines", texts)])))
+                }
                 line.append("failure", .fields(fields(of: failure, finding?.citation) + selection))
             }
             if !warnings.isEmpty {
@@ -88,7 +93,7 @@ extension RunResult {
             limit: LabEnvironment.current.events)
     }
 
-    private func nanoseconds(_ seconds: Double) -> UInt64 { UInt64((max(0, seconds) * 1e9).rounded()) }
+    func nanoseconds(_ seconds: Double) -> UInt64 { UInt64((max(0, seconds) * 1e9).rounded()) }
 
     private func fields(of failure: LabFailure, _ citation: Citation?) -> [(String, RecordValue)] {
         // A failure can be detected long after it happened.
@@ -102,6 +107,8 @@ extension RunResult {
             ("message", .text(failure.message)), ("question", .optional(failure.question)),
             ("section", .optional(failure.section)), ("paper", .text(paper)),
             ("hints", .list(hints.map(RecordValue.text))), ("picture", .list(failure.picture.map(RecordValue.text))),
+            ("messages", .list(failure.evidence.messages.map(RecordValue.number))),
+            ("operations", .list(failure.evidence.operations.map(RecordValue.number))),
         ]
     }
 }

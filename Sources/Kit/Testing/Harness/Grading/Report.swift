@@ -6,12 +6,13 @@ import Simulation
 /// what to check, followed by the evidence and the commands that replay the run.
 enum Report {
     /// The line for a test that passed, with the figures of an average run.
-    package static func passed(_ results: [RunResult], test: String) -> String {
+    /// - Parameter elapsed: the test's real time. The sum of the runs' times exceeds it if workers ran some of them.
+    package static func passed(_ results: [RunResult], test: String, elapsed: Duration? = nil) -> String {
         let method = test.split(separator: "/").last.map(String.init) ?? test
         func average(_ value: (RunResult) -> Double) -> Double {
             results.reduce(0) { $0 + value($1) } / Double(results.count)
         }
-        let wall = results.reduce(0) { $0 + $1.wallMilliseconds }
+        let wall: Double = elapsed.map { $0 / .milliseconds(1) } ?? results.reduce(0) { $0 + $1.wallMilliseconds }
         let name = method.padding(toLength: max(method.count, 24), withPad: " ", startingAt: 0)
         let columns = [
             decimal(average { $0.virtualSeconds }, 1) + " s virtual",
@@ -83,13 +84,19 @@ enum Report {
     ///   - test: `Target.Class/method`.
     ///   - verb: what the first line says of the test.
     ///   - description: what the test does.
+    ///   - source: where the test's scenario begins.
     ///   - causes: the events to show; nil for the last ones of the trace.
+    ///   - hasCommands: whether to end with the commands that repeat the run.
     package static func failed(
         _ results: [RunResult], first: RunResult, leftOut: Int = 0, test: String, verb: String = "failed",
-        description: String? = nil, causes: Causes? = nil
+        description: String? = nil, source: SourceLine? = nil, causes: Causes? = nil, hasCommands: Bool = true
     ) -> String {
         guard let failure = first.failure, let citation = first.finding?.citation else { return "" }
-        var facts = (description.map { [("Test", $0)] } ?? []) + [("Problem", failure.message)]
+        var facts: [(String, String)] = description.map { [("Test", $0)] } ?? []
+        if let source {
+            facts.append(("Scenario", "\(source.file.trimmingPrefix(LabEnvironment.kit + "/")):\(source.line)"))
+        }
+        facts.append(("Problem", failure.message))
         if let number = citation.requirement {
             facts.append(("Requirement", "\(number): \(citation.sentence ?? "")"))
         }
@@ -111,7 +118,8 @@ enum Report {
         // A crash or block that was seen only from outside the run has no virtual time.
         if ![.blocked, .crashed].contains(failure.kind) || failure.virtualTime > 0 {
             let beginning = failure.since.map { "; the problem began at \($0)" } ?? ""
-            facts.append(("Time", decimal(failure.virtualTime, 6) + " s of virtual time" + beginning))
+            let time: VirtualTime = VirtualTime(nanoseconds: first.nanoseconds(failure.virtualTime))
+            facts.append(("Time", "\(time) of virtual time" + beginning))
         }
         facts.append(("Run", "seed \(LabEnvironment.name(ofSeed: first.seed)), \(first.options)"))
         facts += seeds(of: results)
@@ -128,11 +136,22 @@ enum Report {
             let whose = failure.nodes.isEmpty ? "" : " of these machines"
             lines += ["", "  The last events\(whose):"] + first.events.flatMap { folded("    " + $0.plain) }
         }
+        if let variables = first.variables {
+            lines +=
+                ["", "  Your variables at \(variables.time):"] + variables.lines.flatMap { wrapped($0, indent: 4) }
+        }
         if let picture = first.picture { lines += ["", "  The timeline of this run:", picture] }
+        if hasCommands { lines += commands(for: first, among: results, test: test) }
+        return lines.joined(separator: "\n")
+    }
+
+    /// The commands that show, shrink and replay a failed run.
+    private static func commands(for first: RunResult, among results: [RunResult], test: String) -> [String] {
+        var lines: [String] = []
         // If the part has not been started, the run has nothing to show.
         if first.beginning == nil, first.isOfCourse {
             lines += ["", "  Show the whole run:", TestCommand.show(test, seed: first.seed).line]
-            if !failure.isOfConduct, results.contains(where: { $0.failure != nil }),
+            if let failure = first.failure, !failure.isOfConduct, results.contains(where: { $0.failure != nil }),
                 LabEnvironment.current.replay == nil
             {
                 let options = "--seed \(LabEnvironment.name(ofSeed: first.seed))"
@@ -154,8 +173,7 @@ enum Report {
         if TestCommand.replaysInAnotherBuild {
             lines += ["", "  This was an optimised build. The replay uses the ordinary one, which decides."]
         }
-        lines += ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
-        return lines.joined(separator: "\n")
+        return lines + ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
     }
 
     /// A finding that did not decide the test.

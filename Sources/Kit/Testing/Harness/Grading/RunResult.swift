@@ -30,6 +30,8 @@ package struct RunResult: Sendable {
     package var events: [String]
     /// The run's record without its first and last line; nil if it was not recorded.
     package var record: [UInt8]?
+    /// The solution's variables at the failure; nil if the run was not recorded.
+    var variables: ServerVariables?
     /// The file with its timeline.
     package var picture: String?
     /// Whether `labs` can show the run.
@@ -79,6 +81,14 @@ extension RunResult {
                 : [],
             record: world.recorder?.finish(), isOfCourse: figures.isOfCourse, marks: world.marks,
             crashPoints: world.crashPoint == nil ? world.crashPoints ?? [] : [])
+    }
+
+    /// Takes over what only a recorded repetition of this run has.
+    mutating func addRecord(of repetition: RunResult) {
+        record = repetition.record
+        guard repetition.digest == digest, let same = repetition.failure, same.kind == failure?.kind else { return }
+        failure?.evidence = same.evidence
+        variables = repetition.variables
     }
 
     /// Adds the costs of another run of the same search.

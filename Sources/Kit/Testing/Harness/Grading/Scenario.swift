@@ -42,11 +42,28 @@ package struct Scenario<Subject: Cluster>: Sendable {
         let world = world(seed: seed, isRecorded: isRecorded, choices: choices)
         let audit = LabEnvironment.current.audit
         if audit != nil { world.findings.bounds = [] }
+        // Only a recorded run is reported in full, and a game has its own view of the servers.
+        let showsVariables: Bool = isRecorded && willStart == nil
+        var finalVariables: ServerVariables?
+        if showsVariables {
+            world.simulator.willShutDown = { [unowned world] in
+                guard case .failure(let error)? = world.simulator.ending else { return }
+                let failure: LabFailure? = error as? LabFailure ?? (error as? SimulationFailure).map { LabFailure($0) }
+                finalVariables = ServerVariables(of: failure?.nodes ?? [], in: world)
+            }
+        }
         let (cluster, failure, warnings) = hold(in: world)
         if let audit, let bounds = world.findings.bounds { Survey.audit(bounds, judge: judge, to: audit) }
         var result = RunResult(
             seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
         (result.citation, result.warnings) = (failure?.citation, warnings)
+        if showsVariables, let failure = result.failure {
+            // A stall lasts until the end of the run, and a book of choices can be used only once.
+            let isOver: Bool = finalVariables == nil || failure.lastEvent != nil && failure.severity != .liveness
+            result.variables =
+                isOver && choices == nil
+                ? variables(at: failure.lastEvent ?? world.now, of: failure.nodes, seed: seed) : finalVariables
+        }
         return result
     }
 
@@ -113,6 +130,10 @@ package struct Scenario<Subject: Cluster>: Sendable {
             failure = found
             failure?.virtualTime = world.now.seconds
             failure?.isOfRule = true
+        }
+        for source in world.recorder?.evidenceSources ?? [] {
+            failure = failure.map(source)
+            tolerated = tolerated.map(source)
         }
         let verdict = judge.verdict(ending: failure, tolerated: tolerated)
         return (cluster, verdict.failure, verdict.warnings)

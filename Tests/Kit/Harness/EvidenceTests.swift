@@ -1,0 +1,134 @@
+import KeyValueClients
+import Linearizability
+import XCTest
+
+@testable import Harness
+
+/// What a report shows of a failed run: its evidence, and the solution's variables.
+final class EvidenceTests: XCTestCase {
+    private struct Ask: RPC {
+        var text: String
+
+        enum Decision: Codable { case rolledBack }
+        struct Reply: Codable { var decision: Decision? }
+    }
+
+    private actor Server: LabActor {
+        nonisolated let node: Node
+        private let world: World
+        private var asked: Int = 0
+
+        init(node: Node, world: World) {
+            self.node = node
+            self.world = world
+        }
+
+        func run() { node.serve(Ask.self) { await self.handle($0) } }
+
+        private func handle(_ request: Ask) -> Ask.Reply {
+            asked += 1
+            if request.text == "unsafe" { world.violate(LabFailure(.votedTwice, nodes: [0], message: "")) }
+            if request.text == "slip" { world.violate(LabFailure(.tooSoon, nodes: [0], message: "")) }
+            return Ask.Reply(decision: request.text == "decide" ? .rolledBack : nil)
+        }
+    }
+
+    private actor Client: NodeActor {
+        nonisolated let node: Node
+        private let server: Peer
+
+        init(node: Node, peers: [Peer]) {
+            self.node = node
+            server = peers[0]
+        }
+
+        func ask(_ text: String) async { _ = await server.call(Ask(text: text)) }
+    }
+
+    private func run(
+        _ texts: [String], isRecorded: Bool = true, then end: @escaping @Sendable (World) throws -> Void = { _ in }
+    ) -> RunResult {
+        let judge = Judge(test: "Lab9ATests.T/testTimers", rubric: .sample, profile: .standard)
+        return Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
+            let world = cluster.world
+            let servers = cluster.addServers(["S0", "S1"]) { node, _, _ in Server(node: node, world: world) }
+            let client = cluster.addClient("C0", of: servers) { Client(node: $0, peers: $1) }
+            for text in texts { await client.ask(text) }
+            try end(world)
+        }.run(seed: 1, isRecorded: isRecorded)
+    }
+
+    func testAViolationNamesTheRequestBeingHandledAndShowsTheVariables() {
+        let result = run(["a", "decide", "unsafe"])
+        XCTAssertEqual(result.failure?.evidence.messages, [5])
+        let report = result.reportOfPlay(named: "T")
+        XCTAssert(report.hasSuffix("    S0: asked = 3"), report)
+        XCTAssert(report.contains("replies (decision: nil)"), report)
+        XCTAssert(report.contains("replies (decision: rolledBack)"), report)
+        XCTAssert(String(decoding: result.fullRecord(of: "T") ?? [], as: UTF8.self).contains(#"["S0: asked = 3"]"#))
+    }
+
+    func testOnlyARecordedFailureIsInspectedAndItsRunDoesNotChange() {
+        XCTAssertNil(run(["a"]).variables)
+        XCTAssertNil(run(["unsafe"], isRecorded: false).variables)
+        XCTAssertEqual(run(["unsafe"], isRecorded: false).digest, run(["unsafe"]).digest)
+    }
+
+    func testTheVariablesOfASlipAreThoseOfItsMoment() {
+        XCTAssertEqual(run(["a", "slip", "b", "c"]).variables?.lines, ["S0: asked = 2"])
+    }
+
+    func testAClientsFailureShowsTheServerThatRepliedToIt() {
+        let result = run(["a"]) { _ in throw LabFailure(.noLeader, nodes: [2], message: "") }
+        XCTAssertEqual(result.variables?.lines, ["S0: asked = 1"])
+    }
+
+    func testTheLargestMessagesAreThoseOfTheMeasuredTraffic() {
+        let result = run([9000, 1, 5000, 1].map { String(repeating: "x", count: $0) }) { world in
+            throw LabFailure(.noLeader, message: "").showing(
+                messages: world.recorder?.largestMessages(inLast: 5000) ?? [])
+        }
+        XCTAssertEqual(result.failure?.evidence.messages.first, 5)
+    }
+
+    func testAWriteIsNotConfusedWithOneWhoseValueItBegins() {
+        func writes(contradictedBy result: String) -> [Int] {
+            var history = ClientHistory<KeyValueModel>()
+            for value in [" 6.1", " 6.2", " 6.11"] {
+                history.end(history.begin(.append(key: "6", value: value), by: 0, at: .zero), .done, at: .zero)
+            }
+            history.end(history.begin(.get(key: "6"), by: 0, at: .zero), .value(result), at: .zero)
+            return KeyValueModel.writes(contradictedBy: history.operations[3], in: history.operations)
+        }
+        XCTAssertEqual(writes(contradictedBy: " 6.1 6.2 6.11"), [])
+        XCTAssertEqual(writes(contradictedBy: " 6.1 6.2 6.11 6.11"), [2])
+        XCTAssertEqual(writes(contradictedBy: " 6.2 6.11"), [0])
+    }
+
+    func testADumpSurvivesCyclesAndHugeStates() {
+        final class Link {
+            var next: Link?
+            let log: [Int]
+            var table: [Int: String] = [10: "b", 9: "a"]
+            let callback: () -> Void = {}
+
+            init(log: [Int]) { self.log = log }
+        }
+        let link = Link(log: Array(repeating: 7, count: 1_000_000))
+        link.next = link
+        XCTAssertEqual(
+            PropertyDump(of: link, named: "S0").lines,
+            [#"S0: next = <Link>; log = [7, … 999997 more …, 7, 7]; table = [9: "a", 10: "b"]"#])
+        link.table = Dictionary(uniqueKeysWithValues: (0..<5000).map { ($0, "") })
+        var last = link
+        for _ in 0..<500 {
+            let next = Link(log: link.log)
+            last.next = next
+            last = next
+        }
+        let lines = PropertyDump(of: link, named: "S0").lines
+        XCTAssert(lines[0].hasSuffix("table = [5000 items]"), lines[0])
+        XCTAssertEqual(lines.last, "S0: further variables are left out")
+        XCTAssertLessThan(lines.joined().count, 4000)
+    }
+}

@@ -35,6 +35,41 @@ final class LedgerTests: XCTestCase {
         XCTAssertEqual(ledger.entry(test, .max), .passed(digest: "d"))
     }
 
+    private let precursor =
+        #","failure":{"kind":"votedTwice","message":"m","severity":"safety","keepsPoints":true,"afterwards":"secret"}"#
+
+    /// The sheet of a hidden test that is worth 100 points, after it has been stored.
+    private func sheet(after lines: Data...) throws -> ScoreSheet {
+        var ledger = ledger
+        for line in lines { _ = ledger.accept(line) }
+        let exam = Exam(tests: [Exam.Test(name: test, points: 100, isHidden: true)])
+        var sheet = ScoreSheet("alice", exam: exam, seeds: 2, notes: [])
+        sheet.enter([test: TestResult(test, seeds: [7, .max], ledger, nil)])
+        return try JSONDecoder().decode(ScoreSheet.self, from: JSONEncoder().encode(sheet))
+    }
+
+    func testAHarmlessPrecursorEarnsCappedPointsOnlyWithItsProof() throws {
+        let pass = line(seed: .max, proof: proofs[1])
+        let harmless = line(passed: false, proof: proofs[0], failure: precursor)
+        let shown = try sheet(after: harmless, pass).forStudents
+        XCTAssertEqual(shown.points, 75)
+        XCTAssertFalse(shown.lines[0].isPassed)
+        XCTAssertFalse(TextSheet.render(shown).contains("secret"))
+        XCTAssertEqual(try sheet(after: line(passed: false, failure: precursor), pass).points, 0)
+        XCTAssertEqual(try sheet(after: harmless).points, 0)
+        XCTAssertEqual(try sheet(after: harmless, harmless, pass).points, 0)
+        XCTAssertEqual(try sheet(after: harmless, line(), pass).worstSeverity?.rawValue, "safety")
+    }
+
+    func testAHarmlessPrecursorDoesNotHideTheStallOfAnotherSeed() throws {
+        let sheet = try sheet(
+            after: line(passed: false, proof: proofs[0], failure: precursor),
+            line(seed: .max, passed: false, failure: #","failure":{"kind":"noLeader","message":"m"}"#))
+        XCTAssertEqual(sheet.points, 0)
+        XCTAssertEqual(sheet.worstSeverity?.rawValue, "safety")
+        XCTAssert(TextSheet.render(sheet).contains("another run failed with noLeader"))
+    }
+
     func testALateAssertionTakesAPassBack() {
         _ = ledger.accept(line(proof: proofs[0]))
         _ = ledger.accept(line(passed: false, failure: #","failure":{"kind":"assertionFailed","message":"late"}"#))

@@ -45,6 +45,7 @@ extension World {
     /// Whether a failure is one of the test's own expectations, which a shrunk run ignores, or a precursor whose check
     /// is switched off.
     package func ignores(_ failure: LabFailure) -> Bool {
-        reduction != nil && !failure.isOfRule && !failure.isOfConduct || checks.excludes(failure)
+        reduction != nil && !failure.isOfRule && !failure.isOfConduct
+            || checks.excludes(failure) && !findings.keepsExpectations
     }
 }

@@ -1,6 +1,6 @@
 /// Which violations of safety end a run.
 package enum SafetyChecks: Sendable {
-    /// Harm and its precursors. Every graded run has these.
+    /// Harm and its precursors. Every graded run begins with these.
     case all
     /// Only harm, so that a run can show what a mistake leads to. Findings of other severities are not affected.
     case harmOnly

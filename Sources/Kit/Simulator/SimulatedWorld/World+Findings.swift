@@ -40,6 +40,8 @@ package struct Findings {
     package var ruling: (LabFailure, Circumstances) -> Ruling = { _, _ in .fatal }
     /// The circumstances of any finding from now on.
     package var circumstances: Circumstances = []
+    /// Whether a precursor that the test itself finds counts even under `.harmOnly`.
+    package var keepsExpectations: Bool = false
     /// The first finding of each kind and requirement, in order.
     package fileprivate(set) var tolerated: [LabFailure] = []
     /// Nil unless `labs requirements` compares the bounds with the requirements.
@@ -82,7 +84,7 @@ extension World {
 
     /// Asks for a ruling, and keeps the finding if the run continues after it.
     private func tolerates(_ failure: LabFailure) -> Bool {
-        if checks.excludes(failure) { return true }
+        if checks.excludes(failure), failure.isOfRule || !findings.keepsExpectations { return true }
         let ruling = findings.ruling(failure, findings.circumstances)
         if ruling == .ignored { return true }
         guard ruling != .fatal, simulator.ending == nil else { return false }

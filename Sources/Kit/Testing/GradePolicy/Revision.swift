@@ -34,6 +34,8 @@ extension Revision {
     package var hasAdvice: Bool { self >= .second }
     /// Whether the graders still look for a violation of safety in a run, and in a test, that has stalled.
     package var looksForHarmAfterStalls: Bool { self >= .third }
+    /// Whether a test goes on after a precursor of harm, and can still earn its points.
+    package var continuesAfterPrecursors: Bool { self >= .fourth }
     /// Whether the adversary also starts a client's operation at the instant at which a message arrives.
     package var startsOperationsAsMessagesArrive: Bool { self >= .second }
     /// Whether the adversary demands progress of the smallest quorums before it ends all faults.

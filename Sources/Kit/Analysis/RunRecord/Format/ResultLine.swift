@@ -7,7 +7,7 @@ package struct ResultLine: Codable, Sendable {
     /// A number that may exceed 2^53: read it as a 64-bit integer.
     package let seed: UInt64
     package let passed: Bool
-    /// What the test is worth; earned when all its seeds passed.
+    /// What the test is worth; earned if `earnsPoints` holds for all its seeds.
     package let points: Int
     package let virtualSeconds: Double
     package let servers: Int
@@ -24,7 +24,7 @@ package struct ResultLine: Codable, Sendable {
     package var marks: [String: Bool]?
     /// The profile and its version, such as `standard 1`.
     package var profile: String?
-    /// Of a run that was ordered and passed (`RunOrder`).
+    /// Of a run that was ordered and earns its points (`RunOrder`).
     package let proof: String?
 
     /// What was wrong.
@@ -42,6 +42,9 @@ package struct ResultLine: Codable, Sendable {
         package var severity: Severity?
         /// The number of the requirement that was broken, and its sentence.
         package var requirement, requirementText: String?
+        /// For a precursor of harm that does not end its test: what followed, and whether the run earns its points.
+        package var afterwards: String?
+        package var keepsPoints: Bool?
 
         /// A line without a severity counts as a failure of liveness.
         package var citation: Citation {
@@ -66,6 +69,9 @@ package struct ResultLine: Codable, Sendable {
         (self.commits, self.digest, self.wallMilliseconds) = (commits, digest, wallMilliseconds)
         (self.failure, self.proof) = (failure, proof)
     }
+
+    /// Whether the run counts towards its test's points.
+    package var earnsPoints: Bool { passed || failure?.keepsPoints == true }
 
     /// The failure, or else the first warning.
     package var finding: Failure? { failure ?? warnings?.first }

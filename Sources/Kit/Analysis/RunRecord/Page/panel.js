@@ -46,6 +46,7 @@ function aboutFailure(failure) {
     element('p', { text: `Problem: ${first ?? failure.kind}`, style: 'message' }),
     failure.requirement && element('p', { text: `Requirement: ${failure.requirement}` }),
     question && element('p', { text: `Check: ${question}`, style: 'question' }),
+    failure.afterwards && element('p', { text: `Afterwards: ${failure.afterwards}` }),
     ...causeList(),
     failure.variables && element('details', {}, element('summary', { text: `Your variables at ${seconds(failure.variables.t)}` }),
       ...failure.variables.lines.map((text) => element('p', {}, element('code', { text })))),

@@ -1,4 +1,4 @@
-/// How the runs of a test become points.
+/// How the runs of a test become points. A run in which no harm follows a precursor counts as a pass.
 package enum Scoring: String, Codable, Sendable {
     /// All points if every run passed, else none.
     case allOrNothing
@@ -8,8 +8,10 @@ package enum Scoring: String, Codable, Sendable {
 
     func points(for verdict: TestResult, worth: Int) -> Int {
         switch self {
-        case .allOrNothing: verdict.isPassed ? worth : 0
-        case .byRate: verdict.seeds == 0 ? 0 : max(0, worth * (2 * verdict.passes - verdict.seeds) / verdict.seeds)
+        case .allOrNothing:
+            verdict.isPassed || verdict.harmless != nil && verdict.earningSeeds == verdict.seeds ? worth : 0
+        case .byRate:
+            verdict.seeds == 0 ? 0 : max(0, worth * (2 * verdict.earningSeeds - verdict.seeds) / verdict.seeds)
         }
     }
 

@@ -3,7 +3,7 @@ import Foundation
 
 /// The results of one process, which is not trusted. The ledger draws a secret *proof* for each pair of a test and a
 /// seed, and the graders return it only if that run passed. A pass counts only if it has its proof and is the pair's
-/// only line.
+/// only line. So does a run that keeps its points after a precursor of harm.
 package struct Ledger: Sendable {
     package enum Entry: Equatable, Sendable {
         case passed(digest: String)
@@ -24,6 +24,9 @@ package struct Ledger: Sendable {
         package var severity: Severity?
         /// The number of the requirement that was broken, and its sentence.
         package var requirement, requirementText: String?
+        /// For a precursor of harm that does not end its test: what followed, and whether the run earns its points.
+        package var afterwards: String?
+        package var keepsPoints: Bool?
 
         package var citation: Citation {
             Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
@@ -103,13 +106,20 @@ package struct Ledger: Sendable {
             // An assertion after the scenario takes a pass back.
             if case .passed = entries[pair], let failure = line.failure, failure.kind == "assertionFailed" {
                 entries[pair] = .failed(failure.capped)
+            } else if case .failed(var precursor) = entries[pair], precursor.keepsPoints != nil {
+                // Any second line takes the points back, but must not lift the cap.
+                precursor.keepsPoints = false
+                precursor.afterwards = line.failure?.capped.afterwards
+                entries[pair] = .failed(precursor)
             } else {
                 entries[pair] = .repeated
             }
             return nil
         }
+        var failure: Failure? = line.failure?.capped
+        failure?.keepsPoints = line.failure?.keepsPoints.map { $0 && line.proof == proof }
         entries[pair] =
-            if let failure = line.failure { .failed(failure.capped) } else if line.passed, line.proof == proof {
+            if let failure { .failed(failure) } else if line.passed, line.proof == proof {
                 .passed(digest: String(line.digest.prefix(16)))
             } else { .unproven }
         warnings[pair] = line.warnings?.prefix(Self.mostWarnings).map(\.capped.citation)
@@ -131,11 +141,13 @@ package struct Ledger: Sendable {
 }
 
 extension Ledger.Failure {
-    /// With every field truncated and the texts escaped, because submitted code can choose them.
+    /// With every field truncated and the texts escaped, because submitted code can choose them. It drops
+    /// `keepsPoints`, which needs a proof.
     fileprivate var capped: Ledger.Failure {
         Ledger.Failure(
             kind: String(kind.prefix(64)), message: message.capped, question: question?.capped,
             section: section.map { String($0.prefix(64)) }, severity: severity,
-            requirement: requirement.map { String($0.prefix(16)) }, requirementText: requirementText?.capped)
+            requirement: requirement.map { String($0.prefix(16)) }, requirementText: requirementText?.capped,
+            afterwards: afterwards?.capped)
     }
 }

@@ -19,6 +19,8 @@ package struct TestResult: Codable, Equatable, Sendable {
 
     /// How many seeds passed, of how many.
     package let passes, seeds: Int
+    /// How many more seeds earn points, because no harm followed their precursor. Nil if there are none.
+    let harmless: Int?
     /// The first of the most serious failures; nil if all passed.
     package let failure: Ledger.Failure?
     /// The seed of `failure`. Students see it only with `--replay-commands`.
@@ -29,13 +31,16 @@ package struct TestResult: Codable, Equatable, Sendable {
     package let warnings: [Warning]?
 
     package var isPassed: Bool { failure == nil && passes == seeds }
+    /// How many seeds count towards the points.
+    var earningSeeds: Int { passes + (harmless ?? 0) }
 
     init(
         passes: Int, seeds: Int, _ failure: Ledger.Failure?, seed: UInt64? = nil, digests: [UInt64: String] = [:],
-        warnings: [Warning] = []
+        warnings: [Warning] = [], harmless: Int = 0
     ) {
         self.passes = passes
         self.seeds = seeds
+        self.harmless = harmless == 0 ? nil : harmless
         self.failure = failure
         self.seed = seed
         self.digests = digests
@@ -62,11 +67,13 @@ package struct TestResult: Codable, Equatable, Sendable {
         var passes = 0
         var digests: [UInt64: String] = [:]
         var first: (seed: UInt64, failure: Ledger.Failure)?
+        var precursors: [(seed: UInt64, failure: Ledger.Failure)] = []
         for seed in seeds {
             switch ledger.entry(test, seed) {
             case .passed(let digest):
                 passes += 1
                 digests[seed] = digest
+            case .failed(let failure) where failure.keepsPoints == true: precursors.append((seed, failure))
             case .failed(let failure):
                 if failure.isWorse(than: first?.failure) { first = (seed, failure.addingFatalError(outcome)) }
             case .repeated:
@@ -75,26 +82,42 @@ package struct TestResult: Codable, Equatable, Sendable {
             case nil: first = first ?? (seed, .missing(outcome))
             }
         }
+        if let precursor = precursors.first, precursor.failure.isWorse(than: first?.failure) {
+            first = (precursor.seed, precursor.failure.mentioning(first?.failure))
+        }
         let warnings = seeds.flatMap { seed in
             ledger.warnings(test, seed).map { Warning(citation: $0, runs: 1, seed: seed) }
         }
         self.init(
-            passes: passes, seeds: seeds.count, first?.failure, seed: first?.seed, digests: digests, warnings: warnings)
+            passes: passes, seeds: seeds.count, first?.failure, seed: first?.seed, digests: digests, warnings: warnings,
+            harmless: precursors.count)
     }
 
     /// Combines the results of two sets of seeds.
     static func + (first: TestResult, second: TestResult) -> TestResult {
-        let worse = second.failure?.isWorse(than: first.failure) == true ? second : first
+        let isSecondWorse: Bool = second.failure?.isWorse(than: first.failure) == true
+        let worse: TestResult = isSecondWorse ? second : first
+        let failure: Ledger.Failure? = worse.failure?.mentioning((isSecondWorse ? first : second).failure)
         return TestResult(
-            passes: first.passes + second.passes, seeds: first.seeds + second.seeds, worse.failure, seed: worse.seed,
+            passes: first.passes + second.passes, seeds: first.seeds + second.seeds, failure, seed: worse.seed,
             digests: first.digests.merging(second.digests) { $1 },
-            warnings: (first.warnings ?? []) + (second.warnings ?? []))
+            warnings: (first.warnings ?? []) + (second.warnings ?? []),
+            harmless: (first.harmless ?? 0) + (second.harmless ?? 0))
     }
 }
 
 extension Ledger.Failure {
     fileprivate func isWorse(than other: Self?) -> Bool {
         other.map { citation.severity < $0.citation.severity } ?? true
+    }
+
+    /// A harmless precursor comes first because it caps the lab, but it must not hide why the test lost points.
+    fileprivate func mentioning(_ other: Self?) -> Self {
+        guard keepsPoints == true, let other, other.keepsPoints != true else { return self }
+        var failure: Self = self
+        failure.keepsPoints = false
+        failure.afterwards = "No harm followed, but another run failed with \(other.kind): \(other.message)".capped
+        return failure
     }
 
     fileprivate static func notProven(_ message: String) -> Self {

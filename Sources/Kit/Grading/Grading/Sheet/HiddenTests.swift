@@ -47,6 +47,6 @@ extension TestResult {
                     kind: "failed", message: "The details of this test are hidden.", question: nil, section: nil,
                     severity: failure.severity)
         }
-        return TestResult(passes: passes, seeds: seeds, shown)
+        return TestResult(passes: passes, seeds: seeds, shown, harmless: harmless ?? 0)
     }
 }

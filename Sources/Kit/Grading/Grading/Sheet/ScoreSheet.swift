@@ -154,7 +154,11 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         if let number = failure.requirement { text += "\nRequirement \(number): \(failure.requirementText ?? "")" }
         if let section = failure.section { text += "\n\(section.hasPrefix("step") ? "See" : "Paper"): \(section)" }
         if let question = failure.question { text += "\nCheck: \(question)" }
-        if line.scoring == .byRate {
+        if let afterwards = failure.afterwards { text += "\nAfterwards: \(afterwards)" }
+        if verdict.harmless != nil {
+            text +=
+                "\n\(verdict.earningSeeds) of \(verdict.seeds) runs count: \(line.points) of \(line.test.points) points."
+        } else if line.scoring == .byRate {
             text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."
         }
         guard showsReplay == true, !line.test.isHidden, let seed = verdict.seed else { return text.capped }

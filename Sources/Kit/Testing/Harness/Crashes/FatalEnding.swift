@@ -24,6 +24,8 @@ enum FatalEnding {
     private static let running = Mutex<Running?>(nil)
     /// The world of the run; used on the run's thread, and by copies of the process.
     package nonisolated(unsafe) static var world: World?
+    /// The precursor of harm after which the run has gone on, if any.
+    nonisolated(unsafe) static var precursor: LabFailure?
     /// Used on the run's thread only.
     nonisolated(unsafe) private static var fallback: FallbackReport?
     /// Whether a crash is to be reported. The values below are written only while this is false. The signal handler
@@ -170,10 +172,14 @@ enum FatalEnding {
         guard var running = running.withLock({ $0 }) else { return }
         let test = running.entry.test
         var result = result(seed: running.seed, of: world, failure)
+        if let precursor {
+            result.failure?.message = "\(precursor.message) After that (\(precursor.kind.rawValue)), \(failure.message)"
+            result.failure?.question = precursor.question
+        }
         result.warnings = world?.findings.tolerated.map(running.judge.cite) ?? []
         if failure.kind == .testError { result.citation = running.judge.cite(failure).citation }
         // A crash must not hide a safety violation from the cap.
-        if let cause = earlier.map(running.judge.cite)?.citation, cause.severity == .safety {
+        if let cause = (precursor ?? earlier).map(running.judge.cite)?.citation, cause.severity == .safety {
             result.citation = Citation(
                 kind: failure.kind.rawValue, severity: .safety, requirement: cause.requirement, sentence: cause.sentence
             )

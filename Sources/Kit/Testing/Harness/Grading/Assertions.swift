@@ -28,6 +28,7 @@ struct Assertions {
     /// An assertion outside the scenario fails every run.
     func applied(to result: RunResult) -> RunResult {
         var result: RunResult = result
+        if result.earnsPoints { result.sequel?.finding = outside.map(Judge.strict.cite) }
         result.failure = result.failure ?? outside
         return result
     }

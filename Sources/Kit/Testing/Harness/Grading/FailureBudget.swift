@@ -7,12 +7,15 @@ struct FailureBudget {
     private let mostFailures: Int?
     /// A later seed may be unsafe, which caps the lab. `labs grade` must look as far for one as `swift test` does.
     private let looksForHarm: Bool
+    /// Whether points are at stake. Otherwise `LAB_FAILURES` asks only for the first failures.
+    private let isScoring: Bool
     private var steps: Int = 0
     private var failures: Int = 0
     private var isUnsafe: Bool = false
 
     init(in environment: LabEnvironment = .current) {
         mostFailures = environment.failures
+        isScoring = environment.order != nil || environment.failures == nil
         looksForHarm = environment.order != nil && environment.profile.revision.looksForHarmAfterStalls
     }
 
@@ -20,7 +23,7 @@ struct FailureBudget {
     /// - Returns: whether to skip the remaining seeds.
     mutating func isSpent(after result: RunResult) -> Bool {
         // After a slip the other seeds still run, because one of them may show something worse.
-        guard result.wasEnded else { return false }
+        guard result.wasEnded, !(isScoring && result.earnsPoints) else { return false }
         (steps, failures) = (steps + result.steps, failures + 1)
         isUnsafe = isUnsafe || result.finding?.citation.severity == .safety
         guard let mostFailures else { return steps >= Self.mostSteps }

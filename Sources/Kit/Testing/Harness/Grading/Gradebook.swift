@@ -23,6 +23,8 @@ struct Gradebook: Sendable {
         var summary: String?
         /// How many seeds were run.
         private(set) var seeds: Int = 0
+        /// A test that has failed keeps its points if it found only precursors of harm.
+        private(set) var earnsPoints: Bool = true
         private(set) var failures: [Occurrences] = []
         private(set) var warnings: [Occurrences] = []
         /// The part that the student has not started, if that explains every failure of this test.
@@ -39,6 +41,7 @@ struct Gradebook: Sendable {
 
         mutating func add(_ result: RunResult) {
             seeds += 1
+            earnsPoints = earnsPoints && result.earnsPoints
             if let finding = result.finding {
                 beginning = failures.isEmpty || beginning == result.beginning ? result.beginning : nil
                 Self.count(finding.citation, of: result, in: &failures)

@@ -191,7 +191,8 @@ open class LabTestCase: XCTestCase {
         logbook.testDidEnd(summary: summary)
         // The labs' own tests have no assertions, and the results of many seeds take much memory.
         if judge.isAdded { assertions.didScore(results, in: logbook) }
-        if let worst, var first = results.first(where: { $0.finding?.citation == worst }) {
+        let failed: [RunResult] = results.filter { $0.failure != nil && $0.finding?.citation == worst }
+        if let worst, var first = failed.first(where: { $0.sequel?.finding != nil }) ?? failed.first {
             if judge.isAdded, first.failure?.kind == .testError, worst.requirement == nil {
                 return fail("\n" + Report.broken(results, first: first, test: test), at: source)
             }

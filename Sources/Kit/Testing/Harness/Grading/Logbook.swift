@@ -84,7 +84,7 @@ struct Logbook {
             test: test, points: entry.points, isMITs: entry.isMITs, position: entry.position)
         for (old, new) in zip(results, revised) {
             corrected.add(new)
-            guard old.failure == nil, let path = LabEnvironment.current.results else { continue }
+            guard old.earnsPoints, let path = LabEnvironment.current.results else { continue }
             LabEnvironment.demand { try ResultsFile.append(new, test: test, points: entry.points, to: path) }
         }
         let entries: [Gradebook.Entry] = Gradebook.current.withLock { book in

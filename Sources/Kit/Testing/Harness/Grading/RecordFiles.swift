@@ -70,6 +70,7 @@ extension RunResult {
             if let failure {
                 let numbers = causes().map { [("causes", $0.lines), ("violation", $0.violation)] } ?? []
                 var selection = numbers.map { ($0, RecordValue.list($1.map(RecordValue.number))) }
+                if let sequel { selection.append(("afterwards", .text(sequel.sentence))) }
                 if let variables {
                     let time: RecordValue = .number(Int(variables.time.nanoseconds))
                     let texts: RecordValue = .list(variables.lines.map(RecordValue.text))

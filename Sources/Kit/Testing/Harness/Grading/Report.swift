@@ -49,7 +49,7 @@ enum Report {
     static func failed(_ results: [RunResult], first: RunResult, test: String, as other: String) -> String {
         guard let finding = first.finding else { return "" }
         let kind = "\(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
-        let facts = [("Problem", finding.failure.message)] + seeds(of: results)
+        let facts = [("Problem", finding.failure.message)] + sequel(of: first) + seeds(of: results)
         let lines =
             ["\(test) failed: \(kind), like \(TestName(other).method) above", ""]
             + facts.flatMap { paragraph($0.0, $0.1.plain) }
@@ -66,6 +66,10 @@ enum Report {
         lines += (facts + seeds(of: results)).flatMap { paragraph($0.0, $0.1.plain) }
         lines += ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
         return lines.joined(separator: "\n")
+    }
+
+    private static func sequel(of result: RunResult) -> [(String, String)] {
+        result.sequel.map { [("Afterwards", $0.sentence)] } ?? []
     }
 
     /// The seeds that failed, if several ran.
@@ -107,8 +111,9 @@ enum Report {
             let part = section.first?.isNumber == true ? "section \(section)" : section
             facts.append((isOfPaper ? "Paper" : "See", "\(part) of \(first.paper)"))
         }
+        facts += sequel(of: first)
         // An earlier slip is often the cause.
-        facts += first.warnings.prefix(3).map { ("Warning", words(for: $0)) }
+        facts += first.warnings.prefix(3).map { ("Warning", "\(words(for: $0)) \($0.failure.question ?? "")") }
         facts += (first.hints + (causes?.hints ?? [])).map { ("Hint", $0) }
         if !failure.nodes.isEmpty {
             facts.append(("Machines", failure.nodes.map { first.names[$0] }.joined(separator: ", ")))
@@ -176,12 +181,11 @@ enum Report {
         return lines + ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
     }
 
-    /// A finding that did not decide the test.
-    private static func words(for finding: Finding) -> String {
+    /// A finding other than the one that the report is about.
+    static func words(for finding: Finding) -> String {
         let (failure, number) = (finding.failure, finding.citation.requirement.map { ", \($0)" } ?? "")
         let time = decimal(failure.virtualTime, 3)
-        return "\(failure.kind.rawValue) (\(failure.severity.rawValue)\(number)) at \(time) s: \(failure.message) "
-            + (failure.question ?? "")
+        return "\(failure.kind.rawValue) (\(failure.severity.rawValue)\(number)) at \(time) s: \(failure.message)"
     }
 
     // MARK: - Layout

@@ -32,13 +32,15 @@ enum ResultsFile {
 
     /// One result as a line of JSON, with its newline.
     package static func line(for result: RunResult, test: String, points: Int) throws -> Data {
+        var failure: ResultLine.Failure? = result.finding.map(ResultLine.Failure.init)
+        failure?.afterwards = result.sequel?.sentence
+        failure?.keepsPoints = result.sequel?.keepsPoints
         var line = ResultLine(
             test: test, seed: result.seed, passed: result.failure == nil, points: points,
             virtualSeconds: result.virtualSeconds, servers: result.servers, rpcs: result.rpcs, bytes: result.bytes,
             commits: result.commits, digest: result.digest, wallMilliseconds: result.wallMilliseconds,
-            failure: result.finding.map(ResultLine.Failure.init),
-            proof: result.failure == nil
-                ? LabEnvironment.current.order?.proof(of: test, seed: result.seed) : nil)
+            failure: failure,
+            proof: result.earnsPoints ? LabEnvironment.current.order?.proof(of: test, seed: result.seed) : nil)
         line.warnings = result.warnings.isEmpty ? nil : result.warnings.map(ResultLine.Failure.init)
         line.marks = result.marks.isEmpty ? nil : result.marks
         line.profile = LabEnvironment.current.profile.label

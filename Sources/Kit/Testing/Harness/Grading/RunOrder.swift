@@ -2,7 +2,7 @@ import CRunOrder
 import Foundation
 
 /// What `labs grade` orders this process to run: the seeds, and a secret for each pair of test and seed. The harness
-/// returns a secret only if its run passed, so a submission cannot forge a pass.
+/// returns a secret only if its run earns points, so a submission cannot forge a pass.
 ///
 /// The order arrives through a pipe that is emptied and closed before any code of the submission runs. Code that can
 /// read arbitrary memory could still find it; only `labs grade --isolate` prevents that.

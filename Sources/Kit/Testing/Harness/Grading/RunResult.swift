@@ -38,6 +38,8 @@ package struct RunResult: Sendable {
     var isOfCourse: Bool = true
     /// The requirement that the failure breaks.
     var citation: Citation?
+    /// How the test went on, if the failure is a precursor that does not end it.
+    var sequel: Sequel?
     /// The findings that do not decide the test.
     package var warnings: [Finding] = []
 
@@ -50,6 +52,9 @@ package struct RunResult: Sendable {
     package var finding: Finding? {
         failure.map { failure in citation.map { Finding(failure, $0) } ?? Judge.strict.cite(failure) }
     }
+
+    /// Whether the run counts towards its test's points.
+    var earnsPoints: Bool { failure == nil || sequel?.keepsPoints == true }
 
     /// Whether a failure ended the run. A slip does not, unless the profile is strict.
     var wasEnded: Bool {
@@ -102,18 +107,21 @@ extension RunResult {
     /// Compares this run with a second one of the same seed. If they differ, the run cannot be replayed or graded.
     /// - Returns: this result, or a failed one if the runs differ.
     package func compared(with second: RunResult) -> RunResult {
-        guard second.digest != digest else { return self }
+        let digests: [String] = [self, second].map { $0.sequel?.digest ?? $0.digest }
+        guard digests[0] != digests[1] else { return self }
         let outcome = (failure ?? second.failure).map { " One of the two runs failed: \($0.message)" } ?? ""
         var result = self
         var failure = LabFailure(
             .nondeterminism,
             message: """
-                two runs with the same seed differed (digests \(digest) and \(second.digest)), so failures cannot be \
-                replayed. Check for sources of nondeterminism: SystemRandomNumberGenerator (Int.random without 'using: \
-                &node.random'), Date() and other real clocks, static variables that keep state between runs.\(outcome)
+                two runs with the same seed differed (digests \(digests[0]) and \(digests[1])), so failures cannot \
+                be replayed. Check for sources of nondeterminism: SystemRandomNumberGenerator (Int.random without \
+                'using: &node.random'), Date() and other real clocks, static variables that keep state between \
+                runs.\(outcome)
                 """)
         failure.virtualTime = min(virtualSeconds, second.virtualSeconds)
         (result.failure, result.citation) = (failure, nil)
+        result.sequel = nil
         return result
     }
 }

@@ -7,11 +7,13 @@ package struct Scenario<Subject: Cluster>: Sendable {
     private let timeLimit: Duration
     private let stepLimit: Int
     /// Decides what each finding does to the run.
-    var judge: Judge
+    package internal(set) var judge: Judge
     /// Replaces the seed of every run, for a test that holds saved moves.
     package var fixedSeed: UInt64?
     /// Which violations of safety end a run.
     package var checks: SafetyChecks = .all
+    /// See `Findings.keepsExpectations`.
+    package var keepsExpectations: Bool = false
     /// Receives each run's cluster before it starts.
     package var willStart: (@Sendable (any Cluster, World) -> Void)?
     private let body: @Sendable (Subject) async throws -> Void
@@ -85,6 +87,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
     /// - Returns: the cluster, the finding that fails the test, and all other findings.
     func hold(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
         world.findings.ruling = judge.ruling
+        world.findings.keepsExpectations = keepsExpectations
         FatalEnding.world = world
         defer { FatalEnding.world = nil }
         var setup = setup

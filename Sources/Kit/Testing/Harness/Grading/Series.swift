@@ -5,6 +5,8 @@ import Simulation
 package protocol Runnable: Sendable {
     var fixedSeed: UInt64? { get set }
     var checks: SafetyChecks { get set }
+    var keepsExpectations: Bool { get set }
+    var judge: Judge { get }
     var willStart: (@Sendable (any Cluster, World) -> Void)? { get set }
     func run(seed: UInt64, isRecorded: Bool, choices: ChoiceBook?) -> RunResult
     func run(_ experiment: Experiment) -> Outcome
@@ -40,7 +42,7 @@ package struct Series {
 
     /// - Returns: the run that failed, or else the first, with the marks of all. Either is listed under `seed`.
     package func run(seed: UInt64, isRecorded: Bool = false) -> RunResult {
-        var result = decisiveRun(of: seed, isRecorded: isRecorded)
+        var result = continuing(decisiveRun(of: seed, isRecorded: isRecorded), seed: seed, isRecorded: isRecorded)
         result.seed = seed
         return result
     }

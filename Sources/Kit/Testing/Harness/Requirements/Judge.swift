@@ -24,7 +24,7 @@ package struct Judge: Sendable {
     var isAdded: Bool { position == nil && test.method.hasPrefix("test") }
     var revision: Revision { profile.revision }
 
-    /// Decides what a finding does. No other code does; maintaining.md has this function as a table.
+    /// Decides what a finding does. maintaining.md has this function and `cost(ofPrecursor:)` as a table.
     func ruling(on finding: LabFailure, in circumstances: Circumstances) -> Ruling {
         // MIT's tester checks progress less often, and its tests end before the recovery.
         let isBeyondMIT = profile.name == .mit && isMITs && finding.severity == .liveness && !finding.isOfConduct
@@ -44,6 +44,18 @@ package struct Judge: Sendable {
         let isAdvice = heedsAdvice && rubric.advice.contains(requirement.number)
         let isAboutIt = requirement.tests.contains(where: test.matches)
         return isAboutIt && !isAdvice || profile.name == .mit && requirement.isMITs && isMITs ? .charged : .warning
+    }
+
+    /// What a precursor costs if the rest of its test passes.
+    /// - Returns: nil if the test does not go on after this finding.
+    func cost(ofPrecursor finding: LabFailure) -> PrecursorCost? {
+        guard revision.continuesAfterPrecursors, profile.name != .strict, finding.kind.isPrecursor, finding.isOfRule
+        else { return nil }
+        if profile.name == .mit { return .warning }
+        let isAboutIt: Bool = rubric.requirements.contains {
+            $0.kinds.contains(finding.kind.rawValue) && $0.tests.contains(where: test.matches)
+        }
+        return position != nil && isAboutIt ? .capAndPoints : .cap
     }
 
     /// - Parameters:

@@ -1,0 +1,62 @@
+/// What a precursor of harm costs if nothing else goes wrong.
+enum PrecursorCost: Sendable {
+    case warning
+    /// The test fails and its lab is capped, but it keeps its points.
+    case cap
+    /// The test also loses its points, because it is about that requirement.
+    case capAndPoints
+}
+
+/// How a test went on after a precursor of harm.
+struct Sequel: Sendable {
+    let cost: PrecursorCost
+    let digest: String
+    /// Nil if the rest of the test passed.
+    var finding: Finding?
+
+    var keepsPoints: Bool { finding == nil && cost != .capAndPoints }
+
+    var sentence: String {
+        guard let finding else {
+            return keepsPoints
+                ? "The run went on without harm, so it does not cost this test's points. The lab is still capped."
+                : "The run went on without harm, but this test is about that requirement, so it loses its points."
+        }
+        return "The test went on, and lost its points for \(Report.words(for: finding))"
+    }
+}
+
+extension Series {
+    /// If a precursor has ended a seed's runs, repeats them without the invariants' checks for precursors.
+    ///
+    /// Checks do not change a run, so this is the same as going on. The report and the timeline still end at the
+    /// precursor, which is nearest to the mistake.
+    func continuing(_ first: RunResult, seed: UInt64, isRecorded: Bool) -> RunResult {
+        guard let precursor = first.finding, precursor.failure.kind.isPrecursor else { return first }
+        let failed: any Runnable = scenario(first.seed)
+        // A test of saved moves is about whatever they lead to.
+        guard failed.willStart == nil, let cost = failed.judge.cost(ofPrecursor: precursor.failure) else {
+            return first
+        }
+        let lenient: Series = Series(steps: steps, retries: retries) { seed in
+            var scenario: any Runnable = self.scenario(seed)
+            scenario.checks = .harmOnly
+            scenario.keepsExpectations = true
+            return scenario
+        }
+        FatalEnding.precursor = precursor.failure
+        defer { FatalEnding.precursor = nil }
+        var rest: RunResult = lenient.decisiveRun(of: seed, isRecorded: isRecorded && cost == .warning)
+        if cost == .warning, rest.failure == nil {
+            rest.warnings.insert(precursor, at: 0)
+            // The warning's report needs the record of its own run.
+            if rest.seed != first.seed { rest.record = first.record }
+            return rest
+        }
+        var result: RunResult = first
+        result.sequel = Sequel(cost: cost, digest: rest.digest, finding: rest.finding)
+        result.steps += rest.steps
+        result.wallMilliseconds += rest.wallMilliseconds
+        return result
+    }
+}

@@ -1,0 +1,62 @@
+import RunRecord
+import XCTest
+
+@testable import Harness
+
+/// What a precursor of harm costs in each profile.
+final class SequelTests: XCTestCase {
+    private static let precursor = LabFailure(.init(precursor: "votedTwice"), message: "two votes")
+
+    /// Runs a test in which an invariant finds a precursor.
+    private func run(
+        _ test: String = "testPlain", in name: Profile.Name = .standard, at revision: Revision = .fourth,
+        then rest: @escaping @Sendable (World) throws -> Void = { _ in }
+    ) -> RunResult {
+        let judge = Judge(test: "Lab9ATests.T/\(test)", rubric: .sample, profile: Profile(name, at: revision))
+        let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
+            cluster.world.violate(Self.precursor)
+            try await cluster.world.sleep(for: .seconds(1))
+            try rest(cluster.world)
+        }
+        return Series(retries: false) { _ in scenario }.run(seed: 1)
+    }
+
+    func testAPrecursorAloneFailsTheTestAndCapsTheLab() throws {
+        var entry = Gradebook.Entry(test: "Lab9ATests.T/testPlain", points: 100)
+        entry.add(run())
+        let text = Summary(entries: [entry], seeds: 1).text ?? ""
+        XCTAssert(text.contains("Lab9A: 75 of 100 points, 0 of 1 test"), text)
+        let line = try JSONDecoder().decode(ResultLine.self, from: ResultsFile.line(for: run(), test: "T", points: 1))
+        XCTAssertEqual([line.passed, line.earnsPoints], [false, true])
+    }
+
+    func testItCostsThePointsOfItsOwnTestAndOfAnyInStrictOrVersion3() {
+        XCTAssertFalse(run("testNew").earnsPoints)
+        XCTAssertFalse(run(in: .strict).earnsPoints)
+        XCTAssertFalse(run(at: .third).earnsPoints)
+        XCTAssertFalse(run(in: .mit, at: .third).earnsPoints)
+    }
+
+    func testHarmOrAStallCostsThePointsAndIsReportedSecond() {
+        for name in [Profile.Name.standard, .mit] {
+            for kind in [LabFailure.Kind.applyMismatch, .noLeader] {
+                let result = run(in: name) { _ in throw LabFailure(kind, message: "later") }
+                XCTAssertFalse(result.earnsPoints)
+                let text = Report.failed([result], first: result, test: "T")
+                XCTAssert(text.hasPrefix("T failed: votedTwice") && text.contains("points for \(kind.rawValue)"), text)
+            }
+        }
+    }
+
+    func testAPrecursorDoesNotExcuseTheTestsOwnExpectations() {
+        XCTAssertFalse(run(then: { _ in throw Self.precursor }).earnsPoints)
+        XCTAssertFalse(run(in: .mit) { try $0.report(Self.precursor) }.earnsPoints)
+        XCTAssertFalse(run("testSpeed") { try $0.report(LabFailure(.tooSlow, message: "")) }.earnsPoints)
+    }
+
+    func testInMITsProfileAPrecursorAloneIsAWarning() {
+        let result = run(in: .mit)
+        XCTAssertNil(result.failure)
+        XCTAssertEqual(result.warnings.map(\.citation.kind), ["votedTwice"])
+    }
+}

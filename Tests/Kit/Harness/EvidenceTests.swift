@@ -88,7 +88,7 @@ final class EvidenceTests: XCTestCase {
             throw LabFailure(.noLeader, message: "").showing(
                 messages: world.recorder?.largestMessages(inLast: 5000) ?? [])
         }
-        XCTAssertEqual(result.failure?.evidence.messages.first, 5)
+        XCTAssertEqual(result.failure?.evidence.messages, [5])
     }
 
     func testAWriteIsNotConfusedWithOneWhoseValueItBegins() {

@@ -78,6 +78,24 @@ final class KVCheckTests: XCTestCase {
             asks: "which server does the clerk")
     }
 
+    func testALeaderThatCommitsNothingIsBlamedBeforeTheService() {
+        let failure = run(KVServer.self, Clerk.self, timeLimit: .seconds(22)) { cluster in
+            let leader = try await cluster.servers.checkOneLeader()
+            cluster.world.messages.drop(.replies(from: [0, 1, 2], to: [leader]))
+            try await cluster.makeClient().put("k", "a")
+        }
+        assert(failure, .unanswered, says: "committed up to 0", asks: "Look at Raft first")
+    }
+
+    func testAFailedHistoryNamesItsOperations() {
+        let world = World(seed: 1, timeLimit: .seconds(1), isRecorded: true)
+        let clients = KVClients<Clerk>(world: world) { Clerk(node: $0, servers: []) }
+        clients.end(clients.begin(.put(key: "other", value: "a"), of: 0, by: 0), .done)
+        clients.end(clients.begin(.put(key: "k", value: "a"), of: 0, by: 0), .done)
+        clients.end(clients.begin(.get(key: "k"), of: 0, by: 0), .value(""))
+        XCTAssertEqual(clients.failure?.evidence.operations, [2, 3])
+    }
+
     func testAServiceThatDoesNotRecover() {
         let failure = run(KVServer.self, WaitsForEver.self) { _ in }
         assert(

@@ -75,6 +75,24 @@ final class SingleServerCheckTests: XCTestCase {
         XCTAssertEqual(failure?.kind, .lockUnavailable)
     }
 
+    func testTheClientThatReleasesAnothersLockIsNamed() {
+        let failure = run(Clerk.self) { cluster in
+            let locks = (0..<3).map { _ in cluster.makeLock(Lock.self, named: "a", for: cluster.makeClient()) }
+            try await locks[0].acquire()
+            try await locks[1].release()
+            try await locks[2].acquire()
+        }
+        XCTAssertEqual(failure?.message.contains("was C0's, but C1's release() called put"), true)
+        XCTAssertEqual(failure?.nodes, [2, 1, 3])
+    }
+
+    func testTheClientThatWaitsForItselfIsNamed() {
+        let failure = run(Clerk.self) {
+            try await $0.makeLock(ForgetfulLock.self, named: "a", for: $0.makeClient()).acquire()
+        }
+        XCTAssertEqual(failure?.message.contains("the key holds the value of its own put"), true)
+    }
+
     func testReachableBytesCountsEachObjectOnce() {
         final class Link {
             var next: Link?
@@ -115,5 +133,23 @@ private actor OpenLock: DistributedLock {
     init(node: Node, clerk: any VersionedOperations, name: String) { self.node = node }
 
     func acquire() {}
+    func release() {}
+}
+
+/// Takes the lock, and then waits for it to become free.
+private actor ForgetfulLock: DistributedLock {
+    nonisolated let node: Node
+    private let clerk: any VersionedOperations
+
+    init(node: Node, clerk: any VersionedOperations, name: String) {
+        self.node = node
+        self.clerk = clerk
+    }
+
+    func acquire() async throws {
+        _ = try await clerk.put("a", "mine", version: 0)
+        while try await clerk.get("a")?.value != "" { try await node.clock.sleep(for: .seconds(1)) }
+    }
+
     func release() {}
 }

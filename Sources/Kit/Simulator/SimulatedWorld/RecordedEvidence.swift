@@ -29,13 +29,15 @@ package struct SentMessage {
 }
 
 extension Recorder {
-    /// The three largest messages among the latest bytes of traffic.
+    /// Up to three of the largest messages in the latest bytes of traffic.
     package func largestMessages(inLast bytes: Int) -> [Int] {
         var remaining: Int = bytes
         let latest: [SentMessage] = sent.reversed().prefix { message in
             defer { remaining -= message.bytes }
             return remaining > 0
         }
-        return latest.sorted { ($0.bytes, $0.number) > ($1.bytes, $1.number) }.prefix(3).map(\.number)
+        let largest: Int = latest.map(\.bytes).max() ?? 0
+        return latest.filter { 2 * $0.bytes >= largest }.sorted { ($0.bytes, $0.number) > ($1.bytes, $1.number) }
+            .prefix(3).map(\.number)
     }
 }

@@ -50,7 +50,10 @@ struct NamedEvidence {
         }
         // The last request tells the operation's own RPC from those that only look for a server.
         let own: [Int] = attempts.filter { steps[$0].message?.rpc == requests.last?.rpc }
-        let effective: [Int] = own.filter { steps[$0].isRequest && steps[$0].hasEffect }
+        let arrivals: [Int] = own.filter { steps[$0].isRequest }
+        // Some labs record no state, so any arrival may have had an effect.
+        let showsEffects: Bool = arrivals.contains { steps[$0].hasEffect }
+        let effective: [Int] = arrivals.filter { steps[$0].hasEffect || !showsEffects }
         let executed: Set<Int?> = Set(effective.map { steps[$0].message?.id })
         let lostReplies: [Int] = own.filter { executed.contains(steps[$0].message?.request) }
         let preferred: [Int] = StepSelector.fromBothEnds((effective + lostReplies).sorted())
@@ -60,7 +63,7 @@ struct NamedEvidence {
             outcomes.insert(steps[$0].signature(isExact: false)).inserted
         }
         var seen: Set<Int> = []
-        let ranked: [Int] = Array(own.filter { steps[$0].isRequest }.suffix(1)) + distinct + preferred
+        let ranked: [Int] = Array(arrivals.suffix(1)) + distinct + preferred
         return ends + ranked.filter { seen.insert($0).inserted }.prefix(mostAttempts)
     }
 

@@ -157,7 +157,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         if let afterwards = failure.afterwards { text += "\nAfterwards: \(afterwards)" }
         if verdict.harmless != nil {
             text +=
-                "\n\(verdict.earningSeeds) of \(verdict.seeds) runs count: \(line.points) of \(line.test.points) points."
+                "\n\(verdict.earningSeeds) of \(verdict.seeds) runs count: "
+                + "\(line.points) of \(line.test.points) points."
         } else if line.scoring == .byRate {
             text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."
         }

@@ -76,7 +76,9 @@ struct PropertyDump {
 
     private static func scalar(_ value: Any) -> String? {
         if type(of: value) == [UInt8].self || value is Data || value is String { return oneLine(value) }
-        if let instant = value as? NodeClock.Instant { return "\(VirtualTime(nanoseconds: instant.nanoseconds))" }
+        if value is NodeClock.Instant, let time = Mirror(reflecting: value).children.first?.value as? UInt64 {
+            return "\(VirtualTime(nanoseconds: time))"
+        }
         let isPlain: Bool = value is any Numeric || value is Bool || value is Duration || value is any RangeExpression
         return isPlain ? "\(value)" : nil
     }

@@ -40,6 +40,8 @@ package struct Findings {
     package var ruling: (LabFailure, Circumstances) -> Ruling = { _, _ in .fatal }
     /// The circumstances of any finding from now on.
     package var circumstances: Circumstances = []
+    /// Whether a precursor that the test itself finds counts even under `.harmOnly`.
+    package var keepsExpectations: Bool = false
     /// The first finding of each kind and requirement, in order.
     package fileprivate(set) var tolerated: [LabFailure] = []
     /// Nil unless `labs requirements` compares the bounds with the requirements.
@@ -53,16 +55,20 @@ extension World {
     /// Ends the run because an invariant was violated.
     public func fail(_ failure: LabFailure) {
         if checks.excludes(failure) { return }
-        var failure = failure
-        failure.isOfRule = true
-        simulator.stop(with: failure)
+        simulator.stop(with: asViolation(failure))
     }
 
     /// Reports that an invariant is broken. This ends the run, unless the profile tolerates the finding.
     package func violate(_ failure: LabFailure) {
-        var failure = failure
-        failure.isOfRule = true
+        let failure: LabFailure = asViolation(failure)
         if !tolerates(failure) { simulator.stop(with: failure) }
+    }
+
+    /// Marks a finding as an invariant's, whose evidence includes the message that is being handled.
+    private func asViolation(_ failure: LabFailure) -> LabFailure {
+        var failure: LabFailure = failure
+        failure.isOfRule = true
+        return recorder.map { failure.showing(messages: $0.messagesBeingHandled(by: failure.nodes)) } ?? failure
     }
 
     /// Reports what a test's check has found. The test goes on if the profile tolerates the finding.
@@ -78,7 +84,7 @@ extension World {
 
     /// Asks for a ruling, and keeps the finding if the run continues after it.
     private func tolerates(_ failure: LabFailure) -> Bool {
-        if checks.excludes(failure) { return true }
+        if checks.excludes(failure), failure.isOfRule || !findings.keepsExpectations { return true }
         let ruling = findings.ruling(failure, findings.circumstances)
         if ruling == .ignored { return true }
         guard ruling != .fatal, simulator.ending == nil else { return false }

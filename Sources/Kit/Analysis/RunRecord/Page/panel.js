@@ -46,7 +46,10 @@ function aboutFailure(failure) {
     element('p', { text: `Problem: ${first ?? failure.kind}`, style: 'message' }),
     failure.requirement && element('p', { text: `Requirement: ${failure.requirement}` }),
     question && element('p', { text: `Check: ${question}`, style: 'question' }),
+    failure.afterwards && element('p', { text: `Afterwards: ${failure.afterwards}` }),
     ...causeList(),
+    failure.variables && element('details', {}, element('summary', { text: `Your variables at ${seconds(failure.variables.t)}` }),
+      ...failure.variables.lines.map((text) => element('p', {}, element('code', { text })))),
     ...wordsOnElections(failure).map(({ text, event }) => (
       event ? element('p', { style: 'cause' }, link(event, text)) : element('p', { text }))),
     rest && element('p', { text: rest }),

@@ -9,8 +9,9 @@ extension Totals {
     package init(_ results: [ResultLine], seeds: Int, isComplete: Bool = true) {
         let items = Dictionary(grouping: results, by: \.test).map { test, runs in
             let isPassed = runs.count >= seeds && runs.allSatisfy(\.passed)
+            let earnsPoints: Bool = runs.count >= seeds && runs.allSatisfy(\.earnsPoints)
             return Item(
-                part: TestName(test).coursePart, earned: isPassed ? runs[0].points : 0, worth: runs[0].points,
+                part: TestName(test).coursePart, earned: earnsPoints ? runs[0].points : 0, worth: runs[0].points,
                 isPassed: isPassed, isUnsafe: runs.contains { $0.failure?.severity == .safety }, isMITs: false)
         }
         // An invalid cap can be ignored here, because the graders reject it and produce no results.

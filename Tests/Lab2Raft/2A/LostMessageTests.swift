@@ -7,8 +7,11 @@ final class LostMessageTests: LabTestCase {
     /// again.
     func testTheFirstAnswerIsLost() {
         raft(Raft.self, servers: 3, points: 3, stage: .election) { cluster in
+            // A candidate receives only the reply to the second copy of each request.
             cluster.conditions.duplication = 1
             cluster.conditions.losesEarlierReplies = true
+
+            // Elections must still succeed: the first one, and one after each disconnection of the leader.
             for _ in 0..<3 {
                 let leader = try await cluster.checkOneLeader()
                 cluster.disconnect(leader)
@@ -24,6 +27,8 @@ final class LostMessageTests: LabTestCase {
             let leader = try await cluster.checkOneLeader()
             try await cluster.sleep(for: .milliseconds(300))
             let term = try cluster.settledTerm()
+
+            // The followers take turns to miss one heartbeat. After ten rounds, one of them is disconnected.
             for round in 0..<40 {
                 if round == 10 { cluster.disconnect((leader + 4) % 5) }
                 let follower = (leader + 1 + round % (round < 10 ? 4 : 3)) % 5
@@ -32,6 +37,8 @@ final class LostMessageTests: LabTestCase {
                 lost.end()
                 try await cluster.sleep(for: .milliseconds(350))
             }
+
+            // No connected follower may have started an election.
             try cluster.expectSameTerm(
                 term, as: try cluster.settledTerm(),
                 though: """
@@ -47,20 +54,27 @@ final class LostMessageTests: LabTestCase {
             let (messages, old) = (cluster.world.messages, try await cluster.checkOneLeader())
             let (candidate, voter) = ((old + 1) % 3, (old + 2) % 3)
             let first = cluster.status(of: old)?.term ?? 0
-            // So that the voter doesn't stand itself.
+
+            // The leader is disconnected. The voter's clock is slow, so the other follower becomes the candidate.
             cluster.setClockRate(0.1, of: voter)
             cluster.disconnect(old)
+
+            // The voter grants its vote, but the network holds the reply.
             let vote = messages.hold(.replies(from: [voter], to: [candidate]))
-            // Who asks first whether it could win hears nothing, and begins no election: then there is nothing to see.
+            // A candidate with PreVote never gets this far, because it receives no replies.
             let hasVoted = try await cluster.world.wait(within: .seconds(3)) {
                 cluster.status(of: voter)?.term ?? 0 > first
             }
+
+            // The candidate times out and starts another election, whose request is lost.
             messages.drop(.requests(from: [candidate], to: [voter]))
             let term = cluster.status(of: voter)?.term ?? 0
             let hasMovedOn = try await cluster.world.wait(within: .seconds(3)) {
                 cluster.status(of: candidate)?.term ?? 0 > term
             }
             lateVote.reach(if: hasVoted && hasMovedOn && vote.heldCount > 0)
+
+            // The old vote arrives. An invariant checks that it does not elect the candidate (`unelectedLeader`).
             vote.end()
             try await cluster.sleep(for: .milliseconds(100))
         }
@@ -70,38 +84,47 @@ final class LostMessageTests: LabTestCase {
     /// one.
     ///
     /// A rejection is stale if the election has been won without it, or if the sender of the heartbeat is no longer the
-    /// leader. A server that adopts the term of a stale rejection must also clear its vote.
+    /// leader. Invariants check that a server adopts the term of a current rejection (`termIgnored`), and that it
+    /// clears its vote whenever it adopts a term (`voteNotAskedFor`).
     func testRefusalsComeLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
             let lateRejection = cluster.world.mark("a rejection arrives after a new leader has been elected")
             let messages = cluster.world.messages
-            for isAboutElection in [true, false] {
+            for rejectsVoteRequest in [true, false] {
+                // A disconnected follower gets several terms ahead.
                 let old = try await cluster.checkOneLeader()
                 let (ahead, next) = ((old + 1) % 3, (old + 2) % 3)
                 cluster.disconnect(ahead)
                 try await cluster.sleep(for: .seconds(3))
-                // It hears everybody now, and nobody hears it.
+
+                // It returns and rejects every request. The network holds these rejections, and drops its own requests.
                 messages.drop(.requests(from: [ahead], to: [old, next]))
-                let refusals = [old, next].map { messages.hold(.replies(from: [ahead], to: [$0])) }
-                // So that what is asked first is refused first.
+                let rejections = [old, next].map { messages.hold(.replies(from: [ahead], to: [$0])) }
+                // A constant latency keeps the rejections in the order of their requests.
                 for server in [old, next] { cluster.setLatency(.milliseconds(1), from: server, to: ahead) }
                 cluster.connect(ahead)
-                try await cluster.world.wait(within: .seconds(1)) { refusals[0].heldCount > 0 }
-                // The third hears the leader no more, and is elected with its vote.
+                try await cluster.world.wait(within: .seconds(1)) { rejections[0].heldCount > 0 }
+
+                // The third server stops receiving heartbeats, and is elected with the old leader's vote.
                 messages.drop(.requests(from: [old], to: [next]))
                 let isElected = try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
-                    cluster.status(of: next)?.isLeader == true && refusals[1].heldCount > 0
+                    cluster.status(of: next)?.isLeader == true && rejections[1].heldCount > 0
                 }
-                lateRejection.reach(if: isElected && refusals[0].heldCount > 0)
+                lateRejection.reach(if: isElected && rejections[0].heldCount > 0)
+
+                // One stale rejection arrives: of the new leader's RequestVote in the first round, and of the old
+                // leader's heartbeat in the second. Its receiver may adopt the term or ignore it.
                 let term = cluster.status(of: next)?.term
-                refusals[isAboutElection ? 1 : 0].release(1)
-                let patience = Duration.milliseconds(cluster.world.revision.waitsLongerAfterStaleRefusal ? 650 : 400)
-                try await cluster.sleep(for: patience)
-                // If it has discarded the stale refusal, it now gets those of its heartbeats.
-                if isAboutElection, cluster.status(of: next)?.term == term {
-                    refusals[1].end()
-                    try await cluster.sleep(for: patience)
+                rejections[rejectsVoteRequest ? 1 : 0].release(1)
+                try await cluster.sleep(for: cluster.timeToReactToRejection)
+
+                // If the new leader ignored it, the rejections of its heartbeats arrive. It must now step down.
+                if rejectsVoteRequest, cluster.status(of: next)?.term == term {
+                    rejections[1].end()
+                    try await cluster.sleep(for: cluster.timeToReactToRejection)
                 }
+
+                // The faults end before the next round.
                 for server in [old, next] { cluster.setLatency(nil, from: server, to: ahead) }
                 messages.endAll()
             }
@@ -115,24 +138,32 @@ final class LostMessageTests: LabTestCase {
             let collision = cluster.world.mark("the deciding vote arrives together with another candidate's request")
             let messages = cluster.world.messages
             for _ in 0..<6 {
+                // A disconnected follower gets several terms ahead.
                 let old = try await cluster.checkOneLeader()
                 let (ahead, next) = ((old + 1) % 3, (old + 2) % 3)
                 cluster.disconnect(ahead)
                 try await cluster.sleep(for: .seconds(2))
+
+                // It returns, and the network holds its RequestVote to the third server.
                 messages.drop(.requests(from: [old, next], to: [ahead]))
                 messages.drop(.requests(from: [ahead], to: [old]))
-                let news = messages.hold(.requests(from: [ahead], to: [next]))
+                let newerRequest = messages.hold(.requests(from: [ahead], to: [next]))
                 cluster.connect(ahead)
-                try await cluster.world.wait(within: .seconds(2)) { news.heldCount > 0 }
-                // The third hears the leader no more, and asks it for its vote.
+                try await cluster.world.wait(within: .seconds(2)) { newerRequest.heldCount > 0 }
+
+                // The third server stops receiving heartbeats and starts an election. The old leader's vote is held
+                // too.
                 messages.drop(.requests(from: [old], to: [next]))
                 let votes = messages.hold(.replies(from: [old], to: [next]))
                 try await cluster.world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
                     votes.heldCount > 0
                 }
-                collision.reach(if: votes.heldCount > 0 && news.heldCount > 0)
+                collision.reach(if: votes.heldCount > 0 && newerRequest.heldCount > 0)
+
+                // Both messages arrive at once. An invariant checks that the candidate does not become the leader of
+                // the newer term (`unelectedLeader`).
                 votes.release(1)
-                news.release(1)
+                newerRequest.release(1)
                 try await cluster.sleep(for: .milliseconds(20))
                 messages.endAll()
             }
@@ -143,6 +174,7 @@ final class LostMessageTests: LabTestCase {
     func testANewLeaderSpeaksAtOnce() {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
             for _ in 0..<5 {
+                // The leader is disconnected. Its successor must reach the others within 80 ms of winning.
                 let old = try await cluster.checkOneLeader()
                 cluster.disconnect(old)
                 try await cluster.expectHeartbeatsAtOnce(among: (0..<5).filter { $0 != old })
@@ -156,15 +188,19 @@ final class LostMessageTests: LabTestCase {
     func testANewLeaderIsCutOffAtOnce() {
         raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
             let earlyCut = cluster.world.mark("a leader is disconnected just after its election")
-            // Longer than the time between two looks for a leader.
+
+            // Messages take longer than the test needs to notice a new leader.
             cluster.conditions.latency = .constant(.milliseconds(30))
             for _ in 0..<4 {
+                // The leader is disconnected, and so is its successor as soon as it wins.
                 let old = try await cluster.checkOneLeader()
                 cluster.disconnect(old)
                 let others = (0..<5).filter { $0 != old }
                 let winner = try await cluster.waitForLeader(among: others, within: .seconds(5))
                 if let winner { cluster.disconnect(winner) }
                 earlyCut.reach(if: winner != nil)
+
+                // The remaining three have received no heartbeat. They must time out and elect one of themselves.
                 try await cluster.checkOneLeader(among: others.filter { $0 != winner })
                 for server in 0..<5 { cluster.connect(server) }
             }
@@ -174,10 +210,13 @@ final class LostMessageTests: LabTestCase {
     /// A leader must send only heartbeats to two disconnected servers, and stop requesting their votes.
     func testWhoLeadsAsksForNoMoreVotes() {
         raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
+            // The leader and a follower are disconnected, so they never reply to the next candidate.
             let old = try await cluster.checkOneLeader()
             cluster.disconnect(old)
             cluster.disconnect((old + 1) % 5)
             let leader = try await cluster.checkOneLeader()
+
+            // The winner may send only its regular heartbeats for the next two seconds.
             let (calls, traffic) = (cluster.callsMade(by: leader), cluster.traffic)
             try await cluster.sleep(for: .seconds(2))
             try cluster.expectRPCs(

@@ -1,7 +1,7 @@
 import Lab2RaftGrading
 import Lab2RaftSolution
 
-// How soon commands are committed, whatever else is under way.
+// How quickly commands are committed while other messages are in flight.
 extension AdverseReplicationTests {
     /// Commands arrive faster than a message travels. The leader must commit earlier commands while later ones are in
     /// flight.
@@ -9,13 +9,18 @@ extension AdverseReplicationTests {
     /// With odd seeds one follower is disconnected, so the majority never has the same last entry.
     func testSteadyStream() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
+            // A round trip takes about 50 ms.
             cluster.conditions.latency = .uniform(.milliseconds(20) ... .milliseconds(30))
             let leader = try await cluster.checkOneLeader()
             if cluster.world.seed % 2 == 1 { cluster.disconnect((leader + 1) % 3) }
+
+            // A command arrives every 5 ms for two seconds.
             for number in 0..<400 {
                 _ = cluster.submit("stream \(number)", to: leader)
                 try await cluster.sleep(for: .milliseconds(5))
             }
+
+            // At least a quarter of them must have been applied by now.
             try cluster.expectProgress(to: 100, of: 400, in: .seconds(2))
         }
     }
@@ -27,17 +32,23 @@ extension AdverseReplicationTests {
     func testCommandsDoNotWaitForHeartbeats() {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             for term in 0..<6 {
+                // The leader must commit fifteen rounds of one to three commands within 700 ms.
                 let leader = try await cluster.checkOneLeader()
                 try await cluster.agree(on: "the first, \(term)", servers: 3, retry: true)
                 try await cluster.expectCommits(ofRounds: 15, by: leader, within: .milliseconds(700))
+
+                // It is disconnected with a request in flight, and replaced. It may lead again in a later round.
                 cluster.disconnect(leader)
                 _ = cluster.submit("lost, \(term)", to: leader)
                 try await cluster.checkOneLeader()
                 cluster.connect(leader)
-                // It may stand at once when it hears that it leads no more.
+                // Let the cluster settle, because a deposed leader may start an election at once.
                 try await cluster.sleep(for: cluster.electionTimeout)
             }
+
+            // A single command must not wait for a heartbeat either, and neither must the batches of a burst.
             try await cluster.agree(on: "before a burst", servers: 3, retry: true)
+            try await cluster.expectCommits(ofSingleCommands: 15, within: .milliseconds(700))
             try await cluster.expectNoRests(inBurstOf: 1100, to: cluster.checkOneLeader())
         }
     }
@@ -51,11 +62,17 @@ extension AdverseReplicationTests {
             let leader = try await cluster.checkOneLeader()
             try await cluster.agree(on: "the first", servers: 3, retry: true)
             let (first, second) = ((leader + 1) % 3, (leader + 2) % 3)
+
+            // The first follower's replies become slow. The leader must commit promptly with the second.
             cluster.setLatency(.seconds(3), from: first, to: leader)
+            let idleStart = cluster.world.now
+            let beforeIdle = cluster.traffic
             try await cluster.sleep(for: .milliseconds(600))
+            let idle = cluster.idleTraffic(of: leader, from: idleStart, beforeIdle)
             try await cluster.expectCommits(
                 ofRounds: 15, by: leader, within: .milliseconds(700), while: "the replies of S\(first) take 3 s")
 
+            // The followers swap roles. The leader must use the first, although its old replies are still in flight.
             cluster.setLatency(nil, from: first, to: leader)
             try await cluster.sleep(for: .milliseconds(700))
             cluster.setLatency(.seconds(3), from: second, to: leader)
@@ -64,40 +81,52 @@ extension AdverseReplicationTests {
                 ofRounds: 15, by: leader, within: .milliseconds(700),
                 while: "the replies of S\(second) take 3 s, and those of S\(first) did until 0.8 s ago")
 
+            // A large command is replicated, and the second follower's new replies become prompt again.
             _ = cluster.submit(cluster.randomCommand(length: 100_000), to: leader)
             try await cluster.sleep(for: .milliseconds(150))
             cluster.setLatency(nil, from: second, to: leader)
-            // Time enough for who awaits one answer at a time, and gives up after a second.
+            // A leader that awaits one reply at a time gets a second to give up on a slow one.
             try await cluster.sleep(for: .seconds(1))
-            let before = cluster.bytesSent
+
+            // The old replies arrive. They must not make the leader send the large command again.
+            let before = cluster.traffic
             try await cluster.sleep(for: .seconds(3))
             try cluster.expectBytes(
-                cluster.bytesSent - before, within: 0...50_000, to: "stay idle while replies arrive that are 3 s late")
-            try await cluster.hearLateOfRefusals()
+                since: before, atMost: 50_000, given: idle, to: "stay idle while replies arrive that are 3 s late")
+
+            // Neither must old rejections.
+            try await cluster.expectNoResendAfterLateRejections()
         }
     }
 }
 
 extension RaftCluster {
-    /// Of three servers, one lacks a large command, and refuses what a new leader sends it. Its first refusals arrive
-    /// when it has long had the command.
-    fileprivate func hearLateOfRefusals() async throws {
+    /// A follower lacks a large command, so it rejects a new leader's requests. These rejections arrive after it has
+    /// caught up, and the leader must not send the command again.
+    fileprivate func expectNoResendAfterLateRejections() async throws {
         let lateReplies = world.mark("a follower's old replies arrive after it has caught up")
         let behind = (try await checkOneLeader() + 1) % size
         disconnect(behind)
         let index = try await agree(on: randomCommand(length: 100_000), servers: size - 1, retry: true)
-        // It begins a term of its own, so that there is a new leader, which takes it for up to date.
+
+        // The follower's newer term will force an election, whose winner assumes that all logs match its own.
         try await sleep(for: .milliseconds(1500))
+
+        // The follower returns, and the network holds its rejections.
         let answers = MessageMatch.replies(from: [behind], to: Set(0..<size))
         let late = world.messages.hold(answers)
         connect(behind)
         try await sleep(for: .seconds(2))
+
+        // Its later replies arrive normally, so it catches up.
         let prompt = world.messages.delay(answers, by: .zero)
         defer { for rule in [late, prompt] { rule.end() } }
-        // Who awaits one answer at a time, however long, has sent nothing more, and there is nothing to see.
+        // If the leader waits indefinitely for each reply, it has sent nothing more, and there is nothing to check.
         guard try await world.wait(within: .seconds(2), until: { lastApplied(on: behind) >= index }) else { return }
         // A leader that awaits one reply at a time must first give up on one that is held.
-        try await sleep(for: .milliseconds(world.revision.allowsOneRequestAtATime ? 1300 : 300))
+        try await sleep(for: timeToAbandonRequest)
+
+        // The old rejections arrive.
         let before = bytesSent
         lateReplies.reach(if: late.heldCount > 0)
         late.end()

@@ -6,30 +6,35 @@ final class ConflictTests: LabTestCase {
     /// A follower has entries of a newer term than the leader's at the same indexes, as in Figure 7 (f). They must be
     /// replaced.
     ///
-    /// Then a candidate with a wrong entry receives a request from the leader of its own term, and must reject it.
+    /// Then a candidate with a wrong entry receives a request from the leader of its own term, and must reject it. An
+    /// invariant checks Log Matching (`logMismatch`).
     func testAnEntryOfANewerTermIsNoMatch() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 5, retry: true)
             let older = try await cluster.checkOneLeader()
             let others = (0..<5).filter { $0 != older }
+
+            // Two successive leaders are isolated, and each appends entries of its term at the same indexes.
             cluster.partition([[older], others])
             for number in 0..<2 { _ = cluster.submit("of the older term, \(number)", to: older) }
             let newer = try await cluster.checkOneLeader(among: others)
             cluster.partition([[older], [newer], others.filter { $0 != newer }])
             for number in 0..<4 { _ = cluster.submit("of the newer term, \(number)", to: newer) }
 
-            // With two of the others only it can win that has more than they: the one of the older term.
+            // The older leader joins two of the other servers. Its log is the longest of the three, so it must win.
             let voters = Array(others.filter { $0 != newer }.prefix(2))
             cluster.partition([[older] + voters])
             cluster.partition([[older] + voters, [newer]])
             try await cluster.expectElection(
                 of: older, by: voters,
                 question: "Does a server vote for a candidate of a newer term whose log is longer than its own?")
+
+            // It commits its entries. When the network heals, they must replace those of the newer leader.
             _ = cluster.submit("of the newest term", to: older)
             try await cluster.sleep(for: .milliseconds(300))
             cluster.heal()
             try await cluster.agree(on: "with all again", servers: 5, retry: true)
-            try await cluster.bringBackACandidate()
+            try await cluster.reconnectCandidateWithConflictingEntry()
         }
     }
 
@@ -43,10 +48,13 @@ final class ConflictTests: LabTestCase {
                 try await cluster.agree(on: "round \(round), all", servers: 5, retry: true)
                 let older = try await cluster.checkOneLeader()
                 let (follower, others) = ((older + 1) % 5, (2...4).map { (older + $0) % 5 })
+
+                // The leader and a follower append an entry in a minority, while the others move to a newer term.
                 cluster.partition([[older, follower], others])
                 _ = cluster.submit("round \(round), two", to: older)
                 let newer = try await cluster.checkOneLeader(among: others)
 
+                // One of the two joins two servers of the newer term. Only it can win, because its log is longer.
                 let (longest, voters) = (isLeader ? older : follower, others.filter { $0 != newer })
                 cluster.partition([[longest] + voters])
                 try await cluster.expectElection(
@@ -68,21 +76,27 @@ final class ConflictTests: LabTestCase {
             for round in 0..<8 {
                 try await cluster.agree(on: "round \(round), all", servers: 3, retry: true)
                 let voter = try await cluster.checkOneLeader()
-                let (outdated, complete) = ((voter + 1) % 3, (voter + 2) % 3)
-                // It hears nobody, and only the leader hears it.
-                for server in [voter, complete] { cluster.setLink(from: server, to: outdated, isUp: false) }
-                cluster.setLink(from: outdated, to: complete, isUp: false)
+                let (outdated, upToDate) = ((voter + 1) % 3, (voter + 2) % 3)
+
+                // One follower receives nothing, so it misses a command. Its requests reach only the leader.
+                for server in [voter, upToDate] { cluster.setLink(from: server, to: outdated, isUp: false) }
+                cluster.setLink(from: outdated, to: upToDate, isUp: false)
                 try await cluster.agree(on: "round \(round), two", servers: 2, retry: true)
-                // The other is to stand soon after it.
+
+                // The other follower stops receiving heartbeats a little later, so it will time out second.
                 try await cluster.sleep(for: .milliseconds(150))
-                cluster.setLink(from: voter, to: complete, isUp: false)
+                cluster.setLink(from: voter, to: upToDate, isUp: false)
+
+                // The outdated follower starts an election. The leader adopts its term, but rejects it.
                 let term = (cluster.status(of: voter)?.term ?? 0) + 1
                 try await cluster.world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
                     cluster.status(of: voter)?.term == term
                 }
+
+                // The up-to-date follower starts an election in the same term, and must get the vote.
                 cluster.disconnect(outdated)
-                cluster.setLink(from: voter, to: complete, isUp: true)
-                try await cluster.expectVote(of: voter, for: complete, in: term, after: outdated)
+                cluster.setLink(from: voter, to: upToDate, isUp: true)
+                try await cluster.expectVote(of: voter, for: upToDate, in: term, after: outdated)
                 cluster.connect(outdated)
                 cluster.heal()
             }
@@ -92,11 +106,14 @@ final class ConflictTests: LabTestCase {
     /// Old requests arrive again after a follower's log has grown. They must not remove the later entries.
     ///
     /// The later entries are of a newer term, or of the same term if the follower lacked more than one batch.
+    /// Invariants check Log Matching (`logMismatch`), and that no committed entry is removed (`commitWentBack`).
     func testALateRequestEndsWhereTheTermChanges() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             for round in 0..<8 {
                 try await cluster.agree(on: "round \(round)", servers: 5, retry: true)
                 let leader = try await cluster.checkOneLeader()
+
+                // A follower misses three commands, and 150 more in every other round.
                 let away = (leader + 1 + cluster.random(below: 4)) % 5
                 cluster.disconnect(away)
                 for number in 0..<(round.isMultiple(of: 2) ? 0 : 150) {
@@ -105,8 +122,13 @@ final class ConflictTests: LabTestCase {
                 for number in 0..<3 {
                     try await cluster.agree(on: "round \(round), without S\(away), \(number)", servers: 4, retry: true)
                 }
+
+                // The leader changes.
                 cluster.disconnect(leader)
                 let next = try await cluster.checkOneLeader(among: (0..<5).filter { $0 != leader && $0 != away })
+
+                // The follower catches up while new commands arrive. Every request is duplicated, and up to 400 ms
+                // late.
                 cluster.conditions.duplication = 1
                 cluster.conditions.requestDelay = .zero ... .milliseconds(400)
                 cluster.connect(away)
@@ -114,6 +136,8 @@ final class ConflictTests: LabTestCase {
                     try await cluster.sleep(for: .milliseconds(60))
                     if number >= 3 { _ = cluster.submit("round \(round), late, \(number)", to: next) }
                 }
+
+                // The faults end before the next round.
                 cluster.conditions.duplication = 0
                 cluster.conditions.requestDelay = nil
                 cluster.connect(leader)
@@ -126,29 +150,33 @@ extension RaftCluster {
     /// A follower keeps an entry of a disconnected leader, while the others commit a different one. The follower
     /// reaches the new leader's term through its own elections, so it never receives a newer term. It must still reject
     /// that leader's first request.
-    fileprivate func bringBackACandidate() async throws {
+    fileprivate func reconnectCandidateWithConflictingEntry() async throws {
         let sameTerm = world.mark("a candidate with a wrong entry reaches the leader's term on its own")
         let old = try await checkOneLeader()
         let (follower, rest) = ((old + 1) % 5, (2...4).map { (old + $0) % 5 })
+
+        // The follower stores an entry in a minority, and the majority commits another at that index.
         partition([[old, follower], rest])
         _ = submit("on two of five", to: old)
         let second = try await checkOneLeader(among: rest)
         _ = submit("in its place", to: second)
         try await sleep(for: .milliseconds(500))
 
-        // Whoever is elected now begins behind that entry, and knows that it is committed.
+        // Force another election, so that the leader's first request to the follower begins after that index.
         let (voters, secondTerm) = (rest.filter { $0 != second }, status(of: second)?.term ?? 0)
         partition([[old, follower], voters])
         try await world.wait(within: .seconds(2)) { voters.contains { status(of: $0)?.term ?? 0 > secondTerm } }
         partition([[old, follower], rest])
         let term = status(of: try await checkOneLeader(among: rest))?.term ?? 0
 
-        // One that asks first whether it could win (PreVote) never gets there.
+        // The isolated follower starts elections until it is in the leader's term. With PreVote, it never is.
         partition([rest])
         let hasCaughtUp = try await world.wait(within: .seconds(4), lookingEvery: .milliseconds(10)) {
             status(of: follower)?.term ?? 0 >= term
         }
         sameTerm.reach(if: hasCaughtUp)
+
+        // It joins the majority, and must replace its entry instead of committing it.
         partition([rest + [follower]])
         try await sleep(for: .milliseconds(300))
         heal()
@@ -160,14 +188,15 @@ extension RaftCluster {
     fileprivate func expectVote(of voter: Int, for candidate: Int, in term: Int, after refused: Int) async throws {
         let secondCandidate = world.mark("a server rejects one candidate, and another asks it in the same term")
         let hasVoteLeft = inspect(voter).map { $0.term == term && $0.votedFor == nil } ?? false
-        // The voter's own time-out may end first, and then it is in a newer term.
+        // The voter may time out first, and move to a newer term.
         try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
             status(of: candidate)?.term == term || status(of: voter)?.term != term
         }
         try await sleep(for: .milliseconds(100))
         secondCandidate.reach(if: hasVoteLeft && [voter, candidate].allSatisfy { inspect($0)?.term == term })
-        guard let asks = inspect(candidate), let asked = inspect(voter), asks.role == .candidate, asks.term == term,
-            asked.term == term, asked.votedFor == nil
+        guard let candidateState = inspect(candidate), let voterState = inspect(voter),
+            candidateState.role == .candidate, candidateState.term == term,
+            voterState.term == term, voterState.votedFor == nil
         else { return }
         var failure = LabFailure(
             .voteRefused, nodes: [voter, candidate], term: term, since: world.now, section: "5.2",

@@ -7,11 +7,16 @@ final class AdverseClerkTests: LabTestCase {
     /// change.
     func testClerksRememberTheLeader() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
+            // Two followers crash, so a clerk that tries them loses time.
             let leader = try await cluster.servers.checkOneLeader()
             let dead = (0..<cluster.size).filter { $0 != leader }.prefix(2)
             for server in dead { cluster.servers.crash(server) }
+
+            // Once a clerk has found the leader, twenty appends may take at most a second.
             let clients = (0..<6).map { _ in cluster.makeClient() }
             for client in clients { try await cluster.expectToRemember(leader, client) }
+
+            // The leader crashes. The clerks must remember its successor too.
             cluster.servers.start(dead[0])
             cluster.servers.crash(leader)
             let next = try await cluster.servers.checkOneLeader()
@@ -23,7 +28,10 @@ final class AdverseClerkTests: LabTestCase {
     /// the leader quickly.
     func testWhoDoesNotLeadSaysSo() {
         keyValue(KVServer.self, Clerk.self, servers: 4, isTimed: true, points: 3) { cluster in
+            // The first put waits for the election.
             try await cluster.makeClient().put("k", "begin")
+
+            // Ten new clerks search for the leader, one after another. Together they may take 3.5 s.
             let (start, count, limit) = (cluster.world.now, 10, Duration.milliseconds(3500))
             cluster.world.enforces(limit, .tooSlow)
             for _ in 0..<count { try await cluster.makeClient().append("k", " x") }
@@ -50,9 +58,13 @@ final class AdverseClerkTests: LabTestCase {
             // Each clerk has the servers in a different order, so some of these clerks will try the follower next.
             let clients = (0..<30).map { _ in cluster.makeClient() }
             try await cluster.each(clients) { try await $0.append("k", " \($0.number)") }
+
+            // The leader that all clerks remember ends up in a minority.
             let leader = try await cluster.servers.checkOneLeader()
             let minority = [leader, (leader + 1) % cluster.size]
             cluster.servers.partition([minority, (0..<cluster.size).filter { !minority.contains($0) }])
+
+            // Every client must complete another operation within 10 s.
             let (answered, limit) = (Counter(), Duration.seconds(10))
             try await cluster.expectAnswers(within: limit) {
                 try await cluster.each(clients) { client in
@@ -84,6 +96,8 @@ final class AdverseClerkTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let client = cluster.makeClient()
             try await client.put("k", "begin")
+
+            // All servers crash, and the client begins an append.
             for server in 0..<cluster.size { cluster.servers.crash(server) }
             let (answered, outage, limit) = (Flag(), Duration.seconds(45), Duration.seconds(10))
             let work = Task {
@@ -91,6 +105,8 @@ final class AdverseClerkTests: LabTestCase {
                 answered.isSet = true
             }
             defer { work.cancel() }
+
+            // They restart after 45 s. The append must complete within 10 s.
             try await cluster.sleep(for: outage)
             for server in 0..<cluster.size { cluster.servers.start(server) }
             cluster.world.enforces(limit, .tooSlow)
@@ -106,6 +122,8 @@ final class AdverseClerkTests: LabTestCase {
                 )
                 try await cluster.report(delay: slip) { answered.isSet }
             }
+
+            // It must have taken effect exactly once.
             try await client.expect("begin and more", at: "k")
         }
     }
@@ -114,10 +132,14 @@ final class AdverseClerkTests: LabTestCase {
     func testPausesStayShort() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
             let client = cluster.makeClient()
+
+            // All servers are isolated before the first election, and a client begins a put.
             cluster.servers.partition([])
             let requests = cluster.world.messages.count(.requests(from: [client.machineNumber], to: [0, 1, 2]))
             let write = Task { try await client.put("k", "at last") }
             defer { write.cancel() }
+
+            // For 15 s, its clerk must never go 4 s without sending a request.
             let (end, limit) = (cluster.world.now + .seconds(15), Duration.seconds(4))
             cluster.world.enforces(limit, .tooSlow)
             while cluster.world.now < end {
@@ -144,6 +166,8 @@ final class AdverseClerkTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let clients = (0..<5).map { _ in cluster.makeClient() }
             try await cluster.each(clients) { try await $0.append("k", " \($0.number)") }
+
+            // All servers are down for 10 s, so many of the clerks' calls time out.
             for server in 0..<cluster.size { cluster.servers.crash(server) }
             let (outage, limit) = (Duration.seconds(10), Duration.seconds(10))
             async let waiting: Void = cluster.each(clients) { try await $0.append("k", " in vain \($0.number)") }
@@ -152,6 +176,8 @@ final class AdverseClerkTests: LabTestCase {
             try await waiting
             // After this, every clerk tries the leader first.
             try await cluster.each(clients) { try await $0.append("k", " again \($0.number)") }
+
+            // The leader is cut off from its followers. All clients must reach the new leader within 10 s.
             let leader = try await cluster.servers.checkOneLeader()
             cluster.servers.partition([[leader], (0..<cluster.size).filter { $0 != leader }])
             try await cluster.expectAnswers(within: limit) {

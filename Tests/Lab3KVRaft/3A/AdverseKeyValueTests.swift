@@ -2,6 +2,9 @@ import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
 /// Lab 3A under conditions that MIT's tests don't create.
+///
+/// Every operation is recorded, even if the test ignores its result. At the end, the linearizability check fails the
+/// test if any get returned a wrong value (`notLinearizable`).
 final class AdverseKeyValueTests: LabTestCase {
     /// A leader is cut off from its followers but not from a client. It must not answer a get from its own state, which
     /// is stale.
@@ -10,6 +13,8 @@ final class AdverseKeyValueTests: LabTestCase {
             for round in 0..<4 {
                 let writer = cluster.makeClient()
                 try await writer.put("k", "old \(round)")
+
+                // The leader is cut off with a reader, and the majority overwrites the value.
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
                 cluster.servers.partition([[leader], others])
@@ -22,6 +27,9 @@ final class AdverseKeyValueTests: LabTestCase {
                 async let again: Void = writer.append("k", " and more")
                 // The clerk may first have to time out on the other four servers.
                 try await cluster.sleep(for: .milliseconds(800 + cluster.servers.random(below: 300)))
+
+                // The network heals, and both operations must complete. The linearizability check rejects the old
+                // value.
                 cluster.servers.heal()
                 cluster.setReach(of: reader, to: Array(0..<cluster.size))
                 cluster.setReach(of: writer, to: Array(0..<cluster.size))
@@ -39,6 +47,7 @@ final class AdverseKeyValueTests: LabTestCase {
     /// takes an extra 40 ms.
     func testAGetIsNotAnsweredWithAnEarlierOne() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
+            // Two readers can reach only the leader, and a writer only the followers.
             let (writer, early, late) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
             try await writer.put("k", "old")
             let leader = try await cluster.servers.checkOneLeader()
@@ -49,9 +58,13 @@ final class AdverseKeyValueTests: LabTestCase {
                 // After this, the clerk tries the leader first.
                 try await client.get("k")
             }
+
+            // The followers store the first get, but their replies are lost.
             for other in others { cluster.servers.setLink(from: other, to: leader, isUp: false) }
             async let first: String = early.get("k")
             try await cluster.sleep(for: .milliseconds(100))
+
+            // They elect a new leader, which commits that get and a put. Then the second get reaches the old leader.
             for other in others { cluster.servers.setLink(from: leader, to: other, isUp: false) }
             try await writer.put("k", "new")
             async let second: String = late.get("k")
@@ -59,10 +72,12 @@ final class AdverseKeyValueTests: LabTestCase {
             // The first message that the old leader receives contains the new leader's commits.
             for other in others { cluster.servers.setLink(from: other, to: leader, isUp: true) }
             try await cluster.sleep(for: .milliseconds(250))
+
+            // Both gets must complete. The linearizability check requires the second to return the new value.
             cluster.servers.heal()
             for client in [writer, early, late] { cluster.setReach(of: client, to: Array(0..<cluster.size)) }
             _ = try await (first, second)
-            try await cluster.readTogetherOnASlowNetwork()
+            try await cluster.expectConcurrentGetsOnSlowNetwork()
         }
     }
 
@@ -72,7 +87,11 @@ final class AdverseKeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 5) { cluster in
             let clients = (0..<4).map { _ in cluster.makeClient() }
             let end = cluster.world.now + .seconds(5)
+
+            // For 300 ms of every second, nine replies in ten are lost.
             async let faults: Void = cluster.loseReplies(until: end)
+
+            // Four clients append and read. The linearizability check finds an append that took effect twice.
             try await cluster.each(clients, until: end, pause: .milliseconds(100)) { client, number in
                 try await client.append("\(number % 2)", " \(client.number).\(number)")
                 if number % 4 == 0 { try await client.get("\(number % 2)") }
@@ -89,10 +108,14 @@ final class AdverseKeyValueTests: LabTestCase {
                 (0..<4).map { _ in cluster.makeClient() }, (0..<2).map { _ in cluster.makeClient() }
             )
             let end = cluster.world.now + .seconds(2)
-            async let faults: Void = cluster.deafen(writers, until: end)
+
+            // Four writers put distinct values at one key, while one at a time loses its replies.
+            async let faults: Void = cluster.dropRepliesInTurn(writers, until: end)
             async let writes: Void = cluster.each(writers, until: end, pause: .milliseconds(60)) { client, number in
                 try await client.put("k", "\(client.number).\(number)")
             }
+
+            // Two readers watch the key. The linearizability check finds an old value that comes back.
             try await cluster.each(readers, until: end, pause: .milliseconds(20)) { client, _ in
                 try await client.get("k")
             }
@@ -107,6 +130,7 @@ final class AdverseKeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let (count, together) = (1000, 20)
             for round in 0..<(count / together) {
+                // Twenty new clients write and leave. If two share an ID, one's write is mistaken for a duplicate.
                 try await cluster.each((0..<together).map { _ in cluster.makeClient() }) { client in
                     // The first hundred write twice.
                     for number in 0..<(round < 5 ? 2 : 1) {
@@ -119,6 +143,8 @@ final class AdverseKeyValueTests: LabTestCase {
                 try await reader.get("k\(round % 10)")
                 reader.leave()
             }
+
+            // No table may have more entries than there were writers, and no request may still be waiting.
             try await cluster.expectBoundedMemory(clients: count, after: .seconds(2))
         }
     }
@@ -129,12 +155,17 @@ final class AdverseKeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, points: 5) { cluster in
             let clients = (0..<6).map { _ in cluster.makeClient() }
             let end = cluster.world.now + .seconds(5)
+
+            // Six clients append and read while one leader after another is disconnected. The linearizability check
+            // finds a request that received the wrong result.
             async let faults: Void = cluster.cutOffLeaders(until: end)
             try await cluster.each(clients, until: end, pause: .milliseconds(120)) { client, number in
                 try await client.append("\(client.number % 3)", " \(client.number).\(number)")
                 try await client.get("\(number % 3)")
             }
             try await faults
+
+            // Three seconds after the faults end, no request may still be waiting in a server.
             cluster.servers.endFaults()
             try await cluster.expectBoundedMemory(clients: clients.count, after: .seconds(3))
         }
@@ -146,22 +177,27 @@ final class AdverseKeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             var clients = (0..<3).map { _ in cluster.makeClient() }
             for round in 0..<12 {
-                for place in clients.indices {
-                    let client = clients[place]
+                for index in clients.indices {
+                    // A client writes, and must read back what it wrote.
+                    let client = clients[index]
                     let work = Task {
                         for number in 0..<4 {
-                            try await client.append("k", " \(round).\(place).\(number)")
-                            try await client.put("\(place)", "\(round).\(number)")
-                            try await client.expect("\(round).\(number)", at: "\(place)")
+                            try await client.append("k", " \(round).\(index).\(number)")
+                            try await client.put("\(index)", "\(round).\(number)")
+                            try await client.expect("\(round).\(number)", at: "\(index)")
                         }
                     }
+
+                    // Its machine restarts at a random moment.
                     try await cluster.sleep(for: .milliseconds(cluster.servers.random(below: 40)))
-                    clients[place] = cluster.restart(client)
+                    clients[index] = cluster.restart(client)
                     work.cancel()
                     // The crashed clerk throws, but a wrong value that it read earlier still fails the test.
                     if case .failure(let failure as LabFailure) = await work.result { throw failure }
                 }
             }
+
+            // Each of the last clerks must complete an append within 5 s.
             let limit = Duration.seconds(5)
             cluster.world.enforces(limit, .unanswered)
             for client in clients {
@@ -193,10 +229,14 @@ final class AdverseKeyValueTests: LabTestCase {
             for round in 0..<rounds {
                 let other = cluster.makeClient()
                 try await other.put("k", "begin \(round)")
+
+                // The leader is cut off from its followers.
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
                 cluster.servers.partition([[leader], others])
                 let end = cluster.servers.inspect(leader)?.lastIndex ?? 0
+
+                // Seven appends wait on it. Six of their clients leave, so they never retry.
                 let client = cluster.makeClient()
                 cluster.setReach(of: client, to: [leader])
                 let answered = Flag()
@@ -205,8 +245,10 @@ final class AdverseKeyValueTests: LabTestCase {
                     answered.isSet = true
                 }
                 defer { work.cancel() }
-                try await cluster.askAndLeave(leader, clients: 6)
+                try await cluster.abandonRequests(leader, clients: 6)
                 waiting.reach(if: cluster.servers.inspect(leader)?.lastIndex ?? 0 > end)
+
+                // The others elect a leader, and the network heals. The remaining append must complete within 3 s.
                 _ = try await cluster.servers.checkOneLeader(among: others)
                 cluster.servers.heal()
                 cluster.setReach(of: client, to: Array(0..<cluster.size))
@@ -227,12 +269,14 @@ final class AdverseKeyValueTests: LabTestCase {
                 }
                 try await other.expect("begin \(round) and more", at: "k")
             }
+
+            // The servers must also have dropped the requests of the clients that left.
             try await cluster.expectBoundedMemory(clients: 8 * rounds, after: .seconds(3))
             // Repeat with a single waiting request.
             let leader = try await cluster.servers.checkOneLeader()
             let others = (0..<cluster.size).filter { $0 != leader }
             cluster.servers.partition([[leader], others])
-            try await cluster.askAndLeave(leader, clients: 1)
+            try await cluster.abandonRequests(leader, clients: 1)
             _ = try await cluster.servers.checkOneLeader(among: others)
             cluster.servers.heal()
             try await cluster.expectBoundedMemory(clients: 8 * rounds + 1, after: .seconds(3))
@@ -252,6 +296,8 @@ final class AdverseKeyValueTests: LabTestCase {
             try await other.put("k", "begin")
             let leader = try await cluster.servers.checkOneLeader()
             let others = (0..<cluster.size).filter { $0 != leader }
+
+            // An append waits on a leader that is cut off. Its client can reach no other server.
             let client = cluster.makeClient()
             cluster.setReach(of: client, to: [leader])
             cluster.servers.partition([[leader], others])
@@ -261,9 +307,13 @@ final class AdverseKeyValueTests: LabTestCase {
                 answered.isSet = true
             }
             defer { work.cancel() }
+
+            // A new leader commits another command, which replaces the append's entry.
             _ = try await cluster.servers.checkOneLeader(among: others)
             try await other.append("k", " elsewhere")
             cluster.servers.heal()
+
+            // The first leader is elected again, and must answer the retry within 5 s.
             guard try await cluster.makeLeader(leader) else { return }
             reelection.reach()
             let limit = Duration.seconds(5)
@@ -281,7 +331,9 @@ final class AdverseKeyValueTests: LabTestCase {
                         forget a request completely when it fails that request?
                         """)
             }
-            try await cluster.waitWhereAnOlderEntryIsCommitted(reaching: takenIndex)
+
+            // The second scenario follows.
+            try await cluster.expectRetryWhenOlderEntryCommits(reaching: takenIndex)
         }
     }
 
@@ -289,8 +341,11 @@ final class AdverseKeyValueTests: LabTestCase {
     /// effect.
     func testEqualWritesAreDifferentWrites() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, points: 3) { cluster in
+            // Lost messages cause retries, which have the same key and value as the new appends.
             let clients = (0..<3).map { _ in cluster.makeClient() }
             try await cluster.each(clients) { client in for _ in 0..<20 { try await client.append("k", "x") } }
+
+            // The servers must have filtered out the retries, and nothing else.
             try await clients[0].expect(String(repeating: "x", count: 60), at: "k")
         }
     }
@@ -304,6 +359,9 @@ final class AdverseKeyValueTests: LabTestCase {
             let (slow, quiet) = (cluster.makeClient(), (0..<6).map { _ in cluster.makeClient() })
             try await slow.put("k", "begin")
             try await cluster.each(quiet) { try await $0.put("\($0.number)", "begin") }
+
+            // For a second, requests take 3 s to arrive. A retry completes each put, while earlier copies are in
+            // flight.
             for client in quiet + [slow] { cluster.setTravelTime(.seconds(3), of: client) }
             async let first: Void = slow.put("k", "old")
             async let same: Void = cluster.each(quiet) { try await $0.put("\($0.number)", "begin") }
@@ -314,10 +372,14 @@ final class AdverseKeyValueTests: LabTestCase {
             // After this, the delayed duplicates are not of the client's last command.
             try await slow.put("other", "since")
             try await slow.get("k")
+
+            // Another 140 clients write, which would push the first ones out of a table of limited size.
             try await cluster.each((0..<40).map { _ in cluster.makeClient() }) { client in
                 for number in 0..<3 { try await client.put("k", "\(client.number).\(number)") }
             }
             try await cluster.each((0..<100).map { _ in cluster.makeClient() }) { try await $0.put("elsewhere", "") }
+
+            // The keys get new values. The old copies then arrive, and must not overwrite them.
             let (last, keys) = (cluster.makeClient(), ["k"] + quiet.map { "\($0.number)" })
             for key in keys { try await last.put(key, "new") }
             try await cluster.sleep(for: .seconds(3))
@@ -340,14 +402,20 @@ final class AdverseKeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
             let (away, other) = (cluster.makeClient(), cluster.makeClient())
             try await away.put("k", "begin")
+
+            // An append is executed, but its reply is lost.
             cluster.setReplies(to: away, areDropped: true)
             async let write: Void = away.append("k", " and more")
             try await cluster.sleep(for: .milliseconds(100))
+
+            // Its client is cut off for 70 s, while another keeps writing.
             cluster.setReach(of: away, to: [])
             for number in 0..<14 {
                 try await cluster.sleep(for: .seconds(5))
                 try await other.put("other", "\(number)")
             }
+
+            // The client returns and retries. The append must appear only once.
             cluster.setReach(of: away, to: Array(0..<cluster.size))
             try await write
             try await other.expect("begin and more", at: "k")
@@ -370,10 +438,13 @@ final class AdverseKeyValueTests: LabTestCase {
     /// The first command after the restart commits all of these entries at once.
     func testALongLogIsExecutedAgain() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
+            // Fifty clients make 25 appends each.
             let (clients, count) = ((0..<50).map { _ in cluster.makeClient() }, 25)
             try await cluster.each(clients) { client in
                 for number in 0..<count { try await client.append("\(client.number)", " \(number)") }
             }
+
+            // All servers restart, and must rebuild the values from the log.
             for server in 0..<cluster.size { cluster.servers.crash(server) }
             cluster.servers.startAll()
             let expected = (0..<count).map { " \($0)" }.joined()
@@ -386,6 +457,8 @@ final class AdverseKeyValueTests: LabTestCase {
     func testAClusterOfOne() {
         keyValue(KVServer.self, Clerk.self, servers: 1, isTimed: true, points: 3) { cluster in
             try await cluster.makeClient().put("k", "begin")
+
+            // Three clients must complete sixty operations each within 3 s. Every missed result costs a timeout.
             let (start, rounds, limit) = (cluster.world.now, 30, Duration.seconds(3))
             cluster.world.enforces(limit, .tooSlow)
             let clients = (0..<3).map { _ in cluster.makeClient() }
@@ -412,6 +485,8 @@ final class AdverseKeyValueTests: LabTestCase {
                             """
                     ).citing(isMissed ? nil : Rubric.speed))
             }
+
+            // No request may still be waiting, and the linearizability check requires the value to survive a restart.
             try await cluster.expectBoundedMemory(clients: 4, after: .seconds(1))
             cluster.servers.restart(0)
             try await cluster.makeClient().get("k")
@@ -433,36 +508,45 @@ extension KVCluster {
 
     /// Figure 8 with three servers. A leader that is cut off appends entries, and commits them when it is elected
     /// again. The leader in between has meanwhile given one of these indexes to a client's append.
-    fileprivate func waitWhereAnOlderEntryIsCommitted(reaching mark: Mark) async throws {
+    fileprivate func expectRetryWhenOlderEntryCommits(reaching mark: Mark) async throws {
         let (writer, client) = (makeClient(), makeClient())
         try await writer.put("x", "begin")
         let first = try await servers.checkOneLeader()
         let others = (0..<size).filter { $0 != first }
+
+        // The first leader is cut off, and appends six entries.
         servers.partition([[first], others])
-        try await askAndLeave(first, clients: 6)
+        try await abandonRequests(first, clients: 6)
+
+        // The second leader is cut off too. The first is elected again, and commits its entries.
         let second = try await servers.checkOneLeader(among: others)
         let rest = (0..<size).filter { $0 != second }
         servers.partition([[second], rest])
         setReach(of: writer, to: rest)
         try await writer.put("y", "commits what is before it")
+
+        // An append waits on the second leader, at one of those indexes.
         let last = servers.inspect(second)?.lastIndex ?? 0
         setReach(of: client, to: [second])
         async let append: Void = client.append("x", " and more")
         let isWaiting = try await world.wait(within: .seconds(3)) { servers.inspect(second)?.lastIndex ?? 0 > last }
         mark.reach(if: isWaiting)
-        // This keeps a rejection from deposing it: the first message that it receives contains the other leader's
-        // commits.
-        let unheard = world.messages.drop(.requests(from: [second], to: Set(rest)))
+
+        // The network heals. The second leader's requests are dropped, so that it learns of the new term and of the
+        // commits in the same message.
+        let lostRequests = world.messages.drop(.requests(from: [second], to: Set(rest)))
         servers.heal()
         try await sleep(for: .milliseconds(300))
-        unheard.end()
+        lostRequests.end()
+
+        // The append must be retried, and take effect once.
         for client in [writer, client] { setReach(of: client, to: Array(0..<size)) }
         try await append
         try await client.expect("begin and more", at: "x")
     }
 
     /// Five clients read concurrently while a round trip between servers takes longer than a clerk takes to retry.
-    fileprivate func readTogetherOnASlowNetwork() async throws {
+    fileprivate func expectConcurrentGetsOnSlowNetwork() async throws {
         let leader = try await servers.checkOneLeader()
         let readers = (0..<5).map { _ in makeClient() }
         let slow = world.messages.delay(.replies(from: Set(0..<size), to: Set(0..<size)), by: .milliseconds(40))
@@ -486,7 +570,7 @@ extension KVCluster {
     }
 
     /// New clients send requests to a server that cannot commit, and leave once their requests are waiting there.
-    fileprivate func askAndLeave(_ server: Int, clients count: Int) async throws {
+    fileprivate func abandonRequests(_ server: Int, clients count: Int) async throws {
         let before = servers.inspect(server)?.lastIndex ?? 0
         let clients = (0..<count).map { _ in makeClient() }
         for client in clients {
@@ -498,6 +582,7 @@ extension KVCluster {
         for client in clients { client.leave() }
     }
 
+    /// Drops nine replies in ten for 300 ms of every second.
     fileprivate func loseReplies(until end: VirtualTime) async throws {
         while world.now < end {
             servers.conditions.replyLoss = 0.9
@@ -507,16 +592,18 @@ extension KVCluster {
         }
     }
 
-    fileprivate func deafen(_ clients: [KVClient<Clerk>], until end: VirtualTime) async throws {
+    /// Drops all replies to one random client after another, for 300 ms each.
+    fileprivate func dropRepliesInTurn(_ clients: [KVClient<Clerk>], until end: VirtualTime) async throws {
         while world.now < end {
-            let deaf = clients[servers.random(below: clients.count)]
-            setReplies(to: deaf, areDropped: true)
+            let victim = clients[servers.random(below: clients.count)]
+            setReplies(to: victim, areDropped: true)
             try await sleep(for: .milliseconds(300))
-            setReplies(to: deaf, areDropped: false)
+            setReplies(to: victim, areDropped: false)
             try await sleep(for: .milliseconds(50))
         }
     }
 
+    /// Disconnects one leader after another, for up to 1.2 s each.
     fileprivate func cutOffLeaders(until end: VirtualTime) async throws {
         while world.now < end {
             let leader = try await servers.waitForLeader(among: servers.connectedServers, within: .seconds(2))

@@ -3,6 +3,16 @@ import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
 /// Lab 3A: a linearizable key/value store without snapshots. These are MIT's tests.
+///
+/// Most run a `ClientLoad`, which has three rounds. In each round:
+///
+/// 1. Every client appends to its own key and reads it, and must get exactly what it has written (`wrongValue`).
+/// 2. With `partitions`, the servers are meanwhile split at random about once a second. Then the network heals.
+/// 3. With `crashes`, all servers crash, and restart a second later.
+/// 4. Another client reads every key, and must find all appends in order.
+///
+/// With `sharedKeys`, clients use random keys, and the test cannot predict the values. The linearizability check, which
+/// ends every test, judges them instead (`notLinearizable`).
 final class KeyValueTests: LabTestCase {
     /// One client appends and reads, and must always get the value that it wrote.
     func testBasic() {
@@ -31,17 +41,21 @@ final class KeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, servers: 3, isUnreliable: true, points: 3) { cluster in
             let reader = cluster.makeClient()
             try await reader.put("k", "begin")
+
+            // Five clients make ten appends each, and lost messages force them to retry.
             let clients = (0..<5).map { _ in cluster.makeClient() }
             let times = 10
             try await cluster.each(clients) { client in
                 for number in 0..<times { try await client.append("k", " x \(client.number) \(number) y") }
             }
+
+            // The final value must contain each client's appends once and in order.
             let value = try await reader.get("k")
             for client in clients {
                 var rest = Substring(value)
                 for number in 0..<times {
                     let wanted = " x \(client.number) \(number) y"
-                    guard value.ranges(of: wanted).count == 1, let place = rest.range(of: wanted) else {
+                    guard value.ranges(of: wanted).count == 1, let range = rest.range(of: wanted) else {
                         throw LabFailure(
                             .wrongValue, nodes: [client.machineNumber],
                             message: """
@@ -55,7 +69,7 @@ final class KeyValueTests: LabTestCase {
                                 """
                         )
                     }
-                    rest = rest[place.upperBound...]
+                    rest = rest[range.upperBound...]
                 }
             }
         }
@@ -67,6 +81,8 @@ final class KeyValueTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let reader = cluster.makeClient()
             try await reader.put("1", "13")
+
+            // The leader and one follower are cut off. The majority must keep serving clients.
             let leader = try await cluster.servers.checkOneLeader()
             let others = (0..<cluster.size).filter { $0 != leader }
             let (minority, majority) = ([leader, others[0]], Array(others[1...]))
@@ -76,16 +92,17 @@ final class KeyValueTests: LabTestCase {
             try await inMajority.put("1", "14")
             try await inMajority.expect("14", at: "1")
 
+            // A put and a get go to the minority. Neither may complete in the next second.
             let (isWritten, isRead) = (Flag(), Flag())
-            let (writer, asker) = (cluster.makeClient(), cluster.makeClient())
+            let (writer, minorityReader) = (cluster.makeClient(), cluster.makeClient())
             cluster.setReach(of: writer, to: minority)
-            cluster.setReach(of: asker, to: minority)
+            cluster.setReach(of: minorityReader, to: minority)
             async let write: Void = {
                 try await writer.put("1", "15")
                 isWritten.isSet = true
             }()
             async let read: Void = {
-                try await asker.get("1")
+                try await minorityReader.get("1")
                 isRead.isSet = true
             }()
             try await cluster.sleep(for: .seconds(1))
@@ -98,19 +115,24 @@ final class KeyValueTests: LabTestCase {
                         """,
                     question: "Does every command, including a get, go through the log before the server answers it?")
             }
+
+            // The majority must be unaffected by the waiting put.
             try await inMajority.expect("14", at: "1")
             try await inMajority.put("1", "16")
             try await inMajority.expect("16", at: "1")
 
+            // The network heals, and both requests must complete.
             cluster.servers.heal()
             cluster.setReach(of: writer, to: Array(0..<cluster.size))
-            cluster.setReach(of: asker, to: Array(0..<cluster.size))
+            cluster.setReach(of: minorityReader, to: Array(0..<cluster.size))
             try await cluster.sleep(for: cluster.servers.electionTimeout)
             try await cluster.expectAnswers(isWritten: isWritten, isRead: isRead, after: minority)
             // Only the mit profile reaches this line without an answer to the get.
-            if !isRead.isSet { asker.leave() }
+            if !isRead.isSet { minorityReader.leave() }
             try await write
             if isRead.isSet { try await read }
+
+            // The put that waited was executed last.
             try await reader.expect("15", at: "1")
         }
     }

@@ -8,10 +8,15 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 
     /// Servers lose power right after a save, including between two saves. The snapshot and the log on disk must always
     /// match.
+    ///
+    /// Invariants check what each server restores (`notDurable`, `wrongSnapshot`).
     func testCrashDuringSnapshot() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 300, points: 5) { cluster in
+            // One save in fifty is followed by a crash and a quick restart.
             cluster.servers.nemesis.longestOutage = .milliseconds(200)
             cluster.servers.nemesis.crashAfterSave = 0.02
+
+            // Four clients append and read, and each must get the values that it wrote.
             var load = ClientLoad(clients: 4)
             load.duration = .seconds(3)
             try await cluster.run(load)
@@ -22,11 +27,15 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// follower must catch up.
     func testRepeatedAndLateSnapshots() {
         raft(Raft.self, servers: 3, points: 5) { cluster in
+            // Servers fall behind and need snapshots, while requests are duplicated and delayed. An invariant checks
+            // that no service goes back to an older snapshot (`applyOrder`).
             cluster.conditions.duplication = 0.5
             cluster.conditions.requestDelay = .zero ... .milliseconds(150)
             try await cluster.runWithSnapshots(victims: .disconnected, rounds: 12)
+
+            // On a normal network, a late rejection must not be mistaken for a success.
             (cluster.conditions.duplication, cluster.conditions.requestDelay) = (0, nil)
-            try await cluster.hearLateOfARefusedSnapshot()
+            try await cluster.expectCatchUpAfterLateRejection()
         }
     }
 
@@ -41,22 +50,30 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
             let mute = (leader + 1) % 3
-            // Crash the server, because it would start new terms if it were only disconnected.
+
+            // A follower misses entries that the leader compacts. It is down, so that its term does not advance.
             cluster.crash(mute)
             for number in 0..<20 { try await cluster.agree(on: "with two, \(number)", servers: 2, retry: true) }
+
+            // It restarts, but its replies are lost, so it receives only snapshots. It must start no election.
             for server in 0..<3 where server != mute { cluster.setLink(from: mute, to: server, isUp: false) }
             cluster.start(mute)
             try await cluster.sleep(for: .milliseconds(300))
             try await cluster.expectNoElection(by: mute, under: leader) { try await cluster.sleep(for: .seconds(4)) }
 
+            // Now it receives nothing, and moves to a newer term.
             cluster.setLink(from: leader, to: mute, isUp: false)
             try await cluster.sleep(for: .seconds(2))
+
+            // It rejects a snapshot, and only that reply can reach the leader.
             cluster.world.messages.drop(.requests(from: [mute], to: Set(0..<3)))
             let answer = cluster.world.messages.hold(.replies(from: [mute], to: [leader]))
             cluster.heal()
             try await cluster.world.wait(within: .seconds(1)) { answer.heldCount > 0 }
             cluster.setLink(from: leader, to: mute, isUp: false)
             reply.reach(if: answer.heldCount > 0)
+
+            // The reply arrives. An invariant checks that the leader steps down (`termIgnored`).
             answer.end()
             try await cluster.sleep(for: .milliseconds(600))
         }
@@ -68,32 +85,42 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             let staleLeader = cluster.world.mark("a server that needs a snapshot is in a newer term than the leader")
             cluster.snapshotInterval = 5
             try await cluster.agree(on: "with all", servers: cluster.size, retry: true)
+
+            // A disconnected follower misses entries that the leader compacts, and gets ahead in terms.
             let behind = (try await cluster.checkOneLeader() + 1) % cluster.size
             cluster.disconnect(behind)
             for number in 0..<20 {
                 try await cluster.agree(on: "with two, \(number)", servers: cluster.size - 1, retry: true)
             }
             try await cluster.sleep(for: .seconds(2))
+
+            // It can receive again but not send, so the leader stays in the older term.
             let leader = try await cluster.checkOneLeader()
             for server in 0..<cluster.size where server != behind {
                 cluster.setLink(from: behind, to: server, isUp: false)
             }
             cluster.connect(behind)
+
+            // It must not install that leader's snapshot.
             for _ in 0..<50 {
                 let before = cluster.inspect(behind)?.snapshotIndex ?? 0
                 try await cluster.sleep(for: .milliseconds(20))
-                guard let its = cluster.inspect(behind), let term = cluster.status(of: leader)?.term, its.term > term
+                guard let state = cluster.inspect(behind), let term = cluster.status(of: leader)?.term,
+                    state.term > term
                 else { continue }
-                if its.snapshotIndex > before {
+                if state.snapshotIndex > before {
                     return try cluster.world.report(
-                        cluster.tookStaleSnapshot(behind, its.term, its.snapshotIndex, from: leader, term))
+                        cluster.staleSnapshotFailure(behind, state.term, state.snapshotIndex, from: leader, term))
                 }
             }
             // A server with PreVote does not increase its term on its own, so it may still follow this leader.
-            guard let its = cluster.inspect(behind), let leaders = cluster.inspect(leader), leaders.role == .leader,
-                its.term > leaders.term
+            guard let state = cluster.inspect(behind), let leaderState = cluster.inspect(leader),
+                leaderState.role == .leader,
+                state.term > leaderState.term
             else { return }
             staleLeader.reach()
+
+            // It must keep starting elections.
             try await cluster.expectElections(by: behind, despite: leader)
         }
     }
@@ -105,9 +132,12 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             let clients = (0..<3).map { _ in cluster.makeClient() }
             let others = (0..<30).map { _ in cluster.makeClient() }
             for round in 0..<4 {
-                async let faults: Void = cluster.restartWhileDeaf(clients, round, others)
+                // Three clients append, and receive no replies until all servers have restarted twice.
+                async let faults: Void = cluster.restartWhileRepliesAreLost(clients, round, others)
                 try await cluster.each(clients) { try await $0.append("k", " \(round).\($0.number)") }
                 try await faults
+
+                // The linearizability check finds an append that appears twice in this value.
                 try await others[0].get("k")
             }
         }
@@ -124,17 +154,25 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
                 let (client, reader, other) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
                 try await client.put("k", "begin \(round)")
                 try await reader.get("k")
+
+                // The leader is cut off with two clients, while the majority commits and compacts twenty puts.
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
                 cluster.servers.partition([[leader], others])
                 for client in [client, reader] { cluster.setReach(of: client, to: [leader]) }
                 cluster.setReach(of: other, to: others)
                 for number in 0..<20 { try await other.put("other", "\(round).\(number)") }
+
+                // An append and a get wait on the old leader. The get must return the last of those puts.
                 async let write: Void = client.append("k", " and more")
                 async let read: Void = reader.expect("\(round).19", at: "other")
                 try await cluster.sleep(for: .milliseconds(30))
+
+                // The network heals, and the new leader sends its snapshot.
                 cluster.servers.heal()
                 try await cluster.sleep(for: .milliseconds(150))
+
+                // Both clerks must retry, and the append must take effect once.
                 for client in [client, reader, other] { cluster.setReach(of: client, to: Array(0..<cluster.size)) }
                 _ = try await (write, read)
                 try await other.expect("begin \(round) and more", at: "k")
@@ -146,12 +184,16 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// exactly the commands up to its index.
     func testSnapshotsAmongManyCommands() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1, isTimed: true, points: 3) { cluster in
+            // Tasks often run out of order, which exposes an `await` between encoding a snapshot and reading its index.
             cluster.letTasksOvertake()
             let clients = (0..<20).map { _ in cluster.makeClient() }
             for round in 0..<10 {
+                // Twenty clients append at once.
                 try await cluster.each(clients) { try await $0.append("\($0.number)", " \(round)") }
                 // The followers learn of the commits from the next heartbeat.
                 try await cluster.sleep(for: .milliseconds(200))
+
+                // All servers restart from their snapshots. No append may be missing or repeated.
                 for server in 0..<cluster.size { cluster.servers.crash(server) }
                 cluster.servers.startAll()
                 let expected = (0...round).map { " \($0)" }.joined()
@@ -163,10 +205,13 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// All servers crash when their snapshots cover only the first command. They must restore that command's value.
     func testASnapshotOfTheFirstEntry() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1, isTimed: true, points: 1) { cluster in
+            // With a `maxRaftState` of 1, the first put triggers a snapshot.
             let client = cluster.makeClient()
             try await client.put("k", "the first")
             // The followers learn of the commit from the next heartbeat.
             try await cluster.sleep(for: .milliseconds(200))
+
+            // All servers restart, and must find the value in that snapshot.
             for server in 0..<cluster.size { cluster.servers.crash(server) }
             cluster.servers.startAll()
             try await client.expect("the first", at: "k")
@@ -178,6 +223,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 300, isTimed: true, points: 3) { cluster in
             let client = cluster.makeClient()
             try await client.put("k", "v")
+
+            // After 300 gets, Raft's state must still be within eight times `maxRaftState`.
             for _ in 0..<300 { try await client.get("k") }
             try cluster.expectSizes()
         }
@@ -187,12 +234,15 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     func testALargeStoreHasAShortLog() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 500, isTimed: true, points: 2) { cluster in
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 150))
+
+            // After each put, Raft's state must be within eight times `maxRaftState`, however large the snapshot is.
             for number in 0..<100 {
                 try await client.put("\(number)", value)
                 try await cluster.sleep(for: .milliseconds(20))
                 try cluster.expectSizes()
             }
-            // Keys also take up space.
+
+            // The same must hold when the keys are long and the values are empty.
             for _ in 0..<30 {
                 try await client.put(String(repeating: "k", count: 350), "")
                 try await cluster.sleep(for: .milliseconds(20))
@@ -205,6 +255,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     func testSnapshotsWhileOthersWait() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 2000, isTimed: true, points: 3) { cluster in
             let value = String(repeating: "v", count: 1000)
+
+            // Six clients write without a pause. Raft's state must stay within eight times `maxRaftState`.
             try await cluster.each((0..<6).map { _ in cluster.makeClient() }) { client in
                 for number in 0..<20 {
                     try await client.put("\(client.number)", "\(number) " + value)
@@ -223,6 +275,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             let election = cluster.world.mark("a leader is elected when all servers have the same snapshot")
             let catchUp = cluster.world.mark("a server returns and needs only entries after the leader's snapshot")
             let lateReply = cluster.world.mark("a follower's old replies arrive after it has caught up")
+
+            // All servers build a snapshot of 80,000 bytes.
             let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 2000))
             for number in 0..<40 {
                 try await client.put("\(number)", value)
@@ -230,10 +284,12 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             }
             // A follower that fell behind needs a snapshot and may still be receiving it in chunks, which would spoil
             // the count.
-            let haveAll = try await cluster.world.wait(within: .seconds(5)) {
+            let areCaughtUp = try await cluster.world.wait(within: .seconds(5)) {
                 Set((0..<cluster.size).map { cluster.servers.inspect($0)?.commitIndex }).count == 1
             }
-            guard haveAll else { return }
+            guard areCaughtUp else { return }
+
+            // All servers restart. The election and an idle second must cost less than half a snapshot.
             for server in 0..<cluster.size { cluster.servers.crash(server) }
             cluster.servers.startAll()
             let before = cluster.servers.bytesSent
@@ -243,10 +299,15 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             let purpose = "elect a leader and stay idle when all servers have the same snapshot of 80,000 bytes"
             try cluster.servers.expectBytes(cluster.servers.bytesSent - before, within: 0...40_000, to: purpose)
             election.reach()
+
+            // So must the return of a server that lacks one entry, or that has a conflicting one.
             for isWrong in [false, true] {
-                try await cluster.bringBack(withWrongEntries: isWrong, behind: end, by: client, reaching: catchUp)
+                try await cluster.reconnectOldLeader(
+                    withWrongEntries: isWrong, behind: end, by: client, reaching: catchUp)
             }
-            try await cluster.answerASnapshotLate(by: client, reaching: lateReply)
+
+            // So must late replies to an older snapshot.
+            try await cluster.expectNoResendAfterLateReply(by: client, reaching: lateReply)
         }
     }
 
@@ -256,15 +317,20 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// The follower then becomes the leader, and a client reads the values from it.
     func testALargeSnapshotReplacesAll() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 20_000, isTimed: true, points: 3) { cluster in
+            // All servers store two values.
             let (client, part) = (cluster.makeClient(), cluster.world.randomWord(length: 7000))
             for key in ["emptied", "replaced"] { try await client.put(key, "old") }
             for key in ["emptied", "replaced"] { try await client.get(key) }
             try await cluster.sleep(for: .milliseconds(200))
+
+            // A follower is disconnected, while both values change and a long one is added.
             let behind = (try await cluster.servers.checkOneLeader() + 1) % cluster.size
             cluster.servers.disconnect(behind)
             try await client.put("emptied", "")
             try await client.put("replaced", "new")
             for _ in 0..<14 { try await client.append("long", part) }
+
+            // It returns and receives the snapshot, while requests are duplicated and reordered.
             let usual = cluster.servers.conditions
             cluster.servers.conditions.duplication = 0.5
             cluster.servers.conditions.requestDelay = .zero ... .milliseconds(20)
@@ -273,7 +339,9 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
                 cluster.servers.inspect(behind)?.commitIndex == cluster.servers.commitCount
             }
             cluster.servers.conditions = usual
-            try await cluster.prefer(behind)
+
+            // It becomes the leader, and must return the new values.
+            try await cluster.forceElection(of: behind)
             try await client.expect("", at: "emptied")
             try await client.expect("new", at: "replaced")
             try await client.expect(String(repeating: part, count: 14), at: "long")
@@ -282,6 +350,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 
     /// Keys and values that are empty or contain spaces, line breaks or quotation marks must be restored unchanged from
     /// a snapshot.
+    ///
+    /// The test writes these strings, restarts all servers, and reads them back.
     func testAnyTextComesBackFromASnapshot() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 100, isTimed: true, points: 3) {
             try await $0.expectAnyText()
@@ -290,6 +360,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 
     /// With a `maxRaftState` of 1, every entry triggers a snapshot. The store must stay correct through crashes,
     /// partitions and lost messages.
+    ///
+    /// Three clients append and read, and each must get the values that it wrote (`wrongValue`).
     func testASnapshotForEachEntry() {
         keyValue(KVServer.self, Clerk.self, isUnreliable: true, maxRaftState: 1, points: 4) {
             try await $0.run(ClientLoad(clients: 3, crashes: true, partitions: true), isSizeChecked: false)
@@ -298,6 +370,9 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 
     /// Raft only: the leader changes every few round trips, with frequent snapshots. Followers must install them
     /// correctly over longer, shorter and newer logs.
+    ///
+    /// Invariants check each snapshot (`wrongSnapshot`), and the entries that a follower keeps after it (`logMismatch`,
+    /// `notDurable`).
     func testSnapshotsOfOneLeaderAfterAnother() {
         raft(Raft.self, servers: 3, points: 4, timeLimit: .seconds(800)) { cluster in
             cluster.snapshotInterval = 2 + cluster.random(below: 3)
@@ -317,11 +392,16 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 
     /// Raft only: random crashes, including crashes between saves, combine with partitions and lost, duplicated and
     /// late messages. Raft's invariants must hold.
+    ///
+    /// These include that each snapshot matches its index (`wrongSnapshot`), and is saved with its log (`notDurable`).
     func testSnapshotsInChaos() {
         raft(Raft.self, servers: 5, points: 6) { cluster in
+            // Servers take frequent snapshots, and sometimes crash right after a save.
             cluster.snapshotInterval = 7
             cluster.conditions.repliesOutliveServers = true
             cluster.nemesis.crashAfterSave = 0.002
+
+            // Clients submit commands during 12 s of random faults.
             async let clients: Void = cluster.submitCommands(for: .seconds(12))
             try await cluster.run([.crashes, .messages], for: .seconds(12))
             try await clients
@@ -331,27 +411,32 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
 
 extension KVCluster {
     /// Holds a follower's first replies until it has caught up and the leader has newer snapshots.
-    fileprivate func answerASnapshotLate(by client: KVClient<Clerk>, reaching mark: Mark) async throws {
+    fileprivate func expectNoResendAfterLateReply(by client: KVClient<Clerk>, reaching mark: Mark) async throws {
         setReach(of: client, to: Array(0..<size))
         let leader = try await servers.checkOneLeader()
         let (behind, value) = ((leader + 1) % size, String(repeating: "w", count: 2000))
+
+        // A follower misses three puts. It restarts and receives a snapshot, but the network holds its replies.
         servers.crash(behind)
         for number in 0..<3 { try await client.put("\(number)", value) }
         let answers = MessageMatch.replies(from: [behind], to: [leader])
         let late = world.messages.hold(answers)
         servers.start(behind)
         try await sleep(for: .milliseconds(250))
-        // The newer rule takes precedence.
+
+        // Its later replies arrive normally, because the newer rule takes precedence.
         world.messages.delay(answers, by: .zero)
         for number in 0..<3 {
             try await sleep(for: .milliseconds(300))
             try await client.put("\(number)", value)
         }
-        let haveAll = try await world.wait(within: .seconds(1)) {
+        let areCaughtUp = try await world.wait(within: .seconds(1)) {
             Set((0..<size).map { servers.inspect($0)?.commitIndex }).count == 1
         }
-        guard haveAll else { return }
+        guard areCaughtUp else { return }
         try await sleep(for: .milliseconds(300))
+
+        // The old replies arrive, and must not make the leader send a snapshot again.
         let before = servers.bytesSent
         mark.reach(if: late.heldCount > 0)
         late.end()
@@ -362,14 +447,14 @@ extension KVCluster {
     }
 
     /// Restarts the other servers with very slow clocks, so that the given server's election timer expires first.
-    fileprivate func prefer(_ heir: Int) async throws {
+    fileprivate func forceElection(of nextLeader: Int) async throws {
         let election = world.mark("the follower that was behind becomes the leader")
-        let others = (0..<size).filter { $0 != heir }
+        let others = (0..<size).filter { $0 != nextLeader }
         for server in others {
             servers.setClockRate(0.05, of: server)
             servers.restart(server)
         }
-        let isElected = try await world.wait(within: .seconds(3)) { servers.status(of: heir)?.isLeader == true }
+        let isElected = try await world.wait(within: .seconds(3)) { servers.status(of: nextLeader)?.isLeader == true }
         election.reach(if: isElected)
         for server in others { servers.setClockRate(1, of: server) }
     }
@@ -377,7 +462,7 @@ extension KVCluster {
     /// Reconnects an old leader that lacks the last entry and may have conflicting ones. The new leader's log has all
     /// the entries that it needs.
     /// - Parameter end: the last log index when all servers last restarted.
-    fileprivate func bringBack(
+    fileprivate func reconnectOldLeader(
         withWrongEntries: Bool, behind end: Int, by client: KVClient<Clerk>, reaching mark: Mark
     ) async throws {
         let stranded = makeClient()
@@ -406,7 +491,8 @@ extension KVCluster {
             to: "catch up S\(leader), which has the same snapshot of 80,000 bytes and needs only the entries after it")
     }
 
-    fileprivate func restartWhileDeaf(_ clients: [KVClient<Clerk>], _ round: Int, _ others: [KVClient<Clerk>])
+    /// Drops the replies to `clients`. Meanwhile, `others` write enough for a snapshot and all servers restart, twice.
+    fileprivate func restartWhileRepliesAreLost(_ clients: [KVClient<Clerk>], _ round: Int, _ others: [KVClient<Clerk>])
         async throws
     {
         // Long enough for the write to be executed, too short for its reply.
@@ -443,7 +529,7 @@ extension RaftCluster {
                     : "How long does a candidate wait before its next election?"))
     }
 
-    fileprivate func tookStaleSnapshot(
+    fileprivate func staleSnapshotFailure(
         _ server: Int, _ term: Int, _ index: Int, from leader: Int, _ older: Int
     ) -> LabFailure {
         LabFailure(
@@ -460,14 +546,16 @@ extension RaftCluster {
 
     /// One of three servers needs a snapshot, but rejects it because it is in a newer term. One rejection deposes the
     /// leader, and the others arrive after it has been elected again.
-    fileprivate func hearLateOfARefusedSnapshot() async throws {
+    fileprivate func expectCatchUpAfterLateRejection() async throws {
         let lateRejection = world.mark("a rejection arrives after the leader has been elected again")
         let leader = try await checkOneLeader()
         let (behind, third) = ((leader + 1) % size, (leader + 2) % size)
         let term = status(of: leader)?.term ?? 0
         let (messages, toBehind) = (world.messages, MessageMatch.requests(from: [leader, third], to: [behind]))
+
+        // An isolated follower misses entries that the leader compacts, and moves to a newer term.
         messages.drop(.requests(from: [behind], to: [leader, third]))
-        let unheard = messages.drop(toBehind)
+        let lostRequests = messages.drop(toBehind)
         for number in 0..<20 { try await agree(on: "with two, \(number)", servers: size - 1, retry: true) }
         // A server with PreVote does not increase its term on its own, so this case cannot arise.
         guard try await world.wait(within: .seconds(2), until: { status(of: behind)?.term ?? 0 > term }) else {
@@ -475,17 +563,23 @@ extension RaftCluster {
         }
         // This makes the same leader win the election for the newest term.
         for server in [behind, third] { setClockRate(0.05, of: server) }
-        let refusals = messages.hold(.replies(from: [behind], to: [leader]))
-        unheard.end()
-        try await world.wait(within: .milliseconds(500)) { refusals.heldCount > 1 }
+
+        // The follower rejects several snapshots, and the network holds its replies.
+        let rejections = messages.hold(.replies(from: [behind], to: [leader]))
+        lostRequests.end()
+        try await world.wait(within: .milliseconds(500)) { rejections.heldCount > 1 }
         messages.drop(toBehind)
-        refusals.release(1)
+
+        // The first rejection deposes the leader. The others arrive after its re-election.
+        rejections.release(1)
         let isElected = try await world.wait(within: .seconds(2)) {
             status(of: leader).map { $0.isLeader && $0.term > term } ?? false
         }
-        lateRejection.reach(if: isElected && refusals.heldCount > 0)
-        refusals.end()
+        lateRejection.reach(if: isElected && rejections.heldCount > 0)
+        rejections.end()
         try await sleep(for: .milliseconds(20))
+
+        // The faults end. The leader must send the snapshot again, so that the follower catches up.
         messages.endAll()
         for server in [behind, third] { setClockRate(1, of: server) }
         let index = lastApplied

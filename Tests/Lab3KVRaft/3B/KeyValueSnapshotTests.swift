@@ -3,6 +3,9 @@ import Lab3KVRaftSolution
 
 /// Lab 3B: the key/value store takes snapshots, which keep Raft's state within eight times `maxRaftState`. These are
 /// MIT's tests.
+///
+/// Tests/Lab3KVRaft/3A/KeyValueTests.swift describes the rounds of a `ClientLoad`. Here each round also checks the size
+/// of Raft's state (`stateTooLarge`).
 final class KeyValueSnapshotTests: LabTestCase {
     /// A partitioned server misses entries that the others compact. It must catch up from a snapshot and then serve as
     /// part of the only majority.
@@ -11,6 +14,8 @@ final class KeyValueSnapshotTests: LabTestCase {
             let client = cluster.makeClient()
             try await client.put("a", "A")
             try await client.expect("A", at: "a")
+
+            // Server 2 misses fifty puts, which the other two must compact.
             cluster.servers.partition([[0, 1], [2]])
             let inMajority = cluster.makeClient()
             cluster.setReach(of: inMajority, to: [0, 1])
@@ -19,14 +24,17 @@ final class KeyValueSnapshotTests: LabTestCase {
             try await inMajority.put("b", "B")
             try cluster.expectSizes()
 
+            // Now every commit needs server 2, so it must install a snapshot. No value may be lost.
             cluster.servers.partition([[0, 2], [1]])
-            let withTheOther = cluster.makeClient()
-            cluster.setReach(of: withTheOther, to: [0, 2])
-            try await withTheOther.put("c", "C")
-            try await withTheOther.put("d", "D")
+            let inNewMajority = cluster.makeClient()
+            cluster.setReach(of: inNewMajority, to: [0, 2])
+            try await inNewMajority.put("c", "C")
+            try await inNewMajority.put("d", "D")
             for (key, value) in [("a", "A"), ("b", "B"), ("1", "1"), ("49", "49")] {
-                try await withTheOther.expect(value, at: key)
+                try await inNewMajority.expect(value, at: key)
             }
+
+            // The network heals, and the store must still have the values of both partitions.
             cluster.servers.heal()
             try await client.put("e", "E")
             for (key, value) in [("c", "C"), ("e", "E"), ("1", "1")] { try await client.expect(value, at: key) }
@@ -37,6 +45,8 @@ final class KeyValueSnapshotTests: LabTestCase {
     func testSnapshotSize() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 4) { cluster in
             let client = cluster.makeClient()
+
+            // The client overwrites and reads one key, within limits on time and RPCs.
             try await cluster.expectCheap(800, within: .seconds(20), besidesTravel: true) {
                 for _ in 0..<200 {
                     for value in ["0", "1"] {
@@ -45,6 +55,8 @@ final class KeyValueSnapshotTests: LabTestCase {
                     }
                 }
             }
+
+            // The log must have been compacted, and the snapshot must not grow with the number of operations.
             try cluster.expectSizes()
             try cluster.expectSnapshots(atMost: 500)
         }

@@ -1,9 +1,10 @@
+import Lab2RaftMITGrading
 import Lab2RaftSolution
 import Lab3KVRaftGrading
 
 /// Lab 3B, Raft only: snapshots replace log entries (section 7 of the Raft paper). MIT3D has the same tests.
 ///
-/// The steps of each test are in Sources/Lab2Raft/Grading/Scenarios/RaftScenarios+Snapshots.swift.
+/// This class only assigns the points. The tests themselves are in Tests/Lab2Raft/MIT/SnapshotTests.swift.
 final class RaftSnapshotTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .keyValue }
 

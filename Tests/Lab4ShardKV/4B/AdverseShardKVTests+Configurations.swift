@@ -7,21 +7,25 @@ extension AdverseShardKVTests {
     /// No group can reach the shard master for several seconds while configurations change. The groups must catch up
     /// without losing an append.
     func testTheMasterIsUnreachable() {
-        shardKV(
-            Lab4.self, maxRaftState: 1000, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, points: 4) { cluster in
             try await cluster.join(100, 101)
             try await cluster.appendAllTheTime {
                 try await cluster.sleep(for: .milliseconds(500))
+
+                // While clients append, all groups lose contact with the shard master.
                 let (masters, servers) = (cluster.master.servers.numbers, cluster.machines(of: cluster.groupNumbers))
                 cluster.setLinks(from: masters, to: servers, areUp: false)
                 cluster.setLinks(from: servers, to: masters, areUp: false)
+
+                // They miss four configurations, which the clerks can already see.
                 try await cluster.join(102)
                 try await cluster.sleep(for: .seconds(2))
                 try await cluster.leave(100)
                 try await cluster.sleep(for: .seconds(2))
                 try await cluster.join(100)
                 try await cluster.leave(101)
+
+                // The network heals. The groups must catch up, and every append must appear once.
                 cluster.setLinks(from: masters, to: servers, areUp: true)
                 cluster.setLinks(from: servers, to: masters, areUp: true)
                 try await cluster.sleep(for: .seconds(2))
@@ -37,14 +41,20 @@ extension AdverseShardKVTests {
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
             let masters = cluster.master.servers.numbers
-            for (giver, taker) in [(100, 101), (101, 100)] {
-                let shard = try await cluster.shards(of: giver)[0]
+            for (oldOwner, newOwner) in [(100, 101), (101, 100)] {
+                let shard = try await cluster.shards(of: oldOwner)[0]
                 guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }) else { continue }
-                cluster.setLinksBetween(cluster.machines(of: [taker]), masters, areUp: false)
-                try await cluster.administrator.move(shard: shard, to: taker)
+
+                // A shard is moved, but only its old owner can learn of that.
+                cluster.setLinksBetween(cluster.machines(of: [newOwner]), masters, areUp: false)
+                try await cluster.administrator.move(shard: shard, to: newOwner)
                 try await cluster.sleep(for: .milliseconds(700))
-                cluster.setLinksBetween(cluster.machines(of: [giver]), masters, areUp: false)
-                cluster.setLinksBetween(cluster.machines(of: [taker]), masters, areUp: true)
+
+                // Now only the new owner can reach the shard master.
+                cluster.setLinksBetween(cluster.machines(of: [oldOwner]), masters, areUp: false)
+                cluster.setLinksBetween(cluster.machines(of: [newOwner]), masters, areUp: true)
+
+                // Both know of the move, so the shard must be served within 5 s.
                 let limit = Duration.seconds(5)
                 cluster.world.enforces(limit, .unanswered)
                 let isServed = try await cluster.world.ends(within: limit) {
@@ -52,15 +62,17 @@ extension AdverseShardKVTests {
                 }
                 guard isServed else {
                     throw LabFailure(
-                        .unanswered, nodes: cluster.machines(of: [giver, taker]),
+                        .unanswered, nodes: cluster.machines(of: [oldOwner, newOwner]),
                         message: """
-                            shard \(shard) has moved to group \(taker), which has been connected to the shard master \
-                            for 5 s, but no group serves the shard. The previous owner, group \(giver), knows of the \
-                            move, but can no longer reach the shard master.
+                            shard \(shard) has moved to group \(newOwner), which has been connected to the shard \
+                            master for 5 s, but no group serves the shard. The previous owner, group \(oldOwner), \
+                            knows of the move, but can no longer reach the shard master.
                             """,
                         question: "Does a call to the shard master that gets no reply block the group's hand-overs?")
                 }
-                cluster.setLinksBetween(cluster.machines(of: [giver]), masters, areUp: true)
+
+                // The network heals, and all values must be intact.
+                cluster.setLinksBetween(cluster.machines(of: [oldOwner]), masters, areUp: true)
                 try await cluster.expect(values, by: client)
             }
         }
@@ -77,25 +89,32 @@ extension AdverseShardKVTests {
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
             for group in [101, 101, 102, 100] {
+                // All groups leave.
                 for present in try await cluster.administrator.query().groups.keys.sorted() {
                     try await cluster.leave(present)
                 }
                 // This may add another configuration in which the shards have no owner.
                 try await cluster.leave(102)
-                let isNobodys = try await cluster.world.wait(within: .seconds(2)) {
+                let areUnowned = try await cluster.world.wait(within: .seconds(2)) {
                     cluster.groupNumbers.allSatisfy { cluster.reached(by: $0) == cluster.master.latestNumber }
                 }
+
+                // A client asks the last owner, which must not return the value.
                 let (reader, known, isAnswered) = (cluster.makeClient(), values, Flag())
                 async let other: Void = {
                     try await client.expect(known[1], at: "1")
                     isAnswered.isSet = true
                 }()
                 try await cluster.sleep(for: .milliseconds(100))
-                if isNobodys, isAnswered.isSet { throw cluster.answeredForNobody() }
-                noOwner.reach(if: isNobodys)
+                if areUnowned, isAnswered.isSet { throw cluster.unownedShardFailure() }
+                noOwner.reach(if: areUnowned)
+
+                // All servers restart, and a new client begins a get too.
                 cluster.restartAll()
                 async let answer: Void = reader.expect(known[0], at: "0")
                 try await cluster.sleep(for: .milliseconds(100 + cluster.random(below: 500)))
+
+                // A group joins. Both gets must complete, and no value may be lost.
                 try await cluster.join(group)
                 try await answer
                 try await other
@@ -111,15 +130,15 @@ extension AdverseShardKVTests {
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
-            for (round, hidden) in [0, 1, 2, 0].enumerated() {
-                // The server that the configuration omits is down, so one of the other two is the leader. That is the
-                // one that was running before or, in the last round, possibly the one that was omitted and has had time
-                // to catch up.
+            for (round, omitted) in [0, 1, 2, 0].enumerated() {
+                // Group 101 joins with two of its three servers, a different pair in each round. The third is down, so
+                // one of the pair leads. In the last round, the server that was down gets time to catch up, so that it
+                // can be elected.
                 cluster[101].startAll()
                 if round == 3 { try await cluster.sleep(for: .milliseconds(500)) }
-                cluster[101].crash(hidden)
+                cluster[101].crash(omitted)
                 var names = cluster[101].names
-                names.remove(at: hidden)
+                names.remove(at: omitted)
                 try await cluster.administrator.join([101: names])
                 // A group that joins while it is present may keep its servers. In that case, those servers must be
                 // running.
@@ -129,9 +148,13 @@ extension AdverseShardKVTests {
                         cluster[101].crash(server)
                     }
                 }
+
+                // The other group and the clerk must find the listed servers.
                 try await cluster.settle()
                 try await cluster.expectAndAppend(&values, by: client)
                 guard round < 2 else { continue }
+
+                // In the first two rounds, the group leaves before it joins again.
                 try await cluster.leave(101)
                 try await cluster.settle()
                 try await cluster.expectAndAppend(&values, by: client)
@@ -140,6 +163,8 @@ extension AdverseShardKVTests {
             // List the leader last, so that its index is out of range once the list is shorter.
             let leader = cluster[101].leader ?? 0
             let names = (1...3).map { cluster[101].names[(leader + $0) % 3] }
+
+            // The group rejoins with all three servers, and then without the last. All values must stay available.
             for count in [3, 2] {
                 try await cluster.leave(101)
                 try await cluster.settle()
@@ -156,20 +181,27 @@ extension AdverseShardKVTests {
     /// configurations like any others.
     func testRequestsNameWhatIsNotThere() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+            // Three requests change nothing, before any group has joined. The first group must still serve all keys.
             try await cluster.leave(102)
             try await cluster.administrator.move(shard: 0, to: 100)
             try await cluster.join([])
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
+
+            // A redundant join and two impossible moves must not disturb it.
             try await cluster.join(100)
             try await cluster.administrator.move(shard: 1, to: 102)
             try await cluster.administrator.move(shard: -1, to: 100)
             try await cluster.expectAndAppend(&values, by: client)
+
+            // A second group joins amid redundant requests, and must receive its shards.
             try await cluster.join(100, 101)
             try await cluster.leave(102)
             try await cluster.leave([])
             try await cluster.expectAndAppend(&values, by: client)
+
+            // The first group leaves amid redundant requests, and must hand over the rest.
             try await cluster.leave(100, 102)
             try await cluster.administrator.move(shard: 2, to: 101)
             try await cluster.join(101)
@@ -189,9 +221,12 @@ extension AdverseShardKVTests {
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
             for (group, other, server) in [(100, 101, 0), (101, 100, 0), (100, 101, 1), (101, 100, 2)] {
+                // One server is cut off from its group and the shard master.
                 let behind = cluster[group].numbers[server]
                 let rest = cluster[group].numbers.filter { $0 != behind } + cluster.master.servers.numbers
                 cluster.setLinksBetween([behind], rest, areUp: false)
+
+                // A client that waits for more than 3 s is disconnected from that server.
                 var stuck: [Int] = []
                 cluster.didWait = { [unowned cluster] client, duration in
                     guard duration > .seconds(3), !stuck.contains(client) else { return }
@@ -201,14 +236,20 @@ extension AdverseShardKVTests {
                 // If this server was the leader, a call that is made before the next election could wait on it for the
                 // whole partition.
                 try await cluster.world.wait(within: .seconds(5)) { ![nil, server].contains(cluster[group].leader) }
+
+                // A shard leaves the group and returns. The values must be right after each move.
                 let shard = try await cluster.shards(of: group)[0]
                 for owner in [other, group] {
                     try await cluster.administrator.move(shard: shard, to: owner)
                     try await cluster.expectAndAppend(&values, by: client)
                 }
+
+                // The outdated server restarts. A new client, which may try it first, must get the current values.
                 cluster[group].crash(server)
                 cluster[group].start(server)
                 try await cluster.expect(values, by: cluster.makeClient())
+
+                // The network heals before the next round.
                 cluster.didWait = nil
                 cluster.setLinksBetween([behind], rest + stuck, areUp: true)
                 try await cluster.expect(values, by: client)
@@ -223,23 +264,34 @@ extension AdverseShardKVTests {
             try await cluster.join(100, 101)
             let writer = cluster.makeClient()
             var values = try await cluster.fill(by: writer)
-            for (giver, taker) in [(100, 101), (101, 100)] {
-                let shard = try await cluster.shards(of: giver)[0]
+            for (oldOwner, newOwner) in [(100, 101), (101, 100)] {
+                let shard = try await cluster.shards(of: oldOwner)[0]
                 guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }) else { continue }
+
+                // A reader caches the current configuration.
                 let reader = cluster.makeClient()
                 try await reader.expect(values[key], at: "\(key)")
+
+                // As soon as the shard arrives, messages from its new owner to the old one are lost.
                 cluster.didArrive = { [weak cluster] arrived, group in
-                    guard let cluster, arrived == shard, group == taker else { return }
+                    guard let cluster, arrived == shard, group == newOwner else { return }
                     cluster.setLinks(
-                        from: cluster.machines(of: [taker]), to: cluster.machines(of: [giver]), areUp: false)
+                        from: cluster.machines(of: [newOwner]), to: cluster.machines(of: [oldOwner]), areUp: false)
                 }
                 defer { cluster.didArrive = nil }
-                try await cluster.administrator.move(shard: shard, to: taker)
+
+                // The shard moves, and its value changes.
+                try await cluster.administrator.move(shard: shard, to: newOwner)
                 try await writer.append("\(key)", " since")
                 values[key] += " since"
+
+                // The reader asks the old owner first, which still has a copy. It must get the new value.
                 try await reader.expect(values[key], at: "\(key)")
+
+                // The network heals before the next round.
                 cluster.didArrive = nil
-                cluster.setLinks(from: cluster.machines(of: [taker]), to: cluster.machines(of: [giver]), areUp: true)
+                cluster.setLinks(
+                    from: cluster.machines(of: [newOwner]), to: cluster.machines(of: [oldOwner]), areUp: true)
                 try await cluster.expect(values, by: writer)
             }
         }
@@ -252,6 +304,8 @@ extension AdverseShardKVTests {
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
+
+            // A shard moves thirty times, and then group 100 leaves.
             let shard = try await cluster.shards(of: 101)[0]
             for _ in 0..<15 {
                 for group in [100, 101] { try await cluster.administrator.move(shard: shard, to: group) }
@@ -262,9 +316,13 @@ extension AdverseShardKVTests {
                 [100, 101].allSatisfy { cluster.reached(by: $0) >= cluster.master.latestNumber }
             }
             try await cluster.expect(values, by: client)
+
+            // Group 100 has handed over everything, and is shut down.
             cluster[100].crashAll()
             // A call to a server that is down now takes a long time to fail.
             cluster.world.network.conditions.setLongDelays(true)
+
+            // A clerk that tried each old configuration in turn would exceed the limit on waiting (`unanswered`).
             try await cluster.expect(values, by: cluster.makeClient())
         }
     }
@@ -277,6 +335,7 @@ extension AdverseShardKVTests {
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
             for server in 0..<cluster.master.servers.size {
+                // While one server of the shard master is down, all shards must move to the other group.
                 cluster.master.servers.crash(server)
                 try await server % 2 == 0 ? cluster.join(101) : cluster.join(100)
                 try await server % 2 == 0 ? cluster.leave(100) : cluster.leave(101)
@@ -284,10 +343,13 @@ extension AdverseShardKVTests {
                 try await cluster.expectAndAppend(&values, by: client)
                 cluster.master.servers.start(server)
             }
+
+            // Each server in turn is cut off from the other two. The groups must learn the next configuration within 10
+            // s.
             try await cluster.join(100)
             for server in 0..<cluster.master.servers.size {
                 try await cluster.expect(values, by: client)
-                try await cluster.expectConfiguration(pastMaster: server)
+                try await cluster.expectConfiguration(despiteStaleMaster: server)
             }
         }
     }
@@ -296,7 +358,7 @@ extension AdverseShardKVTests {
 extension ShardCluster {
     /// Cuts one server of the shard master off from the other two, which then add a configuration. Groups 100 and 101
     /// must apply it.
-    fileprivate func expectConfiguration(pastMaster server: Int) async throws {
+    fileprivate func expectConfiguration(despiteStaleMaster server: Int) async throws {
         master.setLinks(of: server, areUp: false)
         defer { master.setLinks(of: server, areUp: true) }
         // If this server was the leader, a call that is made before the next election could wait on it for the whole
@@ -325,7 +387,7 @@ extension ShardCluster {
     }
 
     /// The failure for a client that got an answer while no group owned any shard.
-    fileprivate func answeredForNobody() -> LabFailure {
+    fileprivate func unownedShardFailure() -> LabFailure {
         LabFailure(
             .unexpectedAnswer, nodes: machines(of: groupNumbers),
             message: """

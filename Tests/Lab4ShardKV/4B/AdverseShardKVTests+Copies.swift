@@ -15,6 +15,9 @@ extension AdverseShardKVTests {
                 try await cluster.join(100, 101)
                 let (slow, shard) = (cluster.makeClient(), cluster.shard(of: key))
                 try await slow.put("\(key)", "begin")
+
+                // For a second, requests take 4 s to arrive. A retry completes the put, while earlier copies are in
+                // flight.
                 let (machine, servers) = (slow.machineNumber, cluster.machines(of: cluster.groupNumbers))
                 cluster.setLatency(.seconds(4), from: [machine], to: servers)
                 async let first: Void = slow.put("\(key)", "old")
@@ -25,11 +28,15 @@ extension AdverseShardKVTests {
                 // write. The key's value is also empty, as if it had never been written.
                 try await slow.put("\(key)", "")
                 try await slow.get("\(key)")
+
+                // The shard leaves its group and returns. Its duplicate table must travel with it.
                 if let isLast {
-                    try await cluster.leaveToNobody(shard, isOwnerLast: isLast)
+                    try await cluster.removeAllGroupsAndRejoin(shard, isOwnerLast: isLast)
                 } else {
                     try await cluster.moveAwayAndBack(shard)
                 }
+
+                // Forty clients overwrite the value. The old copies then arrive, and must not change it.
                 for number in 0..<40 { try await cluster.makeClient().put("\(key)", "new \(number)") }
                 try await cluster.sleep(for: .seconds(3))
                 try await cluster.makeClient().expect("new 39", at: "\(key)")
@@ -41,21 +48,28 @@ extension AdverseShardKVTests {
     /// not be executed again.
     func testAClientIsAwayForLong() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
+            // The third group is not needed.
             cluster[102].crashAll()
             try await cluster.join(100, 101)
             let (away, other) = (cluster.makeClient(), cluster.makeClient())
             try await away.put("0", "begin")
+
+            // An append is executed, but its reply is lost.
             let servers = Set(cluster.machines(of: [100, 101]) + cluster.master.servers.numbers)
             let messages = cluster.world.messages
             messages.drop(.replies(from: servers, to: [away.machineNumber]))
             async let write: Void = away.append("0", " and more")
             try await cluster.sleep(for: .milliseconds(100))
+
+            // Its client is cut off for 30 s, while the shard moves back and forth.
             messages.drop(.requests(from: [away.machineNumber], to: servers))
             for number in 0..<6 {
                 try await cluster.sleep(for: .seconds(5))
                 try await cluster.administrator.move(shard: cluster.shard(of: 0), to: 100 + number % 2)
                 try await other.put("1", "\(number)")
             }
+
+            // The client returns and retries. The append must appear only once.
             messages.endAll()
             try await write
             try await other.expect("begin and more", at: "0")
@@ -76,17 +90,25 @@ extension AdverseShardKVTests {
                 let others = try await cluster.shards(of: second)
                 guard let key = values.indices.first(where: { cluster.shard(of: $0) == shard }) else { continue }
                 try await slow.expect(values[key], at: "\(key)")
+
+                // An append's first request will take 4 s to arrive.
                 cluster.setLatency(.seconds(4), from: [slow.machineNumber], to: cluster.machines(of: [first]))
                 async let write: Void = slow.append("\(key)", " once")
                 try await cluster.sleep(for: .milliseconds(100))
                 cluster.setLatency(nil, from: [slow.machineNumber], to: cluster.machines(of: [first]))
+
+                // The shard moves, and a retry completes the append.
                 try await cluster.administrator.move(shard: shard, to: second)
                 try await write
                 values[key] += " once"
+
+                // The client writes to the other shards of the new owner.
                 for other in values.indices where others.contains(cluster.shard(of: other)) {
                     try await slow.append("\(other)", " later")
                     values[other] += " later"
                 }
+
+                // The shard returns, and the first request arrives. The append must appear only once.
                 try await cluster.administrator.move(shard: shard, to: first)
                 try await cluster.sleep(for: .seconds(4))
                 try await cluster.expect(values, by: reader)
@@ -104,25 +126,30 @@ extension AdverseShardKVTests {
             let limit = Duration.seconds(5)
             cluster.world.enforces(limit, .unanswered)
             for round in 0..<4 {
+                // The client restarts. Each append of its new clerk must be answered within 5 s.
                 client = cluster.restart(client)
                 for key in values.indices {
                     let isDone = try await cluster.world.ends(within: limit) { [client] in
                         try await client.append("\(key)", " \(round)")
                     }
                     guard isDone else {
-                        throw cluster.takenForACopy(.unanswered, key, of: client, "had no answer within 5 s")
+                        throw cluster.ignoredWriteFailure(.unanswered, key, of: client, "had no answer within 5 s")
                     }
                     values[key] += " \(round)"
                 }
+
+                // Each must also have taken effect.
                 let reader = cluster.makeClient()
                 for key in values.indices where try await !reader.get("\(key)").hasSuffix(" \(round)") {
-                    throw cluster.takenForACopy(
+                    throw cluster.ignoredWriteFailure(
                         .wrongValue, key, of: client,
                         """
                         the append returned without taking effect
                         """)
                 }
                 try await cluster.expect(values, by: reader)
+
+                // Half of the shards move, with their duplicate tables.
                 try await round % 2 == 0 ? cluster.leave(101) : cluster.join(101)
                 try await cluster.settle()
             }
@@ -133,7 +160,7 @@ extension AdverseShardKVTests {
 extension ShardCluster {
     /// The failure for a restarted client whose write was not executed.
     /// - Parameter outcome: what happened; it follows "Its new clerk appended to key '1', and" in the message.
-    fileprivate func takenForACopy(
+    fileprivate func ignoredWriteFailure(
         _ kind: LabFailure.Kind, _ key: Int, of client: KVClient<Clerk>, _ outcome: String
     ) -> LabFailure {
         LabFailure(
@@ -149,7 +176,7 @@ extension ShardCluster {
     }
 
     /// Removes both groups, so that a shard has no owner for a while, and then adds its old owner again.
-    fileprivate func leaveToNobody(_ shard: Int, isOwnerLast: Bool) async throws {
+    fileprivate func removeAllGroupsAndRejoin(_ shard: Int, isOwnerLast: Bool) async throws {
         let owner = try await administrator.query().shards[shard]
         let other = owner == 100 ? 101 : 100
         for group in isOwnerLast ? [other, owner] : [owner, other] {

@@ -11,6 +11,8 @@ extension AdverseShardKVTests {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
             let count = 40
+
+            // Each client appends to one key three times. After every fifth client, a group joins or leaves.
             for number in 0..<count {
                 let client = cluster.makeClient()
                 let key = "\(cluster.random(below: 10))"
@@ -19,6 +21,8 @@ extension AdverseShardKVTests {
                 if number % 10 == 0 { try await cluster.join(102) }
                 if number % 10 == 5 { try await cluster.leave(102) }
             }
+
+            // No server may have more than forty entries in its tables, or a request that still waits.
             try await cluster.sleep(for: .seconds(2))
             try cluster.expectBoundedMemory(clients: count)
         }
@@ -31,16 +35,18 @@ extension AdverseShardKVTests {
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
             for key in 0..<10 { try await client.put("\(key)", "") }
+
+            // Measure the time and the RPCs of 200 sequential appends.
             let (start, before, count) = (cluster.world.now, cluster.world.network.traffic, 200)
             for number in 0..<count { try await client.append("\(number % 10)", " \(number)") }
             let (duration, rpcs) = (cluster.world.now - start, cluster.world.network.traffic.calls - before.calls)
 
             // Each append needs its request and at most two messages to each follower. In addition, each second allows
             // ten heartbeats and twenty polls by each group, which may go through the shard master's log.
-            let (heartbeats, questions) = (4 * 2 * 10, 3 * 20 * 5)
-            let bound = count * 5 + Int(duration / .seconds(1) * Double(heartbeats + questions)) + 60
+            let (heartbeats, polls) = (4 * 2 * 10, 3 * 20 * 5)
+            let bound = count * 5 + Int(duration / .seconds(1) * Double(heartbeats + polls)) + 60
             cluster.world.enforces(2, "RPCs", .tooFewRPCs)
-            for figure in [5, heartbeats + questions, 60] { cluster.world.enforces(figure, "RPCs", .tooManyRPCs) }
+            for figure in [5, heartbeats + polls, 60] { cluster.world.enforces(figure, "RPCs", .tooManyRPCs) }
             if rpcs < 2 * count {
                 throw LabFailure(
                     .tooFewRPCs, nodes: cluster.machines(of: [100, 101]),
@@ -65,13 +71,20 @@ extension AdverseShardKVTests {
                 )
                 try cluster.report(failure, exceeding: bound, since: before, over: duration, appends: (count, client))
             }
-            // Three operations in each heartbeat interval, as in Lab 3.
+
+            // The service must complete three operations in each heartbeat interval, as in Lab 3.
             let limit = Duration.seconds(Double(count) / 30)
             let cause = duration > limit ? try await cluster.requirementOfSlowRaft(probing: client) : nil
             try cluster.expectTime(
                 duration, atMost: limit, to: "perform \(count) sequential appends", citing: cause)
-            try await cluster.expectFewQuestions()
+
+            // An idle service may send only heartbeats and polls.
+            try await cluster.expectLowIdleTraffic()
+
+            // A shard must move within 1.5 s.
             try await cluster.expectQuickMove(by: client)
+
+            // Only leaders may work on a migration, and they must stop when it is complete.
             try await cluster.expectLeadersToMoveShards()
             try await cluster.expectSilenceBetweenGroups()
         }
@@ -89,27 +102,35 @@ extension AdverseShardKVTests {
             guard let shard = try await cluster.shards(of: 100).first,
                 let key = (0..<10).first(where: { cluster.shard(of: $0) == shard })
             else { return }
+
+            // Group 100 crashes and leaves, so an append has to wait for its shard.
             cluster[100].crashAll()
             try await cluster.leave(100)
             try await cluster.settle()
             var waiting = [Task { try await client.append("\(key)", " at last") }]
-            // The clerk first has to find out that the group is down.
+
+            // Once the clerk has found out that the group is down, it must retry at a moderate rate.
             try await cluster.sleep(for: .seconds(1))
-            try await cluster.expectPatience(seconds: 2)
+            try await cluster.expectModerateRetries(seconds: 2)
+
+            // Four readers begin to wait at different times.
             for _ in 0..<4 {
                 let reader = cluster.makeClient()
                 waiting.append(Task { _ = try await reader.get("\(key)") })
                 try await cluster.sleep(for: .milliseconds(1300))
             }
+
+            // The group restarts and hands over the shard. All five clients must then be answered within 2 s.
             try await cluster.expectAnswers(to: waiting, onceServed: shard)
             values[key] += " at last"
             try await client.expect(values[key], at: "\(key)")
-            // Repeat while the shard has no owner.
+
+            // A clerk must also pause while the shard has no owner.
             try await cluster.leave(101)
             try await cluster.sleep(for: .milliseconds(500))
             let value = values[key]
             async let answer: Void = client.expect(value, at: "\(key)")
-            try await cluster.expectPatience(seconds: 2)
+            try await cluster.expectModerateRetries(seconds: 2)
             try await cluster.join(101)
             try await answer
         }
@@ -119,20 +140,27 @@ extension AdverseShardKVTests {
     /// other group must pause between retries.
     func testWhoIsBehindIsAskedSeldom() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+            // With fast replies, a caller that does not pause sends very many requests.
             cluster.world.network.conditions.latency = .uniform(.microseconds(100) ... .microseconds(500))
             try await cluster.join(100, 101)
             let writer = cluster.makeClient()
             var values = try await cluster.fill(by: writer)
-            for (giver, taker) in [(100, 101), (101, 100)] {
-                let shard = try await cluster.shards(of: giver)[0]
+            for (oldOwner, newOwner) in [(100, 101), (101, 100)] {
+                let shard = try await cluster.shards(of: oldOwner)[0]
                 guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }) else { continue }
+
+                // Group 101 cannot learn that it gains a shard or, in the second round, that it loses one.
                 let (behind, masters) = (cluster.machines(of: [101]), cluster.master.servers.numbers)
                 cluster.setLinksBetween(behind, masters, areUp: false)
-                try await cluster.administrator.move(shard: shard, to: taker)
+                try await cluster.administrator.move(shard: shard, to: newOwner)
                 try await cluster.sleep(for: .milliseconds(500))
+
+                // A client and group 100 keep retrying, and must stay within the limit on RPCs.
                 let client = cluster.makeClient()
                 async let write: Void = client.append("\(key)", " at last")
-                try await cluster.expectPatience(seconds: 2)
+                try await cluster.expectModerateRetries(seconds: 2)
+
+                // Group 101 learns of the move. The append must complete, and take effect once.
                 cluster.setLinksBetween(behind, masters, areUp: true)
                 try await write
                 values[key] += " at last"
@@ -144,7 +172,7 @@ extension AdverseShardKVTests {
 
 extension ShardCluster {
     /// Checks that an idle service sends only heartbeats and polls for the next configuration.
-    fileprivate func expectFewQuestions() async throws {
+    fileprivate func expectLowIdleTraffic() async throws {
         let (before, seconds) = (world.network.traffic, 2)
         try await expectQuietFollowers(for: seconds, in: groupNumbers, while: "no client made a request")
         let rpcs = world.network.traffic.calls - before.calls
@@ -227,12 +255,7 @@ extension ShardCluster {
         let (before, leaders, bound) = (world.network.traffic, groups.map { self[$0].leader }, 10)
         world.enforces(bound, "RPCs", .tooManyRPCs)
         // A follower may answer each request of its leader with a message of its own.
-        var answers: [Int: MessageRule] = [:]
-        for numbers in groups.map({ self[$0].numbers }) where world.revision.allowsRequestsAsReplies {
-            for number in numbers {
-                answers[number] = world.messages.count(.requests(from: [number], to: Set(numbers)))
-            }
-        }
+        let answers = countRequestsWithinGroups(groups)
         defer { for number in answers.keys.sorted() { answers[number]?.end() } }
         try await sleep(for: .seconds(seconds))
         for (group, leader) in zip(groups, leaders) where self[group].leader == leader {
@@ -258,6 +281,7 @@ extension ShardCluster {
         }
     }
 
+    /// Checks that a shard is served by its new owner within 1.5 s of a move.
     fileprivate func expectQuickMove(by client: KVClient<Clerk>) async throws {
         let shards = try await administrator.query().shards
         try await administrator.move(shard: 0, to: shards[0] == 100 ? 101 : 100)
@@ -312,7 +336,8 @@ extension ShardCluster {
         }
     }
 
-    fileprivate func expectPatience(seconds: Int) async throws {
+    /// Checks the rate of RPCs while a client waits for a shard.
+    fileprivate func expectModerateRetries(seconds: Int) async throws {
         let before = world.network.traffic
         try await sleep(for: .seconds(seconds))
         let rpcs = world.network.traffic.calls - before.calls

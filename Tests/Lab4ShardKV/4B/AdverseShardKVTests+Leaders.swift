@@ -13,22 +13,27 @@ extension AdverseShardKVTests {
             let writer = cluster.makeClient()
             _ = try await cluster.fill(by: writer)
             for round in 0..<4 {
+                // Each key of a group has a reader, whose clerk knows the leader.
                 let group = 100 + round / 2
                 let keys = try await cluster.keys(of: group)
                 let readers = keys.map { _ in cluster.makeClient() }
                 for (key, reader) in zip(keys, readers) { try await reader.get(key) }
                 guard let leader = cluster[group].leader else { continue }
-                let mend = cluster.cutOff(cluster[group].numbers[leader], with: readers, from: writer)
+
+                // The leader is cut off with the readers, and the values change. In odd rounds, the shards move too.
+                let heal = cluster.cutOff(cluster[group].numbers[leader], with: readers, from: writer)
                 for key in keys { try await writer.append(key, " round \(round)") }
                 if round % 2 == 1 {
                     try await cluster.leave(group)
                     for key in keys { try await writer.append(key, " elsewhere") }
                 }
-                // From now on, a get must return these appends or wait until the network heals.
+
+                // The readers ask the old leader, and the network heals 600 ms later. The linearizability check
+                // requires each get to return those appends.
                 try await withThrowingTaskGroup(of: Void.self) { tasks in
                     for (key, reader) in zip(keys, readers) { tasks.addTask { try await reader.get(key) } }
                     try await cluster.sleep(for: .milliseconds(600))
-                    mend()
+                    heal()
                     try await tasks.waitForAll()
                 }
                 staleLeader.reach(if: !keys.isEmpty)
@@ -54,9 +59,13 @@ extension AdverseShardKVTests {
                 cluster.setLatency(.milliseconds(60), from: servers, to: servers)
                 try await writer.append("0", " \(round)")
                 value += " \(round)"
+
+                // The leader crashes as soon as it has answered.
                 cluster[100].crash(leader)
                 crash.reach()
                 cluster.setLinksBetween([servers[leader]], servers, areUp: false)
+
+                // Five readers wait for the next leader, and must all see the append.
                 try await withThrowingTaskGroup(of: Void.self) { [value] tasks in
                     for _ in 0..<5 {
                         let reader = cluster.makeClient()
@@ -64,6 +73,8 @@ extension AdverseShardKVTests {
                     }
                     try await tasks.waitForAll()
                 }
+
+                // The old leader returns for the next round.
                 cluster.setLatency(nil, from: servers, to: servers)
                 cluster.setLinksBetween([servers[leader]], servers, areUp: true)
                 cluster[100].start(leader)
@@ -80,24 +91,30 @@ extension AdverseShardKVTests {
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
             for round in 0..<2 {
-                let (giver, taker) = round == 0 ? (100, 101) : (101, 100)
+                let (oldOwner, newOwner) = round == 0 ? (100, 101) : (101, 100)
                 // Let every server learn the new configuration before the first shard can arrive.
-                cluster.setLinksBetween(cluster.machines(of: [giver]), cluster.machines(of: [taker]), areUp: false)
-                let shards = try await cluster.shards(of: giver).prefix(2)
-                for shard in shards { try await cluster.administrator.move(shard: shard, to: taker) }
+                cluster.setLinksBetween(
+                    cluster.machines(of: [oldOwner]), cluster.machines(of: [newOwner]), areUp: false)
+                let shards = try await cluster.shards(of: oldOwner).prefix(2)
+                for shard in shards { try await cluster.administrator.move(shard: shard, to: newOwner) }
                 try await cluster.sleep(for: .milliseconds(700))
-                guard let leader = cluster[taker].leader.map({ cluster[taker].numbers[$0] }) else { continue }
-                let followers = cluster[taker].numbers.filter { $0 != leader }
+
+                // The receiving leader is cut off from its followers, and is the only server that the old owner can
+                // reach.
+                guard let leader = cluster[newOwner].leader.map({ cluster[newOwner].numbers[$0] }) else { continue }
+                let followers = cluster[newOwner].numbers.filter { $0 != leader }
                 cluster.setLinksBetween([leader], followers, areUp: false)
-                cluster.setLinksBetween(cluster.machines(of: [giver]), [leader], areUp: true)
+                cluster.setLinksBetween(cluster.machines(of: [oldOwner]), [leader], areUp: true)
                 try await cluster.sleep(for: .seconds(2))
                 isolation.reach()
                 // The others have elected a leader, whose first command overwrites the entries that only the old leader
                 // has.
-                cluster.setLinksBetween(cluster.machines(of: [giver]), [leader], areUp: false)
+                cluster.setLinksBetween(cluster.machines(of: [oldOwner]), [leader], areUp: false)
                 cluster.setLinksBetween([leader], followers, areUp: true)
                 try await cluster.sleep(for: .seconds(1))
-                cluster.setLinksBetween(cluster.machines(of: [giver]), cluster.machines(of: [taker]), areUp: true)
+
+                // The network heals. If the old owner has deleted the shard, this client waits forever (`unanswered`).
+                cluster.setLinksBetween(cluster.machines(of: [oldOwner]), cluster.machines(of: [newOwner]), areUp: true)
                 try await cluster.expectAndAppend(&values, by: client)
             }
         }
@@ -112,9 +129,13 @@ extension AdverseShardKVTests {
             try await cluster.join(100, 101, 102)
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
-            try await cluster.giveInVain(from: 101, to: 102) { try await cluster.letEveryServerLead(of: 101) }
+
+            // Each server of group 101 leads while a hand-over is blocked. Afterwards, the hand-over must complete.
+            try await cluster.blockHandOver(from: 101, to: 102) { try await cluster.letEveryServerLead(of: 101) }
             try await cluster.expect(values, by: client)
-            try await cluster.passOnWhatOnlyTheLeaderKnows(values, by: client)
+
+            // The group's leader is cut off just after it installs a shard. Its successor must pass the shard on.
+            try await cluster.expectHandOverAfterLeaderChange(values, by: client)
             // Repeat when the group has no other shard, so that no client has a reason to call it.
             for shard in try await cluster.shards(of: 101) {
                 try await cluster.administrator.move(shard: shard, to: 100)
@@ -122,7 +143,7 @@ extension AdverseShardKVTests {
             try await cluster.settle()
             try await cluster.expect(values, by: client)
             try await cluster.sleep(for: .seconds(1))
-            try await cluster.passOnWhatOnlyTheLeaderKnows(values, by: cluster.makeClient())
+            try await cluster.expectHandOverAfterLeaderChange(values, by: cluster.makeClient())
         }
     }
 
@@ -139,13 +160,19 @@ extension AdverseShardKVTests {
                 try await client.put("k", "begin \(round)")
                 try await reader.get("k")
                 guard let leader = cluster[100].leader else { continue }
+
+                // The leader is cut off, while the majority commits and compacts fifteen puts.
                 cluster.setLinksInGroup(100, of: leader, areUp: false)
                 cluster.setLinksBetween([other.machineNumber], [cluster[100].numbers[leader]], areUp: false)
                 for number in 0..<15 { try await other.put("other", "\(round).\(number)") }
+
+                // An append and a get wait on the old leader. The get must return the last of those puts.
                 async let write: Void = client.append("k", " and more")
                 async let read: Void = reader.expect("\(round).14", at: "other")
                 try await cluster.sleep(for: .milliseconds(20))
                 staleLeader.reach()
+
+                // The network heals, and the new leader sends its snapshot. The append must take effect once.
                 cluster.setLinksInGroup(100, of: leader, areUp: true)
                 _ = try await (write, read)
                 try await client.expect("begin \(round) and more", at: "k")
@@ -163,21 +190,28 @@ extension AdverseShardKVTests {
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
             for _ in 0..<2 {
-                try await cluster.giveInVain(from: 100, to: 101) {
+                try await cluster.blockHandOver(from: 100, to: 101) {
+                    // While a hand-over is blocked, the receiving leader is cut off from its followers and replaced.
                     try await cluster.settle()
                     try await cluster.sleep(for: .milliseconds(200))
                     guard let leader = cluster[101].leader else { return }
                     cluster.setLinksInGroup(101, of: leader, areUp: false)
                     try await cluster.sleep(for: .milliseconds(1200))
+
+                    // The shard reaches only the deposed leader, which appends its installation.
                     let end = cluster.lastIndex(of: leader, in: 101)
                     cluster.setLinksBetween(cluster.machines(of: [100]), [cluster[101].numbers[leader]], areUp: true)
                     let isAppended = try await cluster.world.wait(within: .seconds(8), lookingEvery: .milliseconds(5)) {
                         cluster.lastIndex(of: leader, in: 101) > end
                     }
                     arrival.reach(if: isAppended)
+
+                    // That server rejoins its group, and the new leader's entry replaces the installation.
                     cluster.setLinksInGroup(101, of: leader, areUp: true)
                     try await cluster.sleep(for: .milliseconds(400))
                 }
+
+                // If the old owner has deleted the shard, this client waits forever (`unanswered`).
                 try await cluster.expect(values, by: client)
             }
         }
@@ -195,11 +229,15 @@ extension AdverseShardKVTests {
             let readers = (0..<2).map { _ in cluster.makeClient() }
             let shard = try await cluster.shards(of: 100)[0]
             guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }).map(String.init) else { return }
-            try await cluster.giveInVain(from: 100, to: 101) {
+
+            // A shard is assigned to group 101, but cannot arrive yet.
+            try await cluster.blockHandOver(from: 100, to: 101) {
                 try await cluster.settle()
                 // After this, the clerks know the new configuration and the leader.
                 for reader in readers { try await reader.get(own) }
             }
+
+            // The shard arrives. The followers store its installation, but the network holds their replies.
             guard let leader = cluster[101].leader else { return }
             let old = cluster[101].numbers[leader]
             let (others, messages) = (Set(cluster[101].numbers).subtracting([old]), cluster.world.messages)
@@ -209,9 +247,13 @@ extension AdverseShardKVTests {
                 cluster.lastIndex(of: leader, in: 101) > end
             }
             try await cluster.sleep(for: .milliseconds(120))
+
+            // The leader is cut off, and its successor overwrites a value in that shard.
             messages.drop(.requests(from: [old], to: others))
             messages.drop(.requests(from: Set(cluster.machines(of: [100, 101]) + [writer.machineNumber]), to: [old]))
             try await writer.put(key, "new")
+
+            // The held replies let the old leader commit. One get reaches it just before that, and one just after.
             async let before = readers[0].get(key)
             try await cluster.sleep(for: .milliseconds(30))
             lateReplies.reach(if: isAppended && answers.heldCount > 0)
@@ -219,6 +261,8 @@ extension AdverseShardKVTests {
             try await cluster.sleep(for: .milliseconds(10))
             async let after = readers[1].get(key)
             try await cluster.sleep(for: .milliseconds(100))
+
+            // The network heals. The linearizability check requires both gets to return the new value.
             messages.endAll()
             _ = try await (before, after)
         }
@@ -231,12 +275,15 @@ extension AdverseShardKVTests {
     func testOneLeaderAfterAnother() {
         shardKV(Lab4.self, extraServers: 2, maxRaftState: 1000, isTimed: true, points: 5, timeLimit: .seconds(600)) {
             cluster in
+            // Two shards get large values.
             try await cluster.join(100, 101)
             let (client, value) = (cluster.makeClient(), cluster.word(1000))
             let keys = [0, 5].flatMap { key in
                 (10..<100).filter { cluster.shard(of: $0) == cluster.shard(of: key) }.prefix(2).map(String.init)
             }
             for key in keys { try await client.put(key, value) }
+
+            // Shards move while leaders change. The migrations must finish, and the values must be intact.
             try await cluster.runLeaderChurn(turns: 15)
             for key in keys { try await client.expect(value, at: key) }
         }
@@ -246,7 +293,7 @@ extension AdverseShardKVTests {
 extension ShardCluster {
     /// Moves a shard from group 100 to group 101, and cuts off the leader that alone knows the installation is
     /// committed. The shard must then move on to group 102, where a client reads it.
-    fileprivate func passOnWhatOnlyTheLeaderKnows(_ values: [String], by client: KVClient<Clerk>) async throws {
+    fileprivate func expectHandOverAfterLeaderChange(_ values: [String], by client: KVClient<Clerk>) async throws {
         let isolation = world.mark("a leader is cut off just after it has installed a shard")
         let shard = try await shards(of: 100)[0]
         guard let key = (0..<10).first(where: { self.shard(of: $0) == shard }) else { return }
@@ -293,29 +340,31 @@ extension ShardCluster {
     }
 
     /// Moves a shard between two groups that cannot reach each other while `body` runs.
-    fileprivate func giveInVain(from giver: Int, to taker: Int, while body: () async throws -> Void) async throws {
-        setLinksBetween(machines(of: [giver]), machines(of: [taker]), areUp: false)
-        try await administrator.move(shard: shards(of: giver)[0], to: taker)
+    fileprivate func blockHandOver(from oldOwner: Int, to newOwner: Int, while body: () async throws -> Void)
+        async throws
+    {
+        setLinksBetween(machines(of: [oldOwner]), machines(of: [newOwner]), areUp: false)
+        try await administrator.move(shard: shards(of: oldOwner)[0], to: newOwner)
         try await body()
-        setLinksBetween(machines(of: [giver]), machines(of: [taker]), areUp: true)
+        setLinksBetween(machines(of: [oldOwner]), machines(of: [newOwner]), areUp: true)
     }
 
     /// Cuts off one leader after another until every server of a group has been the leader.
     fileprivate func letEveryServerLead(of group: Int) async throws {
         let rotation = world.mark("every server of a group has been the leader")
-        var have: Set<Int> = []
-        for _ in 0..<12 where have.count < self[group].size {
+        var pastLeaders: Set<Int> = []
+        for _ in 0..<12 where pastLeaders.count < self[group].size {
             guard let leader = self[group].leader else {
                 try await sleep(for: .milliseconds(300))
                 continue
             }
-            have.insert(leader)
+            pastLeaders.insert(leader)
             setLinksInGroup(group, of: leader, areUp: false)
             try await sleep(for: .milliseconds(1200))
             setLinksInGroup(group, of: leader, areUp: true)
             try await sleep(for: .milliseconds(300))
         }
-        rotation.reach(if: have.count == self[group].size)
+        rotation.reach(if: pastLeaders.count == self[group].size)
     }
 
     /// Cuts or restores the links between a server and the rest of its group.

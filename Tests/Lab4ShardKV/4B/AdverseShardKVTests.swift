@@ -3,19 +3,23 @@ import Lab4ShardKVSolution
 import Lab4ShardMasterSolution
 
 /// Lab 4B under conditions that MIT's tests don't create.
+///
+/// The checks that `ShardKVTests` describes apply here too. A test also fails if a client waits for 20 s while no group
+/// makes progress (`unanswered`), which is how a lost shard or a stuck migration shows.
 final class AdverseShardKVTests: LabTestCase {
     /// Groups join and leave again immediately, so a shard must move on as soon as it arrives. No append may be lost or
     /// repeated.
     func testJoinAndLeaveAtOnce() {
-        shardKV(
-            Lab4.self, maxRaftState: 1000, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, points: 4) { cluster in
             try await cluster.join(100)
             try await cluster.appendAllTheTime {
                 for _ in 0..<3 {
+                    // While clients append, a group leaves before its shards can have arrived.
                     try await cluster.join(101)
                     try await cluster.leave(101)
                     try await cluster.sleep(for: .milliseconds(cluster.random(below: 150)))
+
+                    // Two groups do the same. An invariant checks that no shard is served by two (`twoGroupsServe`).
                     try await cluster.join(102)
                     try await cluster.join(101)
                     try await cluster.leave(102)
@@ -34,6 +38,7 @@ final class AdverseShardKVTests: LabTestCase {
             let movers = (0..<2).map { _ in cluster.master.makeAdministrator() }
             try await cluster.useRandomKeys {
                 try await withThrowingTaskGroup(of: Void.self) { tasks in
+                    // While clients use random keys, each administrator moves twelve random shards.
                     for mover in movers {
                         tasks.addTask {
                             for _ in 0..<12 {
@@ -43,6 +48,8 @@ final class AdverseShardKVTests: LabTestCase {
                             }
                         }
                     }
+
+                    // Meanwhile a third group joins and leaves twice, which rebalances the shards.
                     tasks.addTask {
                         for _ in 0..<2 {
                             try await cluster.join(102)
@@ -60,10 +67,10 @@ final class AdverseShardKVTests: LabTestCase {
     /// Whole groups crash after a shard has arrived but before its sender knows. Every migration must still complete
     /// without losing data.
     func testCrashBetweenHandOverAndAcknowledgement() {
-        shardKV(
-            Lab4.self, maxRaftState: 1000, points: 5
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, points: 5) { cluster in
             try await cluster.join(100)
+
+            // When a shard arrives, a random group may crash for up to 450 ms.
             let (isOneDown, crashes) = (Flag(), Counter())
             cluster.didArrive = { [weak cluster] _, _ in
                 // Limit the crashes, so that no client has to wait until all of them have ended.
@@ -78,6 +85,8 @@ final class AdverseShardKVTests: LabTestCase {
                 }
             }
             defer { cluster.didArrive = nil }
+
+            // All shards move to the other groups and back, twice. Every append must appear once.
             try await cluster.appendAllTheTime {
                 for _ in 0..<2 {
                     try await cluster.join(101)
@@ -95,18 +104,20 @@ final class AdverseShardKVTests: LabTestCase {
 
     /// Messages between groups are lost in one direction, duplicated and delayed. No append may be lost or repeated.
     func testHandOverRepliesAreLostAndRepeated() {
-        shardKV(
-            Lab4.self, maxRaftState: 1000, isTimed: true, points: 5
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, isTimed: true, points: 5) { cluster in
             try await cluster.join(100)
             try await cluster.appendAllTheTime {
+                // Clients append throughout, and 40 % of all requests arrive twice.
                 cluster.world.network.conditions.duplication = 0.4
                 for round in 0..<4 {
+                    // Shards move while messages between group 100 and the others are lost in one direction.
                     let (some, others) = round % 2 == 0 ? ([100], [101, 102]) : ([101, 102], [100])
                     cluster.setLinks(from: cluster.machines(of: some), to: cluster.machines(of: others), areUp: false)
                     try await round % 2 == 0 ? cluster.join(101) : cluster.leave(101)
                     try await cluster.sleep(for: .milliseconds(400 + cluster.random(below: 600)))
                     cluster.setLinks(from: cluster.machines(of: some), to: cluster.machines(of: others), areUp: true)
+
+                    // More shards move while messages are lost in the other direction.
                     try await round < 2 ? cluster.join(102) : cluster.leave(102)
                     cluster.setLinks(from: cluster.machines(of: others), to: cluster.machines(of: some), areUp: false)
                     try await cluster.sleep(for: .milliseconds(200 + cluster.random(below: 400)))
@@ -125,13 +136,18 @@ final class AdverseShardKVTests: LabTestCase {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
             try await cluster.appendAllTheTime(pause: .milliseconds(50)) {
+                // Clients append throughout, and every request arrives twice.
                 cluster.world.network.conditions.duplication = 1
-                for (giver, taker) in [(100, 101), (101, 100), (100, 101), (101, 100)] {
-                    let mend = cluster.slowDown(from: giver, to: taker)
-                    try await cluster.leave(giver)
+                for (oldOwner, newOwner) in [(100, 101), (101, 100), (100, 101), (101, 100)] {
+                    // A group leaves. The receiver commits slowly, so the second copy of a shard arrives before the
+                    // first is executed.
+                    let heal = cluster.slowDown(from: oldOwner, to: newOwner)
+                    try await cluster.leave(oldOwner)
                     try await cluster.sleep(for: .seconds(1))
-                    mend()
-                    try await cluster.join(giver)
+
+                    // The group returns for the next round. At the end, no append may be missing.
+                    heal()
+                    try await cluster.join(oldOwner)
                     try await cluster.settle()
                 }
             }
@@ -148,12 +164,17 @@ final class AdverseShardKVTests: LabTestCase {
             for _ in 0..<4 {
                 let owned = try await cluster.shards(of: 100)
                 let shard = owned[cluster.random(below: owned.count)]
-                // The delay is long enough for the shard's round trip, and short enough for a server with a timeout of
-                // half a second.
+
+                // Group 101's messages to group 100 are delayed: long enough for the shard to return first, but less
+                // than a timeout of half a second.
                 let delay = Duration.milliseconds(300 + cluster.random(below: 90))
                 cluster.setLatency(delay, from: cluster.machines(of: [101]), to: cluster.machines(of: [100]))
+
+                // The shard passes through both other groups, returns to group 100, and leaves again.
                 for group in [101, 102, 100, 102] { try await cluster.administrator.move(shard: shard, to: group) }
                 try await cluster.sleep(for: .seconds(1))
+
+                // If the first acknowledgement has deleted the newer copy, this client waits forever (`unanswered`).
                 cluster.setLatency(nil, from: cluster.machines(of: [101]), to: cluster.machines(of: [100]))
                 try await cluster.expectAndAppend(&values, by: client)
                 try await cluster.administrator.move(shard: shard, to: 100)
@@ -164,6 +185,7 @@ final class AdverseShardKVTests: LabTestCase {
     /// A group receives one shard while it holds two others for a group that is down. It must keep those two.
     func testAnArrivalDeletesNothingElse() {
         shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
+            // Group 101 owns shards 4 and 6, and group 100 owns shard 5.
             try await cluster.join(100, 101, 102)
             for (shard, group) in [(4, 101), (5, 100), (6, 101)] {
                 try await cluster.administrator.move(shard: shard, to: group)
@@ -171,11 +193,15 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.settle()
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
+
+            // Group 101 must give both of its shards to a group that is down, and then receives shard 5.
             cluster[102].crashAll()
             for (shard, group) in [(4, 102), (6, 102), (5, 101)] {
                 try await cluster.administrator.move(shard: shard, to: group)
             }
             try await cluster.sleep(for: .milliseconds(1500))
+
+            // That group restarts. It must get the two shards, with their values.
             cluster[102].startAll()
             try await cluster.expect(values, by: client)
         }
@@ -184,12 +210,12 @@ final class AdverseShardKVTests: LabTestCase {
     /// A group restarts many configurations behind and must apply each of them in order. After a longer outage, the
     /// other groups must still retry promptly.
     func testSeveralConfigurationsBehind() {
-        shardKV(
-            Lab4.self, maxRaftState: 1000, isTimed: true, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, isTimed: true, points: 4) { cluster in
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
+
+            // Group 101 is down while it gains shards, leaves and joins again.
             cluster[101].crashAll()
             try await cluster.join(102)
             try await cluster.administrator.move(shard: 0, to: 101)
@@ -201,17 +227,20 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.administrator.move(shard: 1, to: 102)
             try await cluster.join(101)
             try await cluster.sleep(for: .seconds(1))
+
+            // It restarts, and no value may be lost. An invariant checks that it applies every configuration
+            // (`configurationSkipped`).
             cluster[101].startAll()
             try await cluster.expectAndAppend(&values, by: client)
             try await cluster.leave(100)
             try await cluster.expectAndAppend(&values, by: client)
-            // Two groups are down for longer than a client may wait, and one of them has a shard to receive and one to
-            // send. The other group must keep retrying at a steady rate, because all shards must be served 15 s after
-            // they restart.
-            let (due, wanted) = try await (cluster.shards(of: 101)[0], cluster.shards(of: 102)[0])
+
+            // Two groups are down for 32 s, and one of them has a shard to receive and one to send. Group 101 must keep
+            // retrying at a steady rate: the final recovery restarts them, and allows only 15 s (`notRecovered`).
+            let (outgoing, incoming) = try await (cluster.shards(of: 101)[0], cluster.shards(of: 102)[0])
             for group in [100, 102] { cluster[group].crashAll() }
-            try await cluster.administrator.move(shard: due, to: 102)
-            try await cluster.administrator.move(shard: wanted, to: 101)
+            try await cluster.administrator.move(shard: outgoing, to: 102)
+            try await cluster.administrator.move(shard: incoming, to: 101)
             try await cluster.sleep(for: .seconds(32))
         }
     }
@@ -219,25 +248,30 @@ final class AdverseShardKVTests: LabTestCase {
     /// All groups restart from their snapshots while a migration is blocked. The migration must then complete without
     /// losing data.
     func testRestartInAMigration() {
-        shardKV(
-            Lab4.self, maxRaftState: 100, isTimed: true, points: 5
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 100, isTimed: true, points: 5) { cluster in
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
             var values = try await cluster.fill(20, by: client)
             for group in [100, 101] {
+                // A group is cut off from the others and leaves, so it cannot hand over its shards.
                 let others = cluster.groupNumbers.filter { $0 != group }
                 cluster.setLinks(from: cluster.machines(of: [group]), to: cluster.machines(of: others), areUp: false)
                 cluster.setLinks(from: cluster.machines(of: others), to: cluster.machines(of: [group]), areUp: false)
                 try await cluster.leave(group)
                 try await cluster.join(102)
                 try await cluster.sleep(for: .milliseconds(700))
+
+                // All servers restart twice, so the pending hand-overs must be in their snapshots or logs.
                 cluster.restartAll()
                 try await cluster.sleep(for: .milliseconds(700))
                 cluster.restartAll()
+
+                // The network heals, and every value must reach its new owner.
                 cluster.setLinks(from: cluster.machines(of: [group]), to: cluster.machines(of: others), areUp: true)
                 cluster.setLinks(from: cluster.machines(of: others), to: cluster.machines(of: [group]), areUp: true)
                 try await cluster.expectAndAppend(&values, by: client)
+
+                // The shards move back for the next round.
                 try await cluster.join(group)
                 try await cluster.leave(102)
                 try await cluster.expectAndAppend(&values, by: client)
@@ -254,7 +288,7 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.join(100)
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
-            for group in cluster.groupNumbers { try await cluster.letAnotherLeadThanTheFirst(of: group) }
+            for group in cluster.groupNumbers { try await cluster.deposeFirstServer(of: group) }
             for (cut, reached) in [(101, 102), (102, 101)] {
                 // A group may wait until the previous owner knows that its shards have arrived.
                 try await cluster.sleep(for: .seconds(1))
@@ -264,6 +298,8 @@ final class AdverseShardKVTests: LabTestCase {
                 for (some, other) in [(100, reached), (reached, 100)] {
                     cluster.setLatency(.seconds(4), from: cluster.machines(of: [some]), to: [cluster[other].numbers[0]])
                 }
+
+                // Both groups join. The reachable one must serve its shards within 3 s.
                 try await cluster.join(101, 102)
                 let shards = try await cluster.shards(of: reached)
                 let (start, limit) = (cluster.world.now, Duration.seconds(3))
@@ -278,12 +314,16 @@ final class AdverseShardKVTests: LabTestCase {
                     }
                 } orReport: {
                     heal()
-                    return cluster.heldUp(shards, of: reached, by: cut, since: start)
+                    return cluster.delayedShardsFailure(shards, of: reached, by: cut, since: start)
                 }
+
+                // The shards return to group 100 for the next round.
                 heal()
                 try await cluster.leave(101, 102)
                 try await cluster.expect(values, by: client)
             }
+
+            // Finally, a shard must not wait behind an earlier one whose receiver is down.
             try await cluster.join(101, 102)
             try await cluster.expect(values, by: client)
             try await cluster.expectLaterShardToOvertake(values, by: client)
@@ -299,30 +339,39 @@ final class AdverseShardKVTests: LabTestCase {
     /// arrived.
     func testWhoHasLeftDeletesAll() {
         shardKV(Lab4.self, maxRaftState: 1, isTimed: true, points: 3) { cluster in
+            // One group stores ten values of 3,000 bytes.
             try await cluster.join(100)
             let client = cluster.makeClient()
             let values = try await cluster.fill(10, by: client, length: 3000)
             defer { cluster.didArrive = nil }
-            for (giver, taker) in [(100, 101), (101, 102)] {
-                let (givers, takers) = (cluster.machines(of: [giver]), cluster.machines(of: [taker]))
-                let (messages, isInterrupted) = (cluster.world.messages, giver == 101)
+            for (oldOwner, newOwner) in [(100, 101), (101, 102)] {
+                let (oldServers, newServers) = (cluster.machines(of: [oldOwner]), cluster.machines(of: [newOwner]))
+                let (messages, isInterrupted) = (cluster.world.messages, oldOwner == 101)
+
+                // In the second round, the new owner's requests to the old one are lost once a shard has arrived.
                 cluster.didArrive = { _, group in
-                    if isInterrupted, group == taker { messages.drop(.requests(from: Set(takers), to: Set(givers))) }
+                    if isInterrupted, group == newOwner {
+                        messages.drop(.requests(from: Set(newServers), to: Set(oldServers)))
+                    }
                 }
-                try await cluster.join(taker)
-                try await cluster.leave(giver)
+
+                // One group replaces the other. In the second round, all servers then restart.
+                try await cluster.join(newOwner)
+                try await cluster.leave(oldOwner)
                 try await cluster.sleep(for: .seconds(1))
                 cluster.didArrive = nil
                 if isInterrupted { cluster.restartAll() }
                 messages.endAll()
+
+                // The values must be intact, and three seconds later only one group may still store them.
                 try await cluster.expect(values, by: client)
                 try await cluster.shortenLastAnswers(to: client)
                 try await cluster.sleep(for: .seconds(3))
                 try cluster.expectTotalSize(
                     within: Self.oneCopy,
                     question: """
-                        Group \(giver) has left, so the latest configuration does not list its servers. Does it still \
-                        learn that its shards have arrived? Are pending acknowledgements part of the snapshot?
+                        Group \(oldOwner) has left, so the latest configuration does not list its servers. Does it \
+                        still learn that its shards have arrived? Are pending acknowledgements part of the snapshot?
                         """)
             }
         }
@@ -333,9 +382,8 @@ final class AdverseShardKVTests: LabTestCase {
     /// In the second round, the receiver passes the shards on and gets them back from another group. Finally, a leader
     /// loses its log entry for the deletion and is elected again.
     func testDeletionAfterLostAnswers() {
-        shardKV(
-            Lab4.self, maxRaftState: 1, isTimed: true, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1, isTimed: true, points: 4) { cluster in
+            // One group stores ten values of 3,000 bytes.
             try await cluster.join(100)
             let client = cluster.makeClient()
             let values = try await cluster.fill(10, by: client, length: 3000)
@@ -349,6 +397,8 @@ final class AdverseShardKVTests: LabTestCase {
                 try await cluster.join(101)
                 try await cluster.sleep(for: .milliseconds(500))
                 cluster.didArrive = nil
+
+                // The shards move on to group 102, and in the second round back to group 101.
                 let given = try await cluster.shards(of: 101)
                 for _ in 0..<2 { try await cluster.administrator.move(shard: 0, to: 100) }
                 try await cluster.join(102)
@@ -356,16 +406,22 @@ final class AdverseShardKVTests: LabTestCase {
                     for shard in given { try await cluster.administrator.move(shard: shard, to: owner) }
                 }
                 try await comeBack ? cluster.settle() : cluster.sleep(for: .milliseconds(500))
+
+                // The network heals. Two seconds later, only one group may still store each value.
                 cluster.setLinks(from: cluster.machines(of: [101]), to: cluster.machines(of: [100]), areUp: true)
                 try await cluster.expect(values, by: client)
                 try await cluster.shortenLastAnswers(to: client)
                 try await cluster.sleep(for: .seconds(2))
                 try cluster.expectTotalSize(within: Self.oneCopy)
+
+                // The shards return to group 100.
                 try await cluster.leave(101, 102)
                 try await cluster.settle()
             }
             try await cluster.expect(values, by: client)
-            try await cluster.loseTheEntriesForDeletion()
+
+            // The same must hold after a leader has lost its entries for the deletion.
+            try await cluster.loseDeletionEntries()
             try await cluster.expect(values, by: client)
             try await cluster.shortenLastAnswers(to: client)
             try await cluster.sleep(for: .seconds(3))
@@ -389,12 +445,12 @@ extension ShardCluster {
         try await administrator.move(shard: owned[1], to: 102)
         let number = master.latestNumber
         // A group may wait for its hand-overs to complete before it applies the next configuration.
-        let haveTakenIt = try await world.wait(within: .seconds(2)) {
+        let haveApplied = try await world.wait(within: .seconds(2)) {
             [100, 102].allSatisfy { reached(by: $0) >= number }
         }
         let limit = Duration.seconds(10)
         world.enforces(limit, .unanswered)
-        guard haveTakenIt,
+        guard haveApplied,
             try await !world.ends(within: limit, { try await client.expect(values[key], at: "\(key)") })
         else { return }
         throw LabFailure(
@@ -410,19 +466,19 @@ extension ShardCluster {
     /// Group 100 hands over shards to the other two groups. Its leader is cut off from its followers when the
     /// acknowledgements arrive, so its entries for the deletion are lost. The leaders in between cannot reach the other
     /// groups, and the network heals when the first leader is elected again.
-    fileprivate func loseTheEntriesForDeletion() async throws {
+    fileprivate func loseDeletionEntries() async throws {
         let reelection = world.mark("a leader that was cut off during a hand-over is elected again")
         guard let leader = self[100].leader else { return }
-        let (givers, takers) = (machines(of: [100]), machines(of: [101, 102]))
+        let (oldServers, newServers) = (machines(of: [100]), machines(of: [101, 102]))
         didArrive = { [unowned self] _, group in
             guard group != 100 else { return }
             setLinksInGroup(100, of: leader, areUp: false)
-            setLinksBetween(givers.filter { $0 != givers[leader] }, takers, areUp: false)
+            setLinksBetween(oldServers.filter { $0 != oldServers[leader] }, newServers, areUp: false)
         }
         try await join(101, 102)
         try await sleep(for: .seconds(2))
         didArrive = nil
-        setLinksBetween(givers, takers, areUp: false)
+        setLinksBetween(oldServers, newServers, areUp: false)
         setLinksInGroup(100, of: leader, areUp: true)
         for _ in 0..<12 {
             try await sleep(for: .seconds(1))
@@ -432,7 +488,7 @@ extension ShardCluster {
             self[100].crash(newest)
             self[100].start(newest)
         }
-        setLinksBetween(givers, takers, areUp: true)
+        setLinksBetween(oldServers, newServers, areUp: true)
     }
 
     /// Moves group 102's shards to group 101 and back, while group 100 does not know that they ever arrived.
@@ -446,31 +502,33 @@ extension ShardCluster {
 
     /// Delays one group's messages to another by up to 150 ms, and the receiving leader's commits by 200 ms.
     /// - Returns: a function that restores the usual latency.
-    fileprivate func slowDown(from giver: Int, to taker: Int) -> () -> Void {
-        let (givers, takers) = (machines(of: [giver]), machines(of: [taker]))
-        let leader = self[taker].leader.map { takers[$0] }
-        let followers = takers.filter { $0 != leader }
-        for sender in givers {
-            for receiver in takers {
+    fileprivate func slowDown(from oldOwner: Int, to newOwner: Int) -> () -> Void {
+        let (oldServers, newServers) = (machines(of: [oldOwner]), machines(of: [newOwner]))
+        let leader = self[newOwner].leader.map { newServers[$0] }
+        let followers = newServers.filter { $0 != leader }
+        for sender in oldServers {
+            for receiver in newServers {
                 world.network.setLatency(.uniform(.zero ... .milliseconds(150)), from: sender, to: receiver)
             }
         }
         setLatency(.milliseconds(200), from: followers, to: [leader].compactMap(\.self))
         return { [self] in
-            setLatency(nil, from: givers, to: takers)
-            setLatency(nil, from: followers, to: takers)
+            setLatency(nil, from: oldServers, to: newServers)
+            setLatency(nil, from: followers, to: newServers)
         }
     }
 
     /// Restarts a group's first server if it is the leader.
-    fileprivate func letAnotherLeadThanTheFirst(of group: Int) async throws {
+    fileprivate func deposeFirstServer(of group: Int) async throws {
         guard [nil, 0].contains(self[group].leader) else { return }
         self[group].crash(0)
         try await world.wait(within: .seconds(5)) { self[group].leader != nil }
         self[group].start(0)
     }
 
-    fileprivate func heldUp(_ shards: [Int], of group: Int, by cut: Int, since start: VirtualTime) -> LabFailure {
+    fileprivate func delayedShardsFailure(_ shards: [Int], of group: Int, by cut: Int, since start: VirtualTime)
+        -> LabFailure
+    {
         let list = shards.map(String.init).joined(separator: " ")
         return LabFailure(
             .tooSlow, nodes: machines(of: [100, group]),

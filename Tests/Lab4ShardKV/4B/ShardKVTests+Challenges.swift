@@ -7,13 +7,14 @@ extension ShardKVTests {
     /// Challenge 1: groups must delete the shards that they have handed over, so that nine disks hold at most 117,000
     /// bytes.
     func testChallenge1Delete() {
-        shardKV(
-            Lab4.self, maxRaftState: 1, isTimed: true, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1, isTimed: true, points: 4) { cluster in
+            // One group stores thirty values of 1,000 bytes.
             try await cluster.join(100)
             let client = cluster.makeClient()
             let values = try await cluster.fill(30, by: client, length: 1000)
             for key in 0..<3 { try await client.expect(values[key], at: "\(key)") }
+
+            // All shards move to the other groups and back, twice.
             for _ in 0..<2 {
                 try await cluster.join(101)
                 try await cluster.leave(100)
@@ -24,6 +25,8 @@ extension ShardKVTests {
                 try await cluster.leave(102)
                 try await cluster.sleep(for: .seconds(3))
             }
+
+            // The three groups share the shards, and get three seconds to delete their old copies.
             try await cluster.join(101)
             try await cluster.join(102)
             for _ in 0..<3 {
@@ -42,19 +45,16 @@ extension ShardKVTests {
     /// Challenge 1: clients append while shards move and all groups restart three times. No append may be lost or
     /// repeated.
     func testChallenge1Concurrent() {
-        shardKV(
-            Lab4.self, maxRaftState: 300, points: 4
-        ) { try await $0.appendThroughRestarts(rounds: 3) }
+        shardKV(Lab4.self, maxRaftState: 300, points: 4) { try await $0.appendThroughRestarts(rounds: 3) }
     }
 
     /// Challenge 2: a group must keep serving the shards that it retains while it waits for others, whichever
     /// configuration a client knows.
     func testChallenge2Unaffected() {
-        shardKV(
-            Lab4.self, isUnreliable: true, maxRaftState: 100,
-            isTimed: true, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, isUnreliable: true, maxRaftState: 100, isTimed: true, points: 4) { cluster in
             cluster.demandsService = true
+
+            // Group 101 takes over half of the shards, and the client overwrites their values.
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
@@ -65,6 +65,9 @@ extension ShardKVTests {
                 values[key] = cluster.word(20)
                 try await client.put("\(key)", values[key])
             }
+
+            // Group 100 crashes and leaves, so its shards can never arrive. Group 101 must keep serving its own. An
+            // invariant also checks that it never suspends them (`stoppedServing`).
             cluster[100].crashAll()
             try await cluster.leave(100)
             try await cluster.sleep(for: .seconds(1))
@@ -83,18 +86,20 @@ extension ShardKVTests {
 
     /// Challenge 2: a group must serve the shards that have arrived, even if other shards can never arrive.
     func testChallenge2Partial() {
-        shardKV(
-            Lab4.self, isUnreliable: true, maxRaftState: 100,
-            isTimed: true, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, isUnreliable: true, maxRaftState: 100, isTimed: true, points: 4) { cluster in
+            // Three groups share the keys.
             try await cluster.join(100, 101, 102)
             try await cluster.sleep(for: .seconds(1))
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
             let owned = try await cluster.shards(of: 102)
+
+            // Group 100 crashes. One configuration then gives its shards and those of group 102 to group 101.
             cluster[100].crashAll()
             try await cluster.leave(100, 102)
             try await cluster.sleep(for: .seconds(1))
+
+            // Group 101 must serve the shards from group 102, although it still waits for the others.
             try await cluster.expectService(
                 of: owned, &values, "their previous owner, group 102, is running and can hand them over to group 101")
         }

@@ -12,12 +12,16 @@ enum Lab4: ShardedSolution {
 
 /// Lab 4B: the sharded key/value service. These are MIT's tests.
 ///
-/// In every test, groups must apply the configurations one at a time, no two groups may serve a shard at the same time,
-/// and the clients' history must be linearizable.
+/// In every test, invariants check that groups apply the configurations in order (`configurationSkipped`), and that no
+/// two groups serve a shard at once (`twoGroupsServe`). The clients' history must be linearizable (`notLinearizable`).
+///
+/// `appendAllTheTime` lets ten clients append to one key each while its closure runs. It then checks that every key
+/// holds each of its appends once, in order (`wrongValue`).
 final class ShardKVTests: LabTestCase {
     /// One of two groups is down. Exactly the five keys of the other group must remain readable.
     func testStaticShards() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
+            // Two groups share ten keys, one in each shard.
             try await cluster.join(100)
             try await cluster.join(101)
             // A clerk may use the first configuration for as long as group 100 serves all shards.
@@ -25,9 +29,13 @@ final class ShardKVTests: LabTestCase {
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
             try await cluster.expect(values, by: client)
+
+            // One group crashes. Of ten gets, exactly the five for the other group must complete.
             cluster[101].crashAll()
             try cluster.expectSizes()
             try await cluster.expectAnswers(to: (0..<10).map { _ in cluster.makeClient() }, exactly: 5)
+
+            // The group restarts, and all values must be readable again.
             cluster[101].startAll()
             try await cluster.expect(values, by: client)
         }
@@ -36,21 +44,30 @@ final class ShardKVTests: LabTestCase {
     /// One group joins, and another leaves and is shut down. All values must remain available.
     func testJoinLeave() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
+            // One group stores all keys.
             try await cluster.join(100)
             let client = cluster.makeClient()
             let late = cluster.makeClient()
             var values = try await cluster.fill(by: client, length: 5)
             try await late.expect(values[0], at: "0")
             try await cluster.expect(values, by: client)
+
+            // A second group joins, and must receive half of them.
             try await cluster.join(101)
             try await cluster.expectAndAppend(&values, by: client, length: 5)
+
+            // The first group leaves, and must hand over the rest.
             try await cluster.leave(100)
             try await cluster.expectAndAppend(&values, by: client, length: 5)
+
+            // A second later it is shut down. The second group must have every value.
             try await cluster.sleep(for: .seconds(1))
             try cluster.expectSizes()
             cluster[100].crashAll()
             try await cluster.expect(values, by: client)
-            // A client with the first configuration calls the group that is down, and gets no reply.
+
+            // A client that still has the first configuration gets no reply from group 100, and must find the new
+            // owner.
             try await late.expect(values[0], at: "0")
         }
     }
@@ -58,24 +75,31 @@ final class ShardKVTests: LabTestCase {
     /// Shards move between groups that take snapshots, and then all groups restart. Logs must stay short, and no value
     /// may be lost.
     func testSnapshot() {
-        shardKV(
-            Lab4.self, maxRaftState: 1000, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, points: 4) { cluster in
+            // One group stores thirty keys.
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(30, by: client)
             try await cluster.expect(values, by: client)
+
+            // Their shards move to the other two groups, while the client checks and extends each value.
             try await cluster.join(101)
             try await cluster.join(102)
             try await cluster.leave(100)
             try await cluster.expectAndAppend(&values, by: client)
+
+            // Some of the shards move back.
             try await cluster.leave(101)
             try await cluster.join(100)
             try await cluster.expectAndAppend(&values, by: client)
             try await cluster.sleep(for: .seconds(1))
             try await cluster.expect(values, by: client)
+
+            // Raft's state must be within eight times `maxRaftState`.
             try await cluster.sleep(for: .seconds(1))
             try cluster.expectSizes()
+
+            // All servers restart, and must restore the values from their snapshots.
             cluster.restartAll()
             try await cluster.expect(values, by: client)
         }
@@ -83,13 +107,13 @@ final class ShardKVTests: LabTestCase {
 
     /// One server of each group is down while configurations change. It must catch up, and no value may be lost.
     func testMissChange() {
-        shardKV(
-            Lab4.self, maxRaftState: 1000, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, points: 4) { cluster in
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
             try await cluster.join(101)
+
+            // Server 0 of each group is down during four changes. The values must be right after each migration.
             for group in cluster.groupNumbers { cluster[group].crash(0) }
             try await cluster.join(102)
             try await cluster.leave(101)
@@ -97,53 +121,88 @@ final class ShardKVTests: LabTestCase {
             try await cluster.expectAndAppend(&values, by: client)
             try await cluster.join(101)
             try await cluster.expectAndAppend(&values, by: client)
+
+            // These servers restart, and get time to catch up.
             for group in cluster.groupNumbers { cluster[group].start(0) }
             try await cluster.expectAndAppend(&values, by: client)
             try await cluster.sleep(for: .seconds(2))
+
+            // Server 1 of each group crashes, so the next migrations depend on the servers that were down.
             for group in cluster.groupNumbers { cluster[group].crash(1) }
             try await cluster.join(100)
             try await cluster.leave(102)
             try await cluster.expectAndAppend(&values, by: client)
+
+            // All servers run again, and no value may be missing.
             for group in cluster.groupNumbers { cluster[group].start(1) }
             try await cluster.expect(values, by: client)
         }
     }
 
     /// Ten clients append while groups join, leave and restart. No append may be lost or repeated.
+    ///
+    /// Versions 1 to 3 of the profiles run `earlierConcurrent1` instead, at the end of this file.
     func testConcurrent1() {
-        shardKV(
-            Lab4.self, maxRaftState: 100, points: 4
-        ) { cluster in
+        shardKV(Lab4.self, maxRaftState: 100, points: 4, beforeVersion4: earlierConcurrent1) { cluster in
             try await cluster.join(100)
             try await cluster.appendAllTheTime {
-                try await cluster.sleep(for: .milliseconds(300))
+                // Two groups join, and the first one leaves.
+                try await cluster.sleep(for: .milliseconds(150))
                 try await cluster.join(101)
+                try await cluster.sleep(for: .milliseconds(500))
                 try await cluster.join(102)
+                try await cluster.sleep(for: .milliseconds(500))
                 try await cluster.leave(100)
-                cluster.restartAll()
-                try await cluster.sleep(for: .milliseconds(300))
-                try await cluster.leave(101)
+
+                // The groups crash one by one during that migration, and miss the next configuration.
+                cluster[100].crashAll()
+                try await cluster.sleep(for: .milliseconds(100))
+                cluster[101].crashAll()
+                try await cluster.sleep(for: .milliseconds(100))
+                cluster[102].crashAll()
                 try await cluster.leave(102)
+
+                // They restart, and must finish both migrations and three more.
+                try await cluster.sleep(for: .milliseconds(100))
+                cluster[100].startAll()
+                cluster[101].startAll()
+                cluster[102].startAll()
+                try await cluster.sleep(for: .milliseconds(100))
                 try await cluster.join(100)
-                try await cluster.sleep(for: .seconds(2))
+                try await cluster.leave(101)
+                try await cluster.sleep(for: .milliseconds(500))
+                try await cluster.join(101)
+                try await cluster.sleep(for: .seconds(1))
             }
         }
     }
 
     /// Ten clients append while groups exchange shards and two groups are briefly down. No append may be lost or
     /// repeated.
+    ///
+    /// Versions 1 to 3 of the profiles run `earlierConcurrent2` instead, at the end of this file.
     func testConcurrent2() {
-        shardKV(Lab4.self, points: 4) { cluster in
-            try await cluster.join(100, 102)
+        shardKV(Lab4.self, points: 4, beforeVersion4: earlierConcurrent2) { cluster in
+            try await cluster.join(101)
+            try await cluster.join(100)
+            try await cluster.join(102)
             try await cluster.appendAllTheTime {
-                try await cluster.leave(102)
-                try await cluster.join(101)
-                try await cluster.sleep(for: .seconds(2))
+                // Group 101 must collect shards from both other groups.
                 try await cluster.leave(100)
+                try await cluster.leave(102)
+                try await cluster.sleep(for: .seconds(3))
+
+                // It gives all of them away, and then gets them back.
+                try await cluster.join(100)
                 try await cluster.join(102)
                 try await cluster.leave(101)
-                try await cluster.join(100)
-                try await cluster.sleep(for: .seconds(2))
+                try await cluster.sleep(for: .seconds(3))
+                try await cluster.join(101)
+                try await cluster.leave(100)
+                try await cluster.leave(102)
+                try await cluster.sleep(for: .seconds(3))
+
+                // Two groups are down for a second. They have no snapshots, so they execute all these migrations again.
                 cluster[101].crashAll()
                 cluster[102].crashAll()
                 try await cluster.sleep(for: .seconds(1))
@@ -156,24 +215,24 @@ final class ShardKVTests: LabTestCase {
 
     /// Ten clients append while configurations change and all groups restart twice. No append may be lost or repeated.
     func testConcurrent3() {
-        shardKV(
-            Lab4.self, maxRaftState: 300, points: 4
-        ) { try await $0.appendThroughRestarts(rounds: 2) }
+        shardKV(Lab4.self, maxRaftState: 300, points: 4) { try await $0.appendThroughRestarts(rounds: 2) }
     }
 
     /// Shards move over a network that loses messages. Every key must keep its value.
     func testUnreliable1() {
-        shardKV(
-            Lab4.self, isUnreliable: true, maxRaftState: 100,
-            points: 4
-        ) { cluster in
+        shardKV(Lab4.self, isUnreliable: true, maxRaftState: 100, points: 4) { cluster in
+            // One group stores ten keys.
             try await cluster.join(100)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
+
+            // Their shards move to the other two groups, while the client checks and extends each value twice.
             try await cluster.join(101)
             try await cluster.join(102)
             try await cluster.leave(100)
             for _ in 0..<2 { try await cluster.expectAndAppend(&values, by: client, length: 5) }
+
+            // Some of the shards move back, and all values must still be right.
             try await cluster.join(100)
             try await cluster.leave(101)
             for _ in 0..<2 { try await cluster.expect(values, by: client) }
@@ -182,10 +241,7 @@ final class ShardKVTests: LabTestCase {
 
     /// Ten clients append while messages are lost and groups join and leave. No append may be lost or repeated.
     func testUnreliable2() {
-        shardKV(
-            Lab4.self, isUnreliable: true, maxRaftState: 100,
-            points: 4
-        ) { cluster in
+        shardKV(Lab4.self, isUnreliable: true, maxRaftState: 100, points: 4) { cluster in
             try await cluster.join(100)
             try await cluster.appendAllTheTime { try await cluster.changeGroups() }
         }
@@ -194,10 +250,7 @@ final class ShardKVTests: LabTestCase {
     /// Ten clients write and read shared keys while messages are lost and groups join and leave. The history must be
     /// linearizable.
     func testUnreliable3() {
-        shardKV(
-            Lab4.self, isUnreliable: true, maxRaftState: 100,
-            points: 5
-        ) { cluster in
+        shardKV(Lab4.self, isUnreliable: true, maxRaftState: 100, points: 5) { cluster in
             try await cluster.join(100)
             try await cluster.useRandomKeys { try await cluster.changeGroups() }
         }
@@ -207,16 +260,21 @@ final class ShardKVTests: LabTestCase {
     /// own.
     func testRejection() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
+            // Two groups share ten keys, one in each shard.
             try await cluster.join(100)
             try await cluster.join(101)
             // A clerk may use the first configuration for as long as group 100 serves all shards.
             try await cluster.settle()
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
+
+            // Ten clients use a second shard master, which assigns every shard to group 100.
             let misled = try await cluster.misledClients(10)
             // A group that refuses a key may name its owner, so cut these clients off from the other groups.
             cluster.setLinksBetween(
                 misled.map(\.machineNumber), cluster.machines(of: [101, 102]), areUp: false)
+
+            // Group 100 must answer only the five gets for its own shards, and the other client must be unaffected.
             try await cluster.expectAnswers(to: misled, exactly: 5)
             try await cluster.expect(values, by: client)
         }
@@ -278,16 +336,63 @@ extension ShardCluster {
         try await join(100)
         try await appendAllTheTime {
             for _ in 0..<rounds {
+                // Two groups join, and all servers restart, perhaps in the middle of the migration.
                 try await join(102)
                 try await join(101)
                 try await sleep(for: .milliseconds(random(below: 900)))
                 restartAll()
                 try await sleep(for: .milliseconds(random(below: 900)))
+
+                // The two groups leave, so their shards must move back.
                 try await leave(101)
                 try await leave(102)
                 try await sleep(for: .milliseconds(random(below: 900)))
             }
             try await sleep(for: .seconds(2))
         }
+    }
+}
+
+/// The scenario of `testConcurrent1` in versions 1 to 3.
+private let earlierConcurrent1: @Sendable (ShardCluster<Lab4>) async throws -> Void = { cluster in
+    try await cluster.join(100)
+    try await cluster.appendAllTheTime {
+        // Two groups replace the first one, and all servers restart during the migration.
+        try await cluster.sleep(for: .milliseconds(300))
+        try await cluster.join(101)
+        try await cluster.join(102)
+        try await cluster.leave(100)
+        cluster.restartAll()
+        try await cluster.sleep(for: .milliseconds(300))
+
+        // Both leave, so that no shard has an owner. The first group joins again, and must get all the data.
+        try await cluster.leave(101)
+        try await cluster.leave(102)
+        try await cluster.join(100)
+        try await cluster.sleep(for: .seconds(2))
+    }
+}
+
+/// The scenario of `testConcurrent2` in versions 1 to 3.
+private let earlierConcurrent2: @Sendable (ShardCluster<Lab4>) async throws -> Void = { cluster in
+    try await cluster.join(100, 102)
+    try await cluster.appendAllTheTime {
+        // The groups replace each other three times.
+        try await cluster.leave(102)
+        try await cluster.join(101)
+        try await cluster.sleep(for: .seconds(2))
+        try await cluster.leave(100)
+        try await cluster.join(102)
+        try await cluster.leave(101)
+        try await cluster.join(100)
+        try await cluster.sleep(for: .seconds(2))
+
+        // Two groups are down for a second. They have no snapshots, so they execute all these migrations again.
+        cluster[101].crashAll()
+        cluster[102].crashAll()
+        try await cluster.sleep(for: .seconds(1))
+        cluster[101].startAll()
+        cluster[102].startAll()
+        try await cluster.sleep(for: .seconds(2))
     }
 }

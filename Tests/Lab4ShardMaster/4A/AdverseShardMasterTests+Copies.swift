@@ -11,10 +11,16 @@ extension AdverseShardMasterTests {
             try await cluster.makeAdministrator().join(cluster.names([1, 2, 3]))
             let slow = cluster.makeAdministrator()
             try await slow.query()
-            try await cluster.leaveCopiesBehind(of: slow) { try await $0.move(shard: 0, to: 1) }
+
+            // A retry completes a move, while earlier copies of the request are still in flight.
+            try await cluster.delayFirstRequests(of: slow) { try await $0.move(shard: 0, to: 1) }
             // After this, the delayed duplicates are not of the administrator's last command.
             try await slow.move(shard: 1, to: 2)
+
+            // Forty others move the same shard.
             for number in 0..<40 { try await cluster.makeAdministrator().move(shard: 0, to: 2 + number % 2) }
+
+            // The copies arrive. An invariant checks that no request is executed twice (`unexpectedCommit`).
             try await cluster.sleep(for: .seconds(3))
             try await cluster.makeAdministrator().query()
         }
@@ -25,15 +31,21 @@ extension AdverseShardMasterTests {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let (away, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
             try await away.join(cluster.names([1, 2, 3]))
+
+            // A move is executed, but its reply is lost.
             let (messages, servers) = (cluster.world.messages, Set(cluster.servers.numbers))
             messages.drop(.replies(from: servers, to: [away.machineNumber]))
             async let move: Void = away.move(shard: 0, to: 3)
             try await cluster.sleep(for: .milliseconds(100))
+
+            // Its administrator is cut off for a minute, while another moves the same shard.
             messages.drop(.requests(from: [away.machineNumber], to: servers))
             for number in 0..<12 {
                 try await cluster.sleep(for: .seconds(5))
                 try await other.move(shard: 0, to: 1 + number % 2)
             }
+
+            // It returns and retries. An invariant checks that the move is not executed again (`unexpectedCommit`).
             messages.endAll()
             try await move
             try await other.query()
@@ -46,21 +58,28 @@ extension AdverseShardMasterTests {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let administrator = cluster.makeAdministrator()
             try await administrator.join(cluster.names([1, 2]))
-            let idle: [@Sendable (Administrator<Clerk>) async throws -> Void] = [
+
+            // Group 2 is present and group 3 is absent, so these requests change nothing. Copies of them stay in
+            // flight.
+            let redundant: [@Sendable (Administrator<Clerk>) async throws -> Void] = [
                 { try await $0.join(cluster.names([2])) },
                 { try await $0.leave([3]) },
                 { try await $0.move(shard: 0, to: 3) },
             ]
             try await withThrowingTaskGroup(of: Void.self) { tasks in
-                for ask in idle {
+                for ask in redundant {
                     let slow = cluster.makeAdministrator()
-                    tasks.addTask { try await cluster.leaveCopiesBehind(of: slow, ask) }
+                    tasks.addTask { try await cluster.delayFirstRequests(of: slow, ask) }
                 }
                 try await tasks.waitForAll()
             }
+
+            // The configuration changes, so that each of the three would now have an effect.
             try await administrator.leave([2])
             try await administrator.join(cluster.names([3]))
             try await administrator.move(shard: 0, to: 1)
+
+            // The copies arrive. An invariant checks that none of them is executed (`unexpectedCommit`).
             try await cluster.sleep(for: .seconds(3))
             try await cluster.expectGroups([1, 3], by: administrator)
         }
@@ -71,10 +90,14 @@ extension AdverseShardMasterTests {
     func testAdministratorsRestart() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             var administrator = cluster.makeAdministrator()
+
+            // Six successive clerks on one machine each add a group.
             for group in 1...6 {
                 try await administrator.join(cluster.names([group]))
                 administrator = cluster.restart(administrator)
             }
+
+            // All six joins must have taken effect.
             try await cluster.expectGroups(Array(1...6), by: administrator)
         }
     }
@@ -83,7 +106,7 @@ extension AdverseShardMasterTests {
 extension MasterCluster {
     /// Delays an administrator's requests by three seconds during the first second of a call, so that a retry is
     /// answered first and the earlier copies arrive late.
-    fileprivate func leaveCopiesBehind(
+    fileprivate func delayFirstRequests(
         of administrator: Administrator<Clerk>, _ ask: @escaping @Sendable (Administrator<Clerk>) async throws -> Void
     ) async throws {
         setLatency(.seconds(3), of: administrator)

@@ -6,6 +6,9 @@ import LabKit
 extension AdverseShardMasterTests {
     /// A cut-off leader must not answer a query or a join from its stale state. The administrators that wait on it must
     /// keep retrying.
+    ///
+    /// Invariants check that no query returns an outdated configuration (`notLinearizable`), and that a join returns
+    /// only after it has taken effect (`lostCommand`).
     func testADeposedLeaderAnswersNobody() {
         shardMaster(ShardMaster.self, Clerk.self, servers: 5, isTimed: true, points: 4) { cluster in
             let staleLeader = cluster.world.mark("a query and a join are sent to a leader that is cut off")
@@ -16,6 +19,8 @@ extension AdverseShardMasterTests {
                 let (reader, joiner) = (cluster.makeAdministrator(), cluster.makeAdministrator())
                 // This gives the clerk a configuration, which it must not return later.
                 try await reader.query()
+
+                // The leader is cut off with two administrators. The majority adds one group and removes another.
                 for administrator in [reader, joiner] { cluster.setReach(of: administrator, to: [leader]) }
                 let others = (0..<cluster.servers.size).filter { $0 != leader }
                 cluster.setLinks(of: leader, areUp: false)
@@ -29,6 +34,8 @@ extension AdverseShardMasterTests {
                 // An administrator must not give up, however long the wait.
                 try await cluster.sleep(for: round == 3 ? .seconds(15) : .milliseconds(800))
                 staleLeader.reach()
+
+                // The network heals, and both requests must complete.
                 cluster.setLinks(of: leader, areUp: true)
                 for administrator in [reader, joiner, writer] {
                     cluster.setReach(of: administrator, to: Array(0..<cluster.servers.size))
@@ -49,13 +56,19 @@ extension AdverseShardMasterTests {
                 // After this, the clerk tries the leader first.
                 try await joiner.query()
                 guard let leader = cluster.servers.leader else { continue }
+
+                // The leader is cut off, and the majority commits five requests.
                 cluster.setLinks(of: leader, areUp: false)
                 cluster.setReach(of: writer, to: (0..<cluster.servers.size).filter { $0 != leader })
                 try await writer.join(cluster.names([1]))
                 for shard in 0..<4 { try await writer.move(shard: shard, to: 1) }
+
+                // A join waits on the old leader, at one of their indexes.
                 async let join: Void = joiner.join(cluster.names([10 + round]))
                 try await cluster.sleep(for: .milliseconds(20))
                 staleLeader.reach()
+
+                // The network heals. An invariant checks that the join takes effect before it returns (`lostCommand`).
                 cluster.setLinks(of: leader, areUp: true)
                 try await join
                 try await cluster.sleep(for: .seconds(1))
@@ -78,15 +91,22 @@ extension AdverseShardMasterTests {
                 let (all, numbers) = (Array(0..<cluster.servers.size), cluster.servers.numbers)
                 let (old, others) = (Set([numbers[leader]]), Set(numbers).subtracting([numbers[leader]]))
                 cluster.setReach(of: writer, to: all.filter { $0 != leader })
+
+                // The followers store a query, but the network holds their replies.
                 let messages = cluster.world.messages
                 let answers = messages.hold(.replies(from: others, to: old))
                 async let early = readers[0].query()
                 try await cluster.sleep(for: .milliseconds(50))
                 // A retry of the query would add an entry that no other server has.
                 cluster.setReach(of: readers[0], to: [])
+
+                // The leader is cut off, and the majority adds a group.
                 messages.drop(.requests(from: old, to: others))
                 messages.drop(.requests(from: others, to: old))
                 try await writer.join(cluster.names([round + 1]))
+
+                // The held replies let the old leader commit. One query reaches it just before that, and one just
+                // after.
                 async let before = readers[1].query()
                 try await cluster.sleep(for: .milliseconds(30))
                 lateReplies.reach(if: answers.heldCount > 0)
@@ -94,6 +114,8 @@ extension AdverseShardMasterTests {
                 try await cluster.sleep(for: .milliseconds(10))
                 async let after = readers[2].query()
                 try await cluster.sleep(for: .milliseconds(100))
+
+                // The network heals. An invariant checks that both queries show the new group (`notLinearizable`).
                 messages.endAll()
                 cluster.setReach(of: readers[0], to: all)
                 _ = try await (early, before, after)
@@ -103,6 +125,8 @@ extension AdverseShardMasterTests {
 
     /// The leader changes every few round trips while administrators send random requests. Every request must take
     /// effect once and be answered.
+    ///
+    /// Invariants check that no request is lost (`lostCommand`) or executed twice (`unexpectedCommit`).
     func testOneLeaderAfterAnother() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(400)) { cluster in
             try await cluster.runLeaderChurn(elections: 50)
@@ -121,8 +145,12 @@ extension AdverseShardMasterTests {
             // After this, the clerks try the leader first.
             for administrator in [reader, writer] { try await administrator.query() }
             guard let leader = cluster.servers.leader else { return }
+
+            // The leader is cut off from its followers.
             cluster.setLinks(of: leader, areUp: false)
             isolation.reach()
+
+            // A query and a join must both complete within 10 s.
             let limit = Duration.seconds(10)
             cluster.world.enforces(limit, .unanswered)
             let areDone = try await cluster.world.ends(within: limit) {
@@ -148,6 +176,8 @@ extension AdverseShardMasterTests {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let (administrator, answered) = (cluster.makeAdministrator(), Flag())
             try await administrator.join(cluster.names([1]))
+
+            // All servers crash, and the administrator begins a join.
             cluster.servers.crashAll()
             let work = Task {
                 try await administrator.join(cluster.names([2]))
@@ -157,6 +187,8 @@ extension AdverseShardMasterTests {
             // The length is random, because a pause that doubles could happen to end just after a fixed outage.
             let outage = 40 + cluster.world.random(below: 30)
             try await cluster.sleep(for: .seconds(outage))
+
+            // The servers restart, and the join must complete within 10 s.
             cluster.servers.startAll()
             let limit = Duration.seconds(10)
             cluster.world.enforces(limit, .unanswered)
@@ -179,13 +211,19 @@ extension AdverseShardMasterTests {
             let (administrator, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
             try await other.join(cluster.names([1]))
             guard let leader = cluster.servers.leader else { return }
+
+            // A join waits on a leader that is cut off. Its administrator can reach no other server.
             cluster.setReach(of: administrator, to: [leader])
             cluster.setReach(of: other, to: (0..<3).filter { $0 != leader })
             cluster.setLinks(of: leader, areUp: false)
             let join = Task { try await administrator.join(cluster.names([2])) }
             defer { join.cancel() }
+
+            // A new leader commits another join, which replaces that entry.
             try await other.join(cluster.names([3]))
             cluster.setLinks(of: leader, areUp: true)
+
+            // Leaders are restarted until the first one is elected again.
             for _ in 0..<20 {
                 try await cluster.sleep(for: .seconds(1))
                 guard let newest = cluster.servers.leader else { continue }
@@ -195,6 +233,8 @@ extension AdverseShardMasterTests {
             }
             guard cluster.servers.leader == leader else { return }
             reelection.reach()
+
+            // It must answer the retry within 5 s.
             let limit = Duration.seconds(5)
             cluster.world.enforces(limit, .unanswered)
             guard try await cluster.world.ends(within: limit, { try await join.value }) else {

@@ -6,10 +6,14 @@ import LabKit
 final class AdverseShardMasterTests: LabTestCase {
     /// Fourteen groups join and then all leave, with ten shards. Every configuration must be balanced and give each
     /// shard to a present group.
+    ///
+    /// Invariants check every configuration (`unbalanced`, `needlessMoves`, `shardWithoutOwner`).
     func testMoreGroupsThanShards() {
         shardMaster(ShardMaster.self, Clerk.self, points: 4) { cluster in
             let administrator = cluster.makeAdministrator()
             var present: [Int] = []
+
+            // The groups join in a random order, so four of them end up without a shard.
             for group in (1...14).shuffled(using: &cluster.world.random) {
                 try await administrator.join(cluster.names([group]))
                 present.append(group)
@@ -21,6 +25,8 @@ final class AdverseShardMasterTests: LabTestCase {
             let idle = Array(present.filter { !config.shards.contains($0) }.prefix(1))
             try await administrator.leave(idle)
             present.removeAll { idle.contains($0) }
+
+            // The others leave, up to three at a time.
             present.shuffle(using: &cluster.world.random)
             while !present.isEmpty {
                 let count = min(present.count, 1 + cluster.world.random(below: 3))
@@ -33,14 +39,19 @@ final class AdverseShardMasterTests: LabTestCase {
 
     /// Administrators send random requests while messages are lost and servers crash. Each request must take effect
     /// exactly once.
+    ///
+    /// Invariants check that no request is lost (`lostCommand`) or executed twice (`unexpectedCommit`).
     func testAnythingWhileServersCrash() {
         shardMaster(ShardMaster.self, Clerk.self, isUnreliable: true, points: 5) { cluster in
             let end = cluster.world.now + .seconds(8)
             try await withThrowingTaskGroup(of: Void.self) { tasks in
+                // Three administrators join, leave, move and query for eight seconds.
                 for number in 0..<3 {
                     let own = cluster.makeAdministrator()
-                    tasks.addTask { try await cluster.askForAnything(own, number, until: end) }
+                    tasks.addTask { try await cluster.sendRandomRequests(own, number, until: end) }
                 }
+
+                // Meanwhile, one random server after another crashes and restarts.
                 tasks.addTask {
                     while cluster.world.now < end {
                         try await cluster.sleep(
@@ -58,12 +69,16 @@ final class AdverseShardMasterTests: LabTestCase {
 
     /// Replies are lost, so clerks resend moves that have already been executed. A resent move must not undo a later
     /// one.
+    ///
+    /// An invariant checks that no request is executed twice (`unexpectedCommit`).
     func testRepeatedMovesUndoNothing() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4) { cluster in
             try await withThrowingTaskGroup(of: Void.self) { tasks in
                 let first = cluster.makeAdministrator()
                 try await first.join(cluster.names([1, 2, 3]))
                 let end = cluster.world.now + .seconds(8)
+
+                // Three administrators keep moving the same three shards, each to its own group.
                 for group in 1...3 {
                     let own = cluster.makeAdministrator()
                     tasks.addTask {
@@ -73,6 +88,8 @@ final class AdverseShardMasterTests: LabTestCase {
                         }
                     }
                 }
+
+                // For 200 ms of every 500, most replies are lost.
                 tasks.addTask {
                     while cluster.world.now < end {
                         cluster.world.network.conditions.replyLoss = 0.8
@@ -100,16 +117,21 @@ final class AdverseShardMasterTests: LabTestCase {
                 // The leader's next messages, which carry the new commit index, arrive too late.
                 cluster.setLatency(.milliseconds(40), from: leader)
                 try await withThrowingTaskGroup(of: Void.self) { tasks in
-                    for (place, administrator) in administrators.enumerated() {
-                        tasks.addTask { try await administrator.join(cluster.names([10 * round + place + 1])) }
+                    // Four joins begin, and the leader crashes just after it has committed the first of them.
+                    for (offset, administrator) in administrators.enumerated() {
+                        tasks.addTask { try await administrator.join(cluster.names([10 * round + offset + 1])) }
                     }
                     try await cluster.sleep(for: .milliseconds(60))
                     cluster.servers.crash(leader)
                     cluster.setLinks(of: leader, areUp: false)
+
+                    // An invariant checks that this query shows every join that has returned (`notLinearizable`).
                     try await cluster.makeAdministrator().query()
                     try await tasks.waitForAll()
                 }
                 crash.reach()
+
+                // The old leader returns for the next round.
                 cluster.setLatency(nil, from: leader)
                 cluster.setLinks(of: leader, areUp: true)
                 cluster.servers.start(leader)
@@ -123,12 +145,15 @@ final class AdverseShardMasterTests: LabTestCase {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let count = 40
             for number in 1...count {
+                // A new administrator adds a group and removes it again.
                 let administrator = cluster.makeAdministrator()
                 try await administrator.join(cluster.names([number]))
                 // An administrator that only queries must not add an entry to the duplicate table.
                 try await cluster.makeAdministrator().query()
                 try await administrator.leave([number])
             }
+
+            // No table may have more than forty entries, and no request may still be waiting.
             try await cluster.sleep(for: .seconds(1))
             for server in 0..<cluster.servers.size {
                 guard let state = cluster.state(of: server) else { continue }
@@ -155,6 +180,8 @@ final class AdverseShardMasterTests: LabTestCase {
     func testRequestsNameWhatIsNotThere() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4) { cluster in
             let administrator = cluster.makeAdministrator()
+
+            // While there are no groups, these four requests must be answered and change nothing.
             try await cluster.expectAnswer(to: "leave of a group from an empty configuration", by: administrator) {
                 try await $0.leave([9])
             }
@@ -165,6 +192,7 @@ final class AdverseShardMasterTests: LabTestCase {
             }
             try await cluster.expectGroups([], by: administrator)
 
+            // A join and a leave are partly redundant. The rest of each must take effect.
             try await administrator.join(cluster.names([1, 2]))
             try await cluster.expectAnswer(to: "join of the present group 2 and the new group 3", by: administrator) {
                 try await $0.join(cluster.names([2, 3]))
@@ -175,6 +203,8 @@ final class AdverseShardMasterTests: LabTestCase {
                 try await $0.leave([9, 2])
             }
             try await cluster.expectGroups([1, 3], by: administrator)
+
+            // Wholly redundant requests and impossible moves must change nothing.
             try await cluster.expectAnswer(to: "join of a present group", by: administrator) {
                 try await $0.join(cluster.names([1]))
             }
@@ -184,7 +214,10 @@ final class AdverseShardMasterTests: LabTestCase {
             try await cluster.expectAnswer(to: "join of no group", by: administrator) { try await $0.join([:]) }
             try await cluster.expectAnswer(to: "leave of no group", by: administrator) { try await $0.leave([]) }
             try await cluster.expectGroups([1, 3], by: administrator)
-            try await cluster.moveWhatIsNotThere(by: administrator)
+            try await cluster.expectInvalidMovesToChangeNothing(by: administrator)
+
+            // A query for a number that is too high must return the latest configuration. An invariant checks the
+            // result of every query (`wrongValue`).
             let latest = try await administrator.query()
             for number in [latest.number + 1, latest.number + 2, 1_000_000] {
                 try await cluster.expectAnswer(to: "query of number \(number)", by: administrator) {
@@ -211,6 +244,9 @@ final class AdverseShardMasterTests: LabTestCase {
                 // After this, the clerks know the leader.
                 for asker in [administrator, mover] { try await asker.query() }
                 guard let leader = cluster.servers.leader else { continue }
+
+                // Commits are slow, so the group is still present when the move arrives, but not when it is executed.
+                // An invariant checks that the shard does not go to an absent group (`shardWithoutOwner`).
                 cluster.setLatency(.milliseconds(40), from: leader)
                 async let leave: Void = administrator.leave([group])
                 try await cluster.sleep(for: .milliseconds(20))
@@ -219,6 +255,9 @@ final class AdverseShardMasterTests: LabTestCase {
                 overlap.reach()
                 cluster.setLatency(nil, from: leader)
             }
+
+            // A restarted leader knows no groups until it has executed its log. An invariant checks that the move and
+            // the leave still take effect (`lostCommand`).
             let owner = try await administrator.query().shards[0]
             cluster.servers.crashAll()
             cluster.servers.startAll()
@@ -238,8 +277,10 @@ final class AdverseShardMasterTests: LabTestCase {
             try await administrator.join(cluster.names([1, 2, 3]))
             var known = cluster.names([1, 2, 3])
             for round in 0..<3 {
-                for (group, isThere) in [(1, false), (2, true), (3, round == 0)] {
-                    if !isThere { try await administrator.leave([group]) }
+                for (group, isPresent) in [(1, false), (2, true), (3, round == 0)] {
+                    // The group joins with new servers, with or without leaving first. In one round, a new group joins
+                    // too.
+                    if !isPresent { try await administrator.leave([group]) }
                     let former = known[group]
                     known[group] = ["\(group)d\(round)", "\(group)a"]
                     var joining = [group: known[group]!]
@@ -248,8 +289,10 @@ final class AdverseShardMasterTests: LabTestCase {
                         joining[4 + group] = known[4 + group]
                     }
                     try await administrator.join(joining)
+
+                    // The configuration must list the right servers for every group.
                     let config = try await administrator.query()
-                    if isThere, config.groups[group] == former { known[group] = former }
+                    if isPresent, config.groups[group] == former { known[group] = former }
                     if let different = known.keys.sorted().first(where: { config.groups[$0] != known[$0] }) {
                         throw cluster.wrongServers(of: different, known[different]!, in: config)
                     }
@@ -260,11 +303,17 @@ final class AdverseShardMasterTests: LabTestCase {
 
     /// The shard master is created with 24 shards. Every configuration must have that many, even after all groups have
     /// left.
+    ///
+    /// An invariant checks the number of shards in every configuration (`wrongValue`).
     func testAnotherNumberOfShards() {
         shardMaster(ShardMaster.self, Clerk.self, shards: 24, points: 2) { cluster in
             let administrator = cluster.makeAdministrator()
+
+            // Five groups share the shards.
             for group in 1...5 { try await administrator.join(cluster.names([group])) }
             let config = try await cluster.expectGroups([1, 2, 3, 4, 5], by: administrator)
+
+            // Shards with numbers above nine are moved, and two groups leave.
             for shard in [config.shards.count - 1, config.shards.count / 2] {
                 try await administrator.move(shard: shard, to: 1)
             }
@@ -286,7 +335,8 @@ extension MasterCluster {
         }
     }
 
-    fileprivate func askForAnything(_ administrator: Administrator<Clerk>, _ number: Int, until end: VirtualTime)
+    /// Sends random joins, leaves, moves and queries.
+    fileprivate func sendRandomRequests(_ administrator: Administrator<Clerk>, _ number: Int, until end: VirtualTime)
         async throws
     {
         // Each administrator uses its own groups, so it knows which of them are present.
@@ -313,7 +363,7 @@ extension MasterCluster {
     }
 
     /// Tries moves that are impossible, and one that is redundant.
-    fileprivate func moveWhatIsNotThere(by administrator: Administrator<Clerk>) async throws {
+    fileprivate func expectInvalidMovesToChangeNothing(by administrator: Administrator<Clerk>) async throws {
         let before = try await administrator.query()
         let count = before.shards.count
         let impossible =

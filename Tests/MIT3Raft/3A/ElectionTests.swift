@@ -1,9 +1,10 @@
+import Lab2RaftMITGrading
 import Lab2RaftSolution
 import MIT3RaftGrading
 
 /// MIT3A: leader election.
 ///
-/// The steps of each test are in Sources/Lab2Raft/Grading/Scenarios/RaftScenarios+Election.swift.
+/// This class only assigns the points. The tests themselves are in Tests/Lab2Raft/MIT/ElectionTests.swift.
 final class ElectionTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .mitRaft }
 

@@ -1,9 +1,10 @@
+import Lab2RaftMITGrading
 import Lab2RaftSolution
 import MIT3RaftGrading
 
 /// MIT3B: log replication.
 ///
-/// The steps of each test are in Sources/Lab2Raft/Grading/Scenarios/RaftScenarios+Replication.swift.
+/// This class only assigns the points. The tests themselves are in Tests/Lab2Raft/MIT/ReplicationTests.swift.
 final class ReplicationTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .mitRaft }
 

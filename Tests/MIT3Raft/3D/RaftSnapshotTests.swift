@@ -1,9 +1,10 @@
+import Lab2RaftMITGrading
 import Lab2RaftSolution
 import MIT3RaftGrading
 
 /// MIT3D: log compaction.
 ///
-/// The steps of each test are in Sources/Lab2Raft/Grading/Scenarios/RaftScenarios+Snapshots.swift.
+/// This class only assigns the points. The tests themselves are in Tests/Lab2Raft/MIT/SnapshotTests.swift.
 final class RaftSnapshotTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .mitRaft }
 

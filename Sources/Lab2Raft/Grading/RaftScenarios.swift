@@ -1,7 +1,8 @@
 import Harness
 import LabKit
 
-/// The steps of MIT's tests of Raft. Labs 2 and 3 and the 6.5840 track run them, each with its own points and rubric.
+/// MIT's tests of Raft, whose bodies are in Tests/Lab2Raft/MIT. Labs 2 and 3 and the 6.5840 track run them, each with
+/// its own points and rubric.
 ///
 /// A test calls the method of the same name. That method's comment describes the test in reports and on pages.
 package struct RaftScenarios<Raft: RaftPeer> {
@@ -10,15 +11,15 @@ package struct RaftScenarios<Raft: RaftPeer> {
     fileprivate let renumbering: [String: String]
     private(set) var losesMessages: Bool = false
 
-    /// The same steps on an unreliable network.
+    /// The same scenarios on an unreliable network.
     package var unreliable: Self {
         var copy = self
         copy.losesMessages = true
         return copy
     }
 
-    /// Like `LabTestCase.raft`. A failure is reported at the caller, where the steps are.
-    func run(
+    /// Like `LabTestCase.raft`. A failure is reported at the caller, which is the scenario.
+    package func run(
         servers: Int, isUnreliable: Bool = false, stage: Stage = .persistence, file: StaticString = #filePath,
         line: UInt = #line, _ body: @escaping @Sendable (RaftCluster<Raft>) async throws -> Void
     ) {

@@ -1,9 +1,10 @@
 import Lab2RaftGrading
+import Lab2RaftMITGrading
 import Lab2RaftSolution
 
 /// Lab 2C: persistence (Figure 2, "persistent state", and section 5.4 of the Raft paper).
 ///
-/// The steps of each test are in Sources/Lab2Raft/Grading/Scenarios/RaftScenarios+Persistence.swift.
+/// This class only assigns the points. The tests themselves are in Tests/Lab2Raft/MIT/PersistenceTests.swift.
 final class PersistenceTests: LabTestCase {
     func testPersist1() { scenario(Raft.self, points: 3).testPersist1() }
     func testPersist2() { scenario(Raft.self, points: 3).testPersist2() }

@@ -1,20 +1,27 @@
 import Harness
+import Lab2RaftGrading
 import LabKit
 
-/// MIT's tests of persistence.
+/// Lab 2C and MIT3C: MIT's tests of persistence (Figure 2 and section 5.4 of the Raft paper).
+///
+/// In every test, invariants check that a server saves its term, vote and log before it relies on them (`notDurable`),
+/// and that each leader has all committed entries (`incompleteLeader`).
 extension RaftScenarios {
     /// The cluster must keep committing after restarts of all servers, of the leader, and of a follower.
     package func testPersist1() {
         run(servers: 3) { cluster in
+            // All servers restart after one command, and must then commit another.
             try await cluster.agree(on: "before", servers: 3, retry: true)
             for server in 0..<3 { cluster.crash(server) }
             cluster.startAll()
             try await cluster.agree(on: "after all restarted", servers: 3, retry: true)
 
+            // The leader restarts.
             let first = try await cluster.checkOneLeader()
             cluster.restart(first)
             try await cluster.agree(on: "after the leader restarted", servers: 3, retry: true)
 
+            // The leader is disconnected, misses a command, and restarts.
             let second = try await cluster.checkOneLeader()
             cluster.disconnect(second)
             try await cluster.agree(on: "while the leader is cut off", servers: 2, retry: true)
@@ -22,6 +29,7 @@ extension RaftScenarios {
             // The restarted server must learn what was committed while it was away.
             _ = try await cluster.waitForCommit(at: 4, servers: 3)
 
+            // The same happens to a follower.
             let follower = (try await cluster.checkOneLeader() + 1) % 3
             cluster.disconnect(follower)
             try await cluster.agree(on: "while a follower is cut off", servers: 2, retry: true)
@@ -34,10 +42,12 @@ extension RaftScenarios {
     package func testPersist2() {
         run(servers: 5) { cluster in
             for round in 0..<5 {
+                // All five servers apply a command.
                 try await cluster.agree(on: "round \(round), all", servers: 5, retry: true)
                 let leader = try await cluster.checkOneLeader()
                 func server(_ offset: Int) -> Int { (leader + offset) % 5 }
 
+                // Two followers miss the next command. Then the three servers that have it are disconnected.
                 cluster.disconnect(server(1))
                 cluster.disconnect(server(2))
                 try await cluster.agree(on: "round \(round), three", servers: 3, retry: true)
@@ -45,12 +55,14 @@ extension RaftScenarios {
                 cluster.disconnect(server(3))
                 cluster.disconnect(server(4))
 
-                // Two old servers, without the last command, and then one that has it.
+                // The two outdated servers restart, and then one that has the command. Only that one may be elected.
                 cluster.restart(server(1))
                 cluster.restart(server(2))
                 try await cluster.sleep(for: cluster.electionTimeout)
                 cluster.restart(server(3))
                 try await cluster.agree(on: "round \(round), another three", servers: 3, retry: true)
+
+                // The other two return, and must catch up.
                 cluster.connect(server(4))
                 cluster.connect(leader)
             }
@@ -61,17 +73,24 @@ extension RaftScenarios {
     /// A leader and a follower crash. The restarted leader must continue with a server that missed a committed entry.
     package func testPersist3() {
         run(servers: 3) { cluster in
+            // One follower is disconnected, and misses the second command.
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
             let follower = (leader + 1) % 3
             let absent = (leader + 2) % 3
             cluster.disconnect(absent)
             try await cluster.agree(on: "without the third", servers: 2, retry: true)
+
+            // Both servers that have the command crash.
             cluster.crash(leader)
             cluster.crash(follower)
+
+            // The old leader restarts. It must restore the command from its disk, and pass it to the third server.
             cluster.connect(absent)
             cluster.start(leader)
             try await cluster.agree(on: "with the third", servers: 2, retry: true)
+
+            // The follower restarts too, and must catch up.
             cluster.start(follower)
             try await cluster.agree(on: "with all again", servers: 3, retry: true)
         }
@@ -79,22 +98,32 @@ extension RaftScenarios {
 
     /// Leaders crash in 1,000 rounds, often just after they accept a command, as in Figure 8. The logs must agree at
     /// the end.
+    ///
+    /// Invariants check each commit (`committedOldTerm`), and that all servers apply the same commands
+    /// (`applyMismatch`).
     package func testFigure8() {
         run(servers: 5) { cluster in
             try await cluster.agree(on: "the first", servers: 1, retry: true)
             for iteration in 0..<1000 {
+                // Every server is offered a command, which only a leader accepts.
                 var leader: Int?
                 for server in 0..<5 {
                     let submission = cluster.submit("command \(iteration) at \(server)", to: server)
                     if submission?.isLeader == true { leader = server }
                 }
+
+                // The leader crashes, perhaps before it has replicated the command.
                 try await cluster.pauseBriefly()
                 if let leader { cluster.crash(leader) }
+
+                // If no majority is running, a random server may restart.
                 if cluster.runningServers.count < 3 {
                     let server = cluster.random(below: 5)
                     if !cluster.isRunning(server) { cluster.start(server) }
                 }
             }
+
+            // All servers run again, and must apply the whole log and a new command.
             cluster.startAll()
             try await cluster.agree(on: "the last", servers: 5, retry: true)
         }
@@ -103,6 +132,7 @@ extension RaftScenarios {
     /// Five concurrent clients must get 246 commands committed while one message in ten is lost.
     package func testUnreliableAgree() {
         run(servers: 5, isUnreliable: true) { cluster in
+            // Each of 49 rounds submits five commands at once. At least one server must apply each of them.
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for round in 1..<50 {
                     for client in 0..<4 {
@@ -114,6 +144,8 @@ extension RaftScenarios {
                 }
                 try await group.waitForAll()
             }
+
+            // The network becomes reliable, and all servers must catch up.
             cluster.conditions.setUnreliable(false)
             try await cluster.agree(on: "the end", servers: 5, retry: true)
         }
@@ -122,21 +154,27 @@ extension RaftScenarios {
     /// Leaders are disconnected in 1,000 rounds while messages are lost and replies arrive seconds late. A final
     /// command must still be committed.
     ///
-    /// Replies are delayed and reordered from round 200 on.
+    /// Replies are delayed and reordered from round 200 on. The invariants are those of `testFigure8`.
     package func testFigure8Unreliable() {
         run(servers: 5, isUnreliable: true) { cluster in
             try await cluster.agree(on: "the first", servers: 1, retry: true)
             for iteration in 0..<1000 {
                 if iteration == 200 { cluster.conditions.setLongReordering(true) }
+
+                // Every server is offered a command, so disconnected leaders collect entries that they cannot commit.
                 var leader: Int?
                 for server in 0..<5 {
                     let submission = cluster.submit("command \(iteration) at \(server)", to: server)
                     if submission?.isLeader == true, cluster.isConnected(server) { leader = server }
                 }
+
+                // Half of the time, the leader is disconnected. If no majority is left, a random server may return.
                 try await cluster.pauseBriefly()
                 if let leader, cluster.chance(0.5) { cluster.disconnect(leader) }
                 if cluster.connectedCount < 3 { cluster.connect(cluster.random(below: 5)) }
             }
+
+            // All servers return. The leader has 10 s to repair their logs, although the network is still faulty.
             for server in 0..<5 { cluster.connect(server) }
             try await cluster.agree(on: "the last", servers: 5, retry: true)
         }
@@ -161,17 +199,20 @@ extension RaftCluster {
         try await sleep(for: world.random.duration(in: .zero...longest))
     }
 
+    /// The scenario of `testReliableChurn` and `testUnreliableChurn`.
     fileprivate func churn() async throws {
+        // Three clients submit commands during the faults, and record which of them were applied.
         let isOver = Flag()
         let seen = try await withThrowingTaskGroup(of: [String].self) { clients in
             for number in 0..<3 {
                 clients.addTask { try await self.runChurnClient(number, until: isOver) }
             }
-            try await makeChurn()
+            try await injectRandomFaults()
             isOver.isSet = true
             return try await clients.reduce(into: []) { $0 += $1 }
         }
 
+        // All servers must now apply the whole log, and it must contain every recorded command.
         try await sleep(for: electionTimeout)
         let last = try await agree(on: "the end of the churn", servers: size, retry: true)
         var log: Set<String> = []
@@ -183,7 +224,7 @@ extension RaftCluster {
     }
 
     /// Cuts off, restarts and crashes servers for 14 seconds, then brings all back.
-    private func makeChurn() async throws {
+    private func injectRandomFaults() async throws {
         for _ in 0..<20 {
             if chance(0.2) { disconnect(random(below: size)) }
             if chance(0.5) {
@@ -191,7 +232,7 @@ extension RaftCluster {
                 start(server)
             }
             if chance(0.2) { crash(random(below: size)) }
-            // A little less than the election time-out, so that not every failure is seen before the next comes.
+            // This is shorter than an election timeout, so the next fault can come before the cluster has reacted.
             try await sleep(for: electionTimeout * 7 / 10)
         }
         try await sleep(for: electionTimeout)
@@ -222,8 +263,9 @@ extension RaftCluster {
                 }
                 try await sleep(for: .milliseconds(pause))
             }
-            // MIT's clients are slowed by the heartbeats that most solutions wait for. One that replicates at once
-            // would only grow the log; what the test is about are the failures.
+
+            // MIT's clients do not pause, but most solutions there wait for a heartbeat. Without a pause, a faster Raft
+            // would only make the log longer.
             try await sleep(for: .milliseconds(20 + random(below: 40)))
         }
         return applied

@@ -1,9 +1,10 @@
 import Lab2RaftGrading
+import Lab2RaftMITGrading
 import Lab2RaftSolution
 
 /// Lab 2B: log replication (sections 5.3 and 5.4 of the Raft paper).
 ///
-/// The steps of each test are in Sources/Lab2Raft/Grading/Scenarios/RaftScenarios+Replication.swift.
+/// This class only assigns the points. The tests themselves are in Tests/Lab2Raft/MIT/ReplicationTests.swift.
 final class ReplicationTests: LabTestCase {
     func testBasicAgree() { scenario(Raft.self, points: 4).testBasicAgree() }
     func testRPCBytes() { scenario(Raft.self, points: 4).testRPCBytes() }

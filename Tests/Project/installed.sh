@@ -66,7 +66,7 @@ expect 0 "Lab2A: $points of $points points" "${grade[@]}" --solution alice
 expect 0 "Lab2A: 25 of 25 points, 3 of 3 tests" "${grade[@]}" --solution alice --profile mit
 objects=$home/package/.build/debug
 holds "only Lab 2A was built" test "$(cd "$objects" && echo Lab*Tests.build Lab*Grading.build)" = \
-    "Lab2ATests.build Lab2RaftGrading.build"
+    "Lab2ATests.build Lab2RaftGrading.build Lab2RaftMITGrading.build"
 
 touch before
 cp -R "$checkout/Tests/Project/HiddenExample" Exam

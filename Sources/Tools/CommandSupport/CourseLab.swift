@@ -140,7 +140,7 @@ package struct CourseLab {
     /// Adds all that graders of this lab depend on, apart from their own tests.
     package func addSources(to fingerprint: inout Fingerprint) throws {
         let parts = ["Contract", "Rules", "Grading", "Solution", "Reference"].map { "\(folder)/\($0)" }
-        for part in parts + replacements.values.sorted().map(Self.reference(in:))
+        for part in parts + ["\(tests)/MIT"] + replacements.values.sorted().map(Self.reference(in:))
         where FileManager.default.fileExists(atPath: part) {
             try fingerprint.add(folder: part)
         }

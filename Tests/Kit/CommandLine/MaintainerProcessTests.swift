@@ -14,7 +14,7 @@ final class MaintainerProcessTests: ProcessTestCase {
         try edit("kit/Tests/Project/Profiles/version-1.txt", replacing: "/testReElection ", with: "/testReElection 9")
         try edit("kit/Sources/Lab2Raft/HANDOUT.md", replacing: "| 2A.1 |", with: "| 2A.99 |")
         try edit(
-            "kit/Tests/Lab2Raft/2A/ElectionTests.swift", replacing: "final class ",
+            "kit/Tests/Lab2Raft/2A/SearchTests.swift", replacing: "final class ",
             with: "// LabFailure(.noSuchKind, message: \"\")\nfinal class ")
         try edit("audit", replacing: #""bound":"30 RPCs""#, with: #""bound":"31 RPCs""#)
         let after = try expect(command, 1, "states 30, which no test enforces")

@@ -12,7 +12,7 @@ final class TrackTests: XCTestCase {
         return TestCatalogue(
             kit: try folder(with: [
                 "Tests/Lab2Raft/2A/A.swift": "class T: LabTestCase {\n    func testBasic() {}\n}",
-                "Sources/Lab2Raft/Grading/Scenarios/A.swift": "/// Shared.\nfunc testBasic() {}",
+                "Tests/Lab2Raft/MIT/A.swift": "/// Shared.\nfunc testBasic() {}",
                 "Tests/MIT1MapReduce/1/A.swift": "", "Tests/MIT2KVServer/2A/A.swift": test,
                 "Tests/MIT2KVServer/2B/A.swift": "", "Tests/MIT2KVServer/Bugs/a.edit": "",
             ]))
@@ -103,6 +103,7 @@ final class TrackTests: XCTestCase {
                 labs: CourseLab.all(in: repository))
             let list = AllowList(
                 scope: scope, manifest: #""MITKit""#, folders: ["Sources/Kit/Interface/MITKit"], extraFiles: [])
+            XCTAssert(list.allows("Tests/Lab2Raft/MIT/A.swift"), "both tracks run these tests")
             return files.filter(list.allows)
         }
         XCTAssertEqual(try shipped(nil), Array(files[...1]))

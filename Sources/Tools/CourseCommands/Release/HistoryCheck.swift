@@ -17,7 +17,7 @@ struct HistoryCheck {
         "Sources/*.swift", "Sources/*.md", "Sources/*.json", "Sources/*.svg", "Sources/Tools/Scripts/*",
         "Sources/Kit/Grading/Examples/*", "Labs/Lab*.swift", "Tests/Kit/*.swift", "Tests/Lab*/[0-9]*.swift",
         "Tests/Lab*/Grading/*.swift", "Labs/MIT*.swift", "Tests/MIT*/[0-9]*.swift", "README.md", Course.fileName,
-        ".eslintrc.json",
+        ".eslintrc.json", "Tests/Lab*/MIT/*.swift",
     ]
 
     private static let generated: [String] = [

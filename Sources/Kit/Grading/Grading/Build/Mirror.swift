@@ -76,8 +76,8 @@ extension Mirror {
         }
         if try folder("Sources", isOpen) { differs = true }
         for lab in labs {
-            let isGrader = { (path: String) in path.contains("/") || path.first?.isNumber == true }
-            // A release has no tests of a lab that is only built on, such as Lab 2 in the 6.5840 track.
+            let isGrader = { (path: String) in path.contains("/") || path.first?.isNumber == true || path == "MIT" }
+            // A release may have no tests of a lab that is only built on.
             if FileManager.default.fileExists(atPath: "\(kit)/Tests/\(lab)") {
                 if try folder("Tests/\(lab)", isGrader) { differs = true }
             } else if (try? FileManager.default.removeItem(atPath: "\(package)/Tests/\(lab)")) != nil {

@@ -159,6 +159,6 @@ package struct Sandbox: Sendable {
         }
     }
 
-    /// An unused user ID: above systemd's dynamic users, and within the 65,536 that a container usually has.
+    /// A user ID above those of ordinary accounts, and within the 65,536 that a container usually has.
     private static func user(_ lane: Int) -> uid_t { uid_t(65_400 + lane % 64) }
 }

@@ -29,7 +29,11 @@ package struct SubmissionScreening {
             .filter { !LabName.isElective($0) || asked.contains(where: LabName.isElective) }
         let skeletons = tracks.contains(.mit) ? labs.filter { !LabName.isElective($0) || own.contains($0) } : own
         let names = try Screen.names(
-            ofGraders: (own + ["Hidden"]).flatMap { Disk.swiftFiles(in: "\(package)/Tests/\($0)") },
+            ofGraders: (own + ["Hidden"]).flatMap { lab -> [String] in
+                // The shared tests import no solution, so their names cannot clash with a submission's.
+                Disk.swiftFiles(in: "\(package)/Tests/\(lab)")
+                    .filter { lab == "Hidden" || !$0.contains("/\(lab)/MIT/") }
+            },
             besides: skeletons.flatMap { Disk.swiftFiles(in: "\(package)/Labs/\($0)") })
         try JSONEncoder().encode(names).write(to: file, options: .atomic)
         return names

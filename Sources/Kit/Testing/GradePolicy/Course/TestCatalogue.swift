@@ -66,8 +66,8 @@ package struct TestCatalogue {
             Self.tests(below: "\(kit)/\(graders(of: part))", isHidden: false) { _ in "\(part)Tests" }
         }
         // A test without a comment has that of the scenario which it shares with another lab.
-        let scenarios = Self.contents("\(kit)/Sources").flatMap { lab in
-            Self.tests(below: "\(kit)/Sources/\(lab)/Grading/Scenarios", isHidden: false) { _ in "" }
+        let scenarios = Self.contents("\(kit)/Tests").flatMap { lab in
+            Self.tests(below: "\(kit)/Tests/\(lab)/MIT", isHidden: false) { _ in "" }
         }
         for index in visible.indices where visible[index].summary.isEmpty {
             visible[index].summary = scenarios.first { $0.method == visible[index].method }?.summary ?? ""

@@ -109,6 +109,32 @@ final class TransactionCheckTests: XCTestCase {
         XCTAssertEqual(run(Faulty<LosesPutsOnS0>.self) { try await $0.runOnLossyNetwork(.bank) }?.kind, .wrongTotal)
     }
 
+    func testWrongTotalIsDatedAtTheAuditAndListsItsGets() throws {
+        let failure = try XCTUnwrap(run(Faulty<LosesPutsOnS0>.self) { try await $0.runWithFailures(.bank) })
+        let time = try XCTUnwrap(failure.lastEvent)
+        XCTAssertLessThan(time.seconds, 12)
+        XCTAssertEqual(failure.virtualTime, time.seconds)
+        XCTAssertEqual(failure.picture.count { $0.contains("get '") }, 6)
+    }
+
+    func testAnomalyCitesPartBOnlyAfterACrash() {
+        for crashes in [false, true] {
+            let failure = run(Faulty<LosesPutsOnS0>.self) { cluster in
+                if crashes { cluster.makeClient().leave() }
+                try await cluster.append(to: ["x", "y"])
+            }
+            XCTAssertEqual(failure?.severity, .safety)
+            XCTAssertEqual(failure?.requirement, crashes ? "9B.1" : nil)
+        }
+    }
+
+    func testStallCitesPartBOnlyAfterAClientDies() {
+        for dies in [false, true] {
+            let failure = run(Faulty<AlwaysUnknown>.self) { if dies { $0.makeClient().leave() } }
+            XCTAssertEqual(failure?.requirement, dies ? "9B.2" : "9A.4")
+        }
+    }
+
     func testHalfOfADeadClientsPutsIsFound() {
         XCTAssertEqual(run(Faulty<LosesPutsOnS0>.self) { try await $0.putAfterCrash() }?.kind, .notIsolated)
     }

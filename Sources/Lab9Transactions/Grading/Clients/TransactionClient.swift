@@ -15,7 +15,10 @@ public final class TransactionClient: @unchecked Sendable {
     private let clerk: any TransactionClerk
     private let platform: SimulatedPlatform
     private let history: TransactionHistory
-    private var transaction: Int = 0
+    /// The number of its latest transaction.
+    private(set) var transaction: Int = 0
+    /// Whether `leave` has crashed it.
+    private(set) var hasLeft: Bool = false
     private var isInTransaction: Bool = false
     private var ownPuts: [String: String] = [:]
     /// It is a violation only if the transaction commits.
@@ -57,6 +60,7 @@ public final class TransactionClient: @unchecked Sendable {
         guard value.isEmpty || history.wasPut(value, at: key) else {
             throw impossibleValue("get of '\(key)' returned \(oneLine(value)), which nobody has put there.")
         }
+        history.add(Access(isPut: false, key: key, value: value, time: world.now), to: transaction)
         if let own = ownPuts[key], !own.utf8.elementsEqual(value.utf8) {
             missedPut = "T\(transaction) put \(oneLine(own)) at '\(key)', then got \(oneLine(value)), and committed."
         }
@@ -68,6 +72,7 @@ public final class TransactionClient: @unchecked Sendable {
     public func put(_ key: String, _ value: String) async throws {
         try requireTransaction()
         history.willPut(value, at: key)
+        history.add(Access(isPut: true, key: key, value: value, time: world.now), to: transaction)
         ownPuts[key] = value
         try await call("put", key: key, value: value) { try await clerk.put(key, value) }
     }
@@ -151,7 +156,9 @@ public final class TransactionClient: @unchecked Sendable {
 
     /// Crashes the client for good. Its pending call throws `CancellationError`.
     public func leave() {
-        if isRunning { world.crash(platform) }
+        guard isRunning else { return }
+        hasLeft = true
+        world.crash(platform)
     }
 
     /// Pauses the client's machine, including the tasks that its clerk has started.
@@ -196,6 +203,6 @@ public final class TransactionClient: @unchecked Sendable {
             question: "Does a get look at the transaction's own puts first, and does begin forget the earlier ones?")
         // It holds whatever the test does, so a shrunk run must not ignore it.
         failure.isOfRule = true
-        return failure
+        return failure.observed(at: world.now)
     }
 }

@@ -9,6 +9,7 @@ final class TransactionHistory {
     private struct Entry {
         var transaction: RecordedTransaction
         let machine: Int
+        var accesses: [Access] = []
     }
 
     let isolation: TransactionIsolation
@@ -47,6 +48,8 @@ final class TransactionHistory {
         }
     }
 
+    func add(_ access: Access, to number: Int) { entries[number].accesses.append(access) }
+
     func willCommit(_ number: Int) { entries[number].transaction.outcome = .unknown }
 
     func end(_ number: Int, _ result: CommitResult, at time: VirtualTime) {
@@ -72,6 +75,16 @@ final class TransactionHistory {
     private func tick(_ time: VirtualTime) -> Int {
         lastTick = max(lastTick + 1, Int(time.nanoseconds))
         return lastTick
+    }
+
+    /// A transaction's calls with their times, as lines of a report.
+    func listing(of number: Int) -> [String] {
+        let transaction: RecordedTransaction = entries[number].transaction
+        func time(_ tick: Int) -> VirtualTime { VirtualTime(nanoseconds: UInt64(tick)) }
+        let result: String = transaction.outcome == .unknown ? "its result is unknown" : "\(transaction.outcome)"
+        return ["\(transaction.name) (\(transaction.client)):", "  \(time(transaction.start))  begin"]
+            + entries[number].accesses.map { "  \($0.time)  \($0.words)" }
+            + [transaction.end.map { "  \(time($0))  \(result)" } ?? "  \(result)"]
     }
 
     // MARK: - Checking

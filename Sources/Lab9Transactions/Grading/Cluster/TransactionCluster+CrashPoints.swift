@@ -85,13 +85,14 @@ extension TransactionCluster {
         let found = try await values(of: order)
         // The dead client's transaction may also take effect after the other one.
         if [["new", "", ""], ["new", "old", "old"], ["old", "old", "old"]].contains(found) { return }
-        throw LabFailure(
+        let failure = LabFailure(
             .notIsolated, nodes: clients.map(\.machineNumber),
             message: """
                 \(writer.name) put "old" at x, y and z in one transaction, and another client committed "new" at \
                 \(order[0]). Afterwards \(order.joined(separator: ", ")) held \(found).
                 """, question: "Does a transaction that meets a lock finish that key as the lock's primary has decided?"
-        ).citing("9B.1")
+        )
+        throw notingCrashes(failure)
     }
 
     /// A client dies a few messages into its commit. The client that cleans up after it meets a crash too.

@@ -115,8 +115,9 @@ extension TransactionCluster {
                 ?? "\(client.name) is between two calls."
         }
         let counts = "\(counted(history.commits, "transaction")) committed so far, and \(history.aborts) aborted."
+        let hasLostClient: Bool = kind == .keysBlocked || clients.contains { !$0.isRunning }
         let question =
-            kind == .keysBlocked || clients.contains { !$0.isRunning }
+            hasLostClient
             ? """
             Do both a read and a write that meet a lock ask its primary, and then finish that key? Does the primary's \
             lock expire, also after a restart, and although others keep asking about it?
@@ -127,7 +128,8 @@ extension TransactionCluster {
             """
         return LabFailure(
             kind, nodes: active.prefix(4).map(\.machineNumber), since: start,
-            message: (["\(fact).", counts] + states).joined(separator: " "), question: question)
+            message: (["\(fact).", counts] + states).joined(separator: " "), question: question
+        ).citing(hasLostClient ? "9B.2" : history.isolation == .snapshot ? "9A.4" : nil)
     }
 }
 

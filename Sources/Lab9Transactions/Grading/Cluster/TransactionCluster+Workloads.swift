@@ -138,6 +138,7 @@ extension TransactionCluster {
     /// An account that nobody has written holds the opening balance.
     private static func balance(_ value: String) -> Int { Int(value) ?? openingBalance }
 
+    /// Checks the audit that has just committed.
     private func check(_ values: [String], of accounts: [String], readBy client: TransactionClient) throws {
         let balances = values.map(Self.balance)
         let (total, expected) = (balances.reduce(0, +), Self.openingBalance * accounts.count)
@@ -145,12 +146,17 @@ extension TransactionCluster {
         let list = zip(accounts, balances).map { "\($0) has \($1)" }.sorted().joined(separator: ", ")
         var failure = LabFailure(
             .wrongTotal, nodes: [client.machineNumber],
-            message: "a committed transaction of \(client.name) found \(total) in the bank, not \(expected): \(list).",
+            message: """
+                \(client.name)'s audit T\(client.transaction) committed at \(history.lastCommit), and found \(total) \
+                in the bank, not \(expected): \(list). An account without a value has \(Self.openingBalance).
+                """,
             question: """
                 Can a transfer take effect at one account only, or overwrite a concurrent transfer? Can a reader see \
                 half of one? The tests with lists explain such an anomaly step by step.
-                """)
+                """, picture: history.listing(of: client.transaction))
         failure.isOfRule = true
-        throw notingCrashes(failure)
+        let first: LabFailure = firstWrongTotal ?? notingCrashes(failure).observed(at: history.lastCommit)
+        firstWrongTotal = first
+        throw first
     }
 }

@@ -28,6 +28,8 @@ public final class TransactionCluster: @unchecked Sendable {
     private(set) var clients: [TransactionClient] = []
     /// The work that clients do in the background.
     var jobs: [Job] = []
+    /// The first audit that found a wrong total. Later ones are further from the cause.
+    var firstWrongTotal: LabFailure?
     private let clerk: any TransactionClerk.Type
     private let oracle: TimestampOracle
     private let serverStarts: Counter
@@ -66,7 +68,7 @@ public final class TransactionCluster: @unchecked Sendable {
         servers.startAll()
     }
 
-    /// After a crash, a violation of isolation breaks a requirement of part B, and suggests other causes.
+    /// After a crash or a long pause, a violation of isolation breaks 9B.1, and suggests other causes.
     func notingCrashes(_ failure: LabFailure) -> LabFailure {
         guard failure.severity == .safety else { return failure }
         var failure = failure
@@ -77,7 +79,9 @@ public final class TransactionCluster: @unchecked Sendable {
                 again? \(failure.question ?? "")
                 """
         }
-        let hasCrashes = hasRestarts || clients.contains { !$0.isRunning }
+        // `isRunning` cannot be used here, because the end of a run crashes every machine.
+        let stopsMachine: Bool = [.crashSender, .crashReceiver, .pauseSender].contains(world.crashPoint?.action)
+        let hasCrashes: Bool = hasRestarts || stopsMachine || clients.contains(where: \.hasLeft)
         return hasCrashes && failure.kind != .notSerializable ? failure.citing("9B.1") : failure
     }
 

@@ -1,0 +1,11 @@
+import Harness
+
+extension LabFailure {
+    /// The same failure, dated at its evidence. A scenario may not notice a client's failure until much later.
+    func observed(at time: VirtualTime) -> LabFailure {
+        var failure = self
+        failure.lastEvent = time
+        failure.virtualTime = time.seconds
+        return failure
+    }
+}

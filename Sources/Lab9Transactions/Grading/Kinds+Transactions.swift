@@ -8,11 +8,12 @@ extension LabFailure.Kind {
     /// The committed transactions do not have snapshot isolation.
     ///
     /// Sound because it rests only on what committed transactions read. A transaction whose result is not known counts
-    /// only if one of them read from it, and the report has the proof.
+    /// only if one of them read from it, and the report has the proof. For arbitrary values, every order was tried.
     package static let notIsolated: Self = Self(harm: "notIsolated")
     /// The committed transactions are not strictly serializable.
     ///
-    /// Sound because no order can satisfy the dependencies in the report, each of which was observed.
+    /// Sound because no order can satisfy the dependencies in the report, each of which was observed. For arbitrary
+    /// values, every order was tried.
     package static let notSerializable: Self = Self(harm: "notSerializable")
     /// A committed transaction did not see one that had committed before it began.
     ///

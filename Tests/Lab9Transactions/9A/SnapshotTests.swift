@@ -98,6 +98,6 @@ final class SnapshotTests: LabTestCase {
 
     /// Four clients run random transactions on a lossy network.
     func testRandomSnapshots() {
-        transactions(TxnServer.self, TxnClerk.self, points: 15) { try await $0.runOnLossyNetwork(.lists) }
+        transactions(TxnServer.self, TxnClerk.self, points: 15) { try await $0.runRandomTransactions() }
     }
 }

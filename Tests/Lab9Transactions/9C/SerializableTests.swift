@@ -66,7 +66,7 @@ final class SerializableTests: LabTestCase {
 
     /// Four clients run random transactions on a lossy network.
     func testSerializableHistories() {
-        serializable(points: 10) { try await $0.runOnLossyNetwork(.lists) }
+        serializable(points: 10) { try await $0.runRandomTransactions() }
     }
 
     /// Each message of a transaction in turn is lost, or its sender or receiver crashes.

@@ -19,6 +19,8 @@ public final class TransactionClient: @unchecked Sendable {
     private(set) var transaction: Int = 0
     /// Whether `leave` has crashed it.
     private(set) var hasLeft: Bool = false
+    /// Whether it has called `commit` and has no result. This stays true if it dies meanwhile.
+    private(set) var isCommitting: Bool = false
     private var isInTransaction: Bool = false
     private var ownPuts: [String: String] = [:]
     /// It is a violation only if the transaction commits.
@@ -103,12 +105,14 @@ public final class TransactionClient: @unchecked Sendable {
         try requireTransaction()
         isInTransaction = false
         history.willCommit(transaction)
+        isCommitting = true
         let result: CommitResult
         do {
             result = try await call("commit T\(transaction)", output: { "\($0)" }, { try await clerk.commit() })
         } catch is TransactionAborted {
             result = .aborted
         }
+        isCommitting = false
         history.end(transaction, result, at: world.now)
         guard result == .committed else { return result }
         if let missedPut { throw impossibleValue(missedPut) }

@@ -12,6 +12,10 @@ final class TransactionHistory {
         var accesses: [Access] = []
     }
 
+    private static let undecided: LabFailure = LabFailure(
+        .isolationUndecided,
+        message: "the checker could not decide whether the history is isolated, so the run does not pass.")
+
     let isolation: TransactionIsolation
     private var entries: [Entry] = []
     /// As bytes, because Swift considers some different strings equal.
@@ -20,6 +24,8 @@ final class TransactionHistory {
     private var elements: Int = 0
     /// The keys that hold lists.
     private(set) var lists: Set<String> = []
+    /// The keys that hold arbitrary values. A transaction that uses one of them uses no other kind of key.
+    var registers: Set<String> = []
     private(set) var commits: Int = 0
     private(set) var aborts: Int = 0
     private(set) var lastCommit: VirtualTime = .zero
@@ -94,16 +100,16 @@ final class TransactionHistory {
         let isSnapshot = isolation == .snapshot
         do {
             let level: IsolationLevel = isSnapshot ? .snapshotIsolation : .strictSerializable
-            guard let anomaly = try findAnomaly(in: entries.map(\.transaction), at: level) else { return missedCommit }
+            guard let anomaly = try findAnomaly(in: entries.map(\.transaction), at: level) else {
+                return missedCommit ?? unexplainedValues
+            }
             let proof = anomaly.explanation.split(separator: "\n").joined(separator: " ")
             return makeFailure(
                 isSnapshot ? .notIsolated : .notSerializable, of: anomaly.transactions,
                 message: "the history has this anomaly: \(anomaly.name). \(proof)",
                 question: anomaly.kind.question, picture: anomaly.drawing)
         } catch .undecided {
-            return LabFailure(
-                .isolationUndecided,
-                message: "the checker could not decide whether the history is isolated, so the run does not pass.")
+            return Self.undecided
         } catch {
             return LabFailure(.testError, message: "the recorded history is malformed: \(error)")
         }
@@ -140,6 +146,31 @@ final class TransactionHistory {
             }
         }
         return nil
+    }
+
+    private var unexplainedValues: LabFailure? {
+        if registers.isEmpty { return nil }
+        let numbers: [Int] = entries.indices.filter { entries[$0].accesses.contains { registers.contains($0.key) } }
+        let candidates: [OrderSearch.Transaction] = numbers.filter { entries[$0].transaction.outcome != .aborted }.map {
+            let entry: Entry = entries[$0]
+            return .init($0, start: entry.transaction.start, end: entry.transaction.end, accesses: entry.accesses)
+        }
+        let verdict: OrderSearch.Verdict = OrderSearch(candidates, isolation: isolation).verdict()
+        guard case .unexplained(let number) = verdict else { return verdict == .undecided ? Self.undecided : nil }
+        let last: RecordedTransaction = entries[number].transaction
+        let shown: ArraySlice<Int> = numbers.filter { entries[$0].transaction.start < last.end ?? .max }.suffix(5)
+        let order: String = isolation == .snapshot ? "order that snapshot isolation allows" : "serial order"
+        return makeFailure(
+            isolation == .snapshot ? .notIsolated : .notSerializable, of: [number],
+            message: """
+                no \(order) explains what \(last.name) (\(last.client)) and the transactions that committed before it \
+                have read. The latest transactions are listed below, but the cause can be an earlier one.
+                """,
+            question: """
+                Does every put take effect, and conflict with concurrent writers, even if its key was not read, or its \
+                value is empty or unchanged? Are all keys and values stored exactly? Does a transaction read from one \
+                snapshot, and in part C validate every read? Can a late copy of a request change a value?
+                """, picture: shown.flatMap(listing).joined(separator: "\n"))
     }
 
     private func makeFailure(

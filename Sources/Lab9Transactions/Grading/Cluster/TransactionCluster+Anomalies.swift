@@ -79,6 +79,7 @@ extension TransactionCluster {
             let rule = world.messages.delay(.requests(from: [writer.machineNumber], to: [slow]), by: .milliseconds(40))
             try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(2)) { isCommitting.isSet }
             for _ in 0..<10 {
+                mark("a reader begins during a commit")?.reach(if: writer.isCommitting)
                 let order = shuffled(keys)
                 spawn { client in try await client.attempt { for key in order { try await client.read(key) } } }
                 try await world.sleep(for: .milliseconds(10))

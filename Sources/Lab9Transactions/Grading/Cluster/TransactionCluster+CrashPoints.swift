@@ -2,7 +2,7 @@ import Harness
 
 // Scenarios that run once for each message of a transaction, with a fault at that message.
 extension TransactionCluster {
-    private static let keys: [String] = ["x", "y", "z"]
+    static let keys: [String] = ["x", "y", "z"]
 
     /// A transaction appends on all servers, and reads a fourth key. Afterwards the keys must be usable.
     /// - Parameter conflicts: whether another transaction first commits one of its keys, so that it may have to abort.
@@ -29,6 +29,8 @@ extension TransactionCluster {
             if conflicts { mayCommit.isSet = true } else { start(writer, work) }
         }
         try await world.sleep(for: .milliseconds(500))
+        if conflicts { mark("a conflict aborts a transaction")?.reach(if: history.aborts > 0) }
+        if faults.contains(.clientCrash) { markDeathDuringCommit() }
         guard !writer.isRunning else { return try await finish() }
         let order = shuffled(Self.keys + ["y-read"])
         let read = order.prefix(1 + world.random(below: order.count))
@@ -39,7 +41,8 @@ extension TransactionCluster {
         }
     }
 
-    /// A client is paused until another has used some of its keys, and then continues.
+    /// A client is paused until another has used some of its keys, and then continues. With long outages, further runs
+    /// silence a link instead.
     /// - Parameter repeatsRequests: whether the other only reads, and two servers then get all requests of the paused
     ///   client again.
     package func commitWithPause(repeatsRequests: Bool) async throws {
@@ -47,11 +50,26 @@ extension TransactionCluster {
         let writer = makeClient()
         let sent = RequestLog(of: writer.machineNumber)
         world.messages.add(sent)
-        try await atEveryCrashPoint([.clientPause], of: writer, outage: .seconds(60)) {
+        let isLong: Bool = world.revision.hasLongOutages
+        let faults: [PointFault] = isLong && !repeatsRequests ? [.clientPause, .loss] : [.clientPause]
+        let lost = Shared<Message?>(nil)
+        try await atEveryCrashPoint(faults, of: writer, outage: .seconds(isLong ? 200 : 60)) {
+            if let point = world.crashPoint, point.action == .lose {
+                let watcher = CrashPointWatcher(point) { [self] message in
+                    lost.value = message
+                    world.spawn { if let message = lost.value { self.silenceLink(of: message) } }
+                }
+                world.messages.add(watcher)
+            }
             start(writer) { client in
                 try await client.attempt { for key in Self.keys { try await client.append(key) } }
             }
         }
+        if faults.contains(.loss) {
+            mark("a link falls silent during a commit")?.reach(if: lost.value != nil && writer.isCommitting)
+        }
+        if let message = lost.value { return try await outlastSilence(after: message, of: writer) }
+        mark("a client is paused during its commit")?.reach(if: writer.isCommitting)
         // The keys that the other client leaves alone must follow what it decides for those that it uses.
         let order = shuffled(Self.keys).prefix([1, 1, 2, 3][world.random(below: 4)])
         let written = repeatsRequests ? 0 : world.random(below: order.count + 1)
@@ -63,11 +81,14 @@ extension TransactionCluster {
             }
         }
         if repeatsRequests {
+            if isLong { try await abortAfterOutage() }
             let spared = servers.numbers[KeyPlacement.server(of: order[0], among: servers.size)]
             for request in sent.requests where request.receiver != spared {
                 request.repeatRequest()
                 try await world.sleep(for: .milliseconds(1))
             }
+        } else if isLong, let last = sent.requests.last, world.random.chance(0.3) {
+            try await overwriteDuringOutage(keyOn: last.receiver)
         }
         world.resume(writer.machineNumber)
     }
@@ -80,6 +101,7 @@ extension TransactionCluster {
                 try await client.attempt { for key in Self.keys { try await client.put(key, "old") } }
             }
         }
+        markDeathDuringCommit()
         let order = shuffled(Self.keys)
         try await expectUnblocked { client in try await client.retry { try await client.put(order[0], "new") } }
         let found = try await values(of: order)
@@ -114,6 +136,7 @@ extension TransactionCluster {
         world.messages.add(sent)
         try await world.sleep(for: .seconds(3))
         writer.leave()
+        markDeathDuringCommit()
         let cleaner = makeClient()
         let order = shuffled(Self.keys)
         try await atEveryCrashPoint([.serverCrash, .clientCrash], of: cleaner, outage: .milliseconds(200)) {
@@ -122,6 +145,10 @@ extension TransactionCluster {
             }
         }
         try await world.sleep(for: .milliseconds(200))
+    }
+
+    func markDeathDuringCommit() {
+        mark("a client dies during its commit")?.reach(if: clients.contains { !$0.isRunning && $0.isCommitting })
     }
 
     /// Gives the keys a first version, and waits for the messages that a clerk may send after its commit.
@@ -140,21 +167,4 @@ extension TransactionCluster {
             try await world.sleep(for: .milliseconds(100))
         }
     }
-}
-
-/// Keeps the requests that one machine sends.
-private final class RequestLog: MessageWatcher {
-    private let machine: Int
-    var requests: [Message] = []
-    var didSend: () -> Void = {}
-
-    init(of machine: Int) { self.machine = machine }
-
-    func messageDidLeave(_ message: Message) {
-        guard message.sender == machine, !message.isReply else { return }
-        requests.append(message)
-        didSend()
-    }
-
-    func messageDidArrive(_ message: Message) {}
 }

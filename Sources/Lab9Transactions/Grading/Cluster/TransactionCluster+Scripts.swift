@@ -39,6 +39,7 @@ extension TransactionCluster {
                 throw LabFailure.mistake("transaction \(number) must end with one .commit, .startCommit or .abort.")
             }
         }
+        var isInOrder: Bool = true
         let results = Shared<[Int: CommitResult]>([:])
         let unfinishedSteps = Shared<[Int: Int]>([:])
         var queues: [Int: AsyncStream<TransactionStep>.Continuation] = [:]
@@ -56,10 +57,12 @@ extension TransactionCluster {
             queues[number]?.yield(step)
             if step.isLast { queues[number]?.finish() }
             if case .startCommit = step { continue }
-            try await world.wait(within: .milliseconds(300), lookingEvery: .milliseconds(5)) {
+            let hasReturned = try await world.wait(within: .milliseconds(300), lookingEvery: .milliseconds(5)) {
                 unfinishedSteps.value[number] == 0 || results.value[number] != nil
             }
+            if !hasReturned { isInOrder = false }
         }
+        mark("the steps of a script run in their given order")?.reach(if: isInOrder)
         try await finish()
         return results.value
     }

@@ -22,6 +22,9 @@ extension LabTestCase {
 
 extension TransactionCluster {
     fileprivate func attack(hasFailures: Bool) async throws {
+        if world.revision.putsArbitraryValues, world.random.chance(0.3) {
+            return try await useArbitraryValues(rounds: 8, hasFailures: hasFailures)
+        }
         // An adversary that leaves the servers connected concentrates on the clients' messages.
         var model = FaultModel(.service, crashes: hasFailures, separatesServers: world.random(below: 2) == 0)
         model.clientsBroadcast = true

@@ -48,6 +48,7 @@ extension TransactionCluster {
             }
             try await world.sleep(for: .milliseconds(200))
         }
+        markDeathDuringCommit()
         endFaults()
         try await finish()
         if workload == .bank { try await audit() }
@@ -147,7 +148,7 @@ extension TransactionCluster {
         var failure = LabFailure(
             .wrongTotal, nodes: [client.machineNumber],
             message: """
-                \(client.name)'s audit T\(client.transaction) committed at \(history.lastCommit), and found \(total) \
+                \(client.name)'s audit T\(client.transaction) committed, and found \(total) \
                 in the bank, not \(expected): \(list). An account without a value has \(Self.openingBalance).
                 """,
             question: """

@@ -85,6 +85,9 @@ public final class TransactionCluster: @unchecked Sendable {
         return hasCrashes && failure.kind != .notSerializable ? failure.citing("9B.1") : failure
     }
 
+    /// Declares a situation that the scenario is about, if the revision has marks.
+    func mark(_ situation: String) -> Mark? { world.revision.marksTransactions ? world.mark(situation) : nil }
+
     /// The keys in a random order.
     func shuffled(_ keys: [String]) -> [String] {
         var rest = keys

@@ -1,0 +1,81 @@
+import Harness
+
+// Faults that last until a clerk may have given up, and a server may have discarded old versions and decisions.
+extension TransactionCluster {
+    static let longOutage: Duration = .seconds(70)
+
+    /// Extends the loss of a message to a long silence of its link. Later replies are lost too, and later requests
+    /// arrive when all faults end.
+    func silenceLink(of message: Message) {
+        let fate: String = message.isReply ? "replies are lost" : "requests are delayed"
+        world.hint("after that loss, the link's \(fate) for over a minute. The client is paused for most of that time.")
+        if message.isReply {
+            world.messages.drop(.replies(from: [message.sender], to: [message.receiver]))
+        } else {
+            world.messages.hold(.requests(from: [message.sender], to: [message.receiver]))
+        }
+    }
+
+    /// Lets a client retry during a silence that began with a message.
+    func outlastSilence(after message: Message, of writer: TransactionClient) async throws {
+        // A clerk may give up after a number of attempts or at a deadline. A pause reaches the latter at no cost.
+        let retries: MessageRule = world.messages.count(
+            .requests(from: [writer.machineNumber], to: Set(servers.numbers)))
+        let limit: Int = message.isReply && writer.isCommitting ? 100 : 10
+        try await world.wait(within: .seconds(30), lookingEvery: .milliseconds(200)) { retries.count >= limit }
+        writer.pause(for: Self.longOutage)
+        try await world.sleep(for: Self.longOutage + .milliseconds(200))
+        // Other clients would usually roll the transaction back, and so make its late requests harmless.
+        guard writer.isCommitting, message.isReply || world.random.chance(0.3) else { return }
+        writer.pause(for: Self.longOutage * 2)
+        try await overwriteDuringOutage(keyOn: message.isReply ? message.sender : message.receiver)
+    }
+
+    /// Appends to one server's key at the start and the end of a long wait, during which a reader stays open. Any of
+    /// these transactions may wait or abort.
+    func overwriteDuringOutage(keyOn server: Int) async throws {
+        let key: String = Self.keys[servers.numbers.firstIndex(of: server) ?? 0]
+        let end: VirtualTime = world.now + Self.longOutage
+        let count: Int = world.random.pick(1, 2, 4, 10)
+        spawn { [world] client in
+            try await client.attempt {
+                try await client.read(key)
+                if world.now < end { try await world.sleep(for: end - world.now) }
+                try await world.sleep(for: .milliseconds(200))
+                try await client.read(key)
+            }
+        }
+        spawn { [world] client in
+            for _ in 0..<count { try await client.attempt { try await client.append(key) } }
+            if world.now < end { try await world.sleep(for: end - world.now) }
+            try await client.attempt { try await client.append(key) }
+        }
+        try await world.sleep(for: Self.longOutage + .milliseconds(300))
+        guard world.random.chance(0.5) else { return }
+        spawn { client in try await client.attempt { for key in Self.keys { try await client.read(key) } } }
+        try await world.sleep(for: .milliseconds(300))
+    }
+
+    /// After a long wait, makes a transaction on all keys lose a conflict at another key. That gives servers a reason
+    /// to discard old rollbacks, but no newer version with which to refuse a late request.
+    func abortAfterOutage() async throws {
+        restartServers(withProbability: 0.25)
+        try await world.sleep(for: Self.longOutage)
+        let loser: TransactionClient = spawn { [self] client in
+            try await client.attempt {
+                for key in Self.keys + ["z2"] { try await client.append(key) }
+                spawn { winner in try await winner.attempt { try await winner.append("z2") } }
+                try await world.sleep(for: .milliseconds(200))
+            }
+        }
+        try await wait(within: .seconds(5), for: jobs.filter { $0.client === loser })
+        restartServers(withProbability: 0.5)
+        try await world.sleep(for: .milliseconds(100))
+    }
+
+    func restartServers(withProbability probability: Double) {
+        guard world.random.chance(probability) else { return }
+        servers.crashAll()
+        servers.startAll()
+    }
+}

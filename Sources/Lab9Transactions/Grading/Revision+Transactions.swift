@@ -1,0 +1,11 @@
+import GradePolicy
+
+/// How Lab 9's runs differ between revisions.
+extension Revision {
+    /// Whether random transactions also put arbitrary values, with or without reading their keys.
+    var putsArbitraryValues: Bool { self >= .fourth }
+    /// Whether a pause or a silent link interrupts a transaction for over a minute.
+    var hasLongOutages: Bool { self >= .fourth }
+    /// Whether scenarios declare marks. A missed mark causes further runs.
+    var marksTransactions: Bool { self >= .fourth }
+}

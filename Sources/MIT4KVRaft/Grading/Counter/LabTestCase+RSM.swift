@@ -71,6 +71,9 @@ extension RSMCluster: Cluster {
             return Setup(servers: servers, maxRaftState: hasSnapshots ? random.pick(100, 200, 400) : nil)
         } attack: { cluster in
             let world = cluster.world
+            if world.revision.reelectsWhileCallsWait, !hasSnapshots, world.random.chance(0.3) {
+                try await cluster.reelectWhileCallsWait()
+            }
             var model: FaultModel = FaultModel(.service)
             model.asksCandidates = world.revision.attacksChangesOfLeader
             let adversary = Adversary(against: [cluster.servers.target], within: model, in: world)

@@ -38,13 +38,15 @@ holds "the guide's transcripts are real" test "${#words[@]}" -gt 0
 expect 0 "shrunk.json" env -C "$work" "$labs" shrink testFailAgree --seed 0x1 --to shrunk.json --graders "$graders"
 holds "labs shrink marks the step that breaks the invariant" grep -q '^  > .*RequestVote' "$work/output"
 
-# plant NAME TEST: a bug from a public report, with the graded search that must catch it.
-plant() { sed "1a Expect: $2" "$cases/$1.patch" >"$work/cases/$1.patch"; }
+# catches NAME TEST PROFILE: a graded test catches a bug from a public report with the default ten seeds.
+catches() {
+    sed "1a Expect: $2" "$cases/$1.patch" >"$work/cases/$1.patch"
+    expect 0 "1 of 1 bug killed" env LAB_PROFILE="$3" "$labs" zoo "$work/cases" --only "$1" --quick
+}
 if [ -d "$cases" ]; then
-    plant refusal-tells-last-terms-vote Lab2CTests.SearchTests/testSearchPersistence
-    plant lease-returns-when-a-transfer-is-given-up Lab6BTests.SearchTests/testSearchLeases
-    # The bug in leases fails with about one seed in five, so ten seeds miss it one time in nine.
-    expect 0 "2 of 2 bugs killed" env LAB_SEEDS=30 "$labs" zoo "$work/cases" --quick
+    catches refusal-tells-last-terms-vote Lab2CTests.SearchTests/testSearchPersistence 'standard 3'
+    # Version 3 misses this bug with these seeds.
+    catches lease-returns-when-a-transfer-is-given-up Lab6BTests.LeaseTests/testALeaseDoesNotComeBack 'standard 4'
 else
     echo "skipped: the bugs from public reports, because ../shared is missing"
 fi

@@ -6,4 +6,6 @@ extension Revision {
     package var forcesChangeOfLeader: Bool { self >= .second }
     /// Whether the search of 6A favours reads at followers, and has the steps for several runs with them.
     package var searchesFollowerReads: Bool { self >= .third }
+    /// Whether a transfer's messages also arrive after the leader has abandoned it.
+    var deliversAbandonedTransfers: Bool { self >= .fourth }
 }

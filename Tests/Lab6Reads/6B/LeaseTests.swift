@@ -194,6 +194,7 @@ final class LeaseTests: LabTestCase {
     /// earlier transfer arrive late.
     func testALeaseDoesNotComeBack() {
         reads(ReadServer.self, Clerk.self, points: 4) { cluster in
+            try await cluster.deliverAnAbandonedTransfer()
             try await cluster.hearLateOfATransfer()
             let leader = try await cluster.settle(cluster.makeClient(), "1")
             let dead = (leader + 1) % cluster.size

@@ -298,7 +298,7 @@ extension ReadCluster {
     }
 
     /// Waits until a leader has sent heartbeats to all followers and received their replies.
-    private func waitForHeartbeats(of leader: Int) async throws {
+    func waitForHeartbeats(of leader: Int) async throws {
         let others = others(than: leader)
         let heartbeats = messages.count(.requests(from: [leader], to: Set(others)))
         try await wait(within: .milliseconds(200)) { heartbeats.count >= others.count }

@@ -147,6 +147,32 @@ extension ReadCluster {
         servers.start(dead)
     }
 
+    /// Delays a transfer's messages to the successor until the leader has abandoned the transfer, and then cuts off
+    /// the leader. The successor can still be elected at once, so the leader must not have resumed its lease.
+    package func deliverAnAbandonedTransfer() async throws {
+        guard world.revision.deliversAbandonedTransfers else { return }
+        let lateMessages = world.mark("a transfer's messages reach the successor seconds late, in the same term")
+        let leader = try await settle(makeClient(), "before")
+        let reader = try await makeLeaseReader(leader, "before")
+        let successor = others(than: leader)[0]
+        let term = servers.inspect(leader)?.term
+        try await waitForQuiet()
+        let rule = messages.hold(.requests(from: [leader], to: [successor]))
+        transferLeadership(from: leader, to: successor)
+        // Later heartbeats must arrive, or the successor would leave the term.
+        try await sleep(for: .milliseconds(150))
+        let late = rule.takeHeld()
+        rule.end()
+        try await sleep(for: .seconds(3))
+        let isSameTerm = servers.inspect(leader)?.term == term
+        if isSameTerm { try await waitForHeartbeats(of: leader) }
+        for message in late { message.release() }
+        guard isSameTerm else { return }
+        lateMessages.reach(if: !late.isEmpty)
+        try await sleep(for: latency / 5)
+        try await cutOff(leader, reader, "after")
+    }
+
     /// Keeps all other servers from reaching each other, so that only this one can be elected.
     /// - Returns: whether it is the leader afterwards.
     private func electWithoutATransfer(_ server: Int) async throws -> Bool {

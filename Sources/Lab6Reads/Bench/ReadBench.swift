@@ -11,7 +11,7 @@ package final class Lab6ReadsBenchmark: Benchmark {
 }
 
 /// `labs bench --lab Lab6`: prints the cost of a get in each mode, next to its lower bound.
-/// - Returns: the same as figures.
+/// - Returns: the printed costs.
 func readCosts() throws -> [Figure] {
     let columns = ["messages", "round trips", "entries", "saves"]
     print(row("cost per get, of minimum:", columns.map { $0 }))

@@ -2,7 +2,7 @@ import Harness
 import LabKit
 import LabRPC
 
-/// Counts the replies that carry something. A server that answers with a message of its own, as etcd does, must still
+/// Counts the replies that are not empty. A server that answers with a message of its own, as etcd does, must still
 /// return an empty reply to each call, which a real network would not send.
 final class ReplyCounter: MessageWatcher {
     private struct Nothing: Encodable {}

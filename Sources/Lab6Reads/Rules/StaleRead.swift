@@ -1,7 +1,7 @@
 import LabKit
 import SimulatedWorld
 
-/// Returns a read of `x` under a lease, which counts each time that it finds the old value `1`.
+/// Returns a function that reads `x` by lease, and counts how often it gets the stale value `1`.
 ///
 /// It must be optimised, or the runs of versions 1 and 2 of the profiles change.
 package func leaseRead(by clerk: some ReadClerk, counting stale: Counter) -> @Sendable () async throws -> Void {

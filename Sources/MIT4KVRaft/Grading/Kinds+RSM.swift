@@ -17,6 +17,6 @@ extension LabFailure.Kind {
     public static let wrongResponse = Self(harm: "wrongResponse")
     /// A connected server did not execute the requests that others had executed.
     public static let replicaLags = Self(rawValue: "replicaLags")
-    /// A put without a rival, on a network without faults, returned `maybe`.
+    /// A put without contention, on a network without faults, returned `maybe`.
     public static let needlessRetry = Self(rawValue: "needlessRetry", severity: .efficiency)
 }

@@ -6,7 +6,7 @@ import XCTest
 
 @testable import Lab6ReadsGrading
 
-/// Each check of Lab 6 finds what it is for, and says so: tripped by clerks and servers that lie.
+/// Each check of Lab 6 detects a faulty clerk or server, and describes the fault.
 final class ReadCheckTests: XCTestCase {
     private func expect<Server: ReadPeer, C: ReadClerk>(
         _ kind: LabFailure.Kind?, says words: String = "", of server: Server.Type, _ clerk: C.Type,
@@ -25,71 +25,71 @@ final class ReadCheckTests: XCTestCase {
         expect(nil, of: ReadServer.self, Clerk.self) { try await $0.readInTurn(by: ReadMode.allCases) }
     }
 
-    func testAStaleRead() {
+    func testCachedValueIsReportedAsStaleRead() {
         expect(
             .staleRead, says: "after the write of '2' had returned. It returned the stale value '1'",
             of: ReadServer.self,
-            LyingClerk<Remembers>.self, servers: 5
+            FaultyClerk<ReturnsCachedValue>.self, servers: 5
         ) { try await $0.readAtADeposedLeader(by: [.readIndex]) }
     }
 
-    func testAGetThatWaitsForEver() {
+    func testBlockedGetIsReportedAsUnanswered() {
         expect(
             .unanswered, says: "has not returned, although all servers have been running and connected for 5 s",
-            of: ReadServer.self, LyingClerk<Sleeps>.self
+            of: ReadServer.self, FaultyClerk<Sleeps>.self
         ) { cluster in try await cluster.expect(cluster.makeClient(.readIndex).begin("x"), "") }
     }
 
-    func testAGetThatWaitsUntilTheTestIsOver() {
+    func testTimeLimitReportNamesTheWaitingClient() {
         expect(
             .unanswered, says: "the test reached its time limit, and C0 has been waiting since", of: ReadServer.self,
-            LyingClerk<Sleeps>.self, timeLimit: .seconds(30)
+            FaultyClerk<Sleeps>.self, timeLimit: .seconds(30)
         ) { try await $0.makeClient(.readIndex).get("x") }
     }
 
-    func testAStoreThatDoesNotRecover() {
+    func testBlockedStoreFailsTheRecoveryCheck() {
         expect(
             .notRecovered, says: "could not complete a put and a get in 10 seconds", of: ReadServer.self,
-            LyingClerk<SleepsAlways>.self
+            FaultyClerk<SleepsAlways>.self
         ) { _ in }
     }
 
-    func testAGetThatIsAskedTwice() {
+    func testDuplicateGetExceedsTheMessageLimit() {
         expect(
             .tooManyRPCs,
             says: "with 3 servers and no faults, a get by ReadIndex took 8 messages, but the limit is 6.",
-            of: ReadServer.self, LyingClerk<AsksTwice>.self
+            of: ReadServer.self, FaultyClerk<AsksTwice>.self
         ) { try await $0.expectCosts(of: [.readIndex]) }
     }
 
-    func testAGetThatTakesItsTime() {
+    func testDelayedGetExceedsTheRoundTripLimit() {
         expect(
-            .tooSlow, says: "took 4.0 round trips, but 2 are enough.", of: ReadServer.self, LyingClerk<Hesitates>.self
+            .tooSlow, says: "took 4.0 round trips, but 2 are enough.", of: ReadServer.self, FaultyClerk<DelaysGets>.self
         ) { try await $0.expectCosts(of: [.readIndex]) }
     }
 
-    func testAGetInTheLog() {
+    func testReadIndexGetThatAppendsAnEntryIsReported() {
         expect(
             .readInLog, says: "took 1 log entry, but it needs none.", of: ReadServer.self,
-            LyingClerk<UsesTheLog>.self
+            FaultyClerk<UsesTheLog>.self
         ) { try await $0.expectCosts(of: [.readIndex]) }
     }
 
-    func testGetsThatWaitTooLongForAQuestion() {
+    func testDelayedConcurrentGetsAreReportedAsTooSlow() {
         expect(
             .tooSlow, says: "10 gets by ReadIndex arrived within 1 round trip, and one of them took",
-            of: ReadServer.self, LyingClerk<Hesitates>.self
+            of: ReadServer.self, FaultyClerk<DelaysGets>.self
         ) { try await $0.shareAQuestion(among: 10, within: 1) }
     }
 
-    func testEntriesAtANewLeader() {
+    func testExtraEntriesAtANewLeaderAreReported() {
         expect(
             .readInLog, says: "added 3 entries to the log, but one entry per term is enough", of: ReadServer.self,
-            LyingClerk<UsesTheLog>.self
+            FaultyClerk<UsesTheLog>.self
         ) { try await $0.readAtANewLeader(by: [.readIndex]) }
     }
 
-    func testLeadershipIsNotHandedOver() {
+    func testIgnoredLeadershipTransferIsReported() {
         expect(.notHandedOver, says: "was not the leader", of: StaysLeader.self, Clerk.self) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
             try await cluster.handOver(from: leader, to: (leader + 1) % cluster.size)
@@ -97,29 +97,29 @@ final class ReadCheckTests: XCTestCase {
     }
 }
 
-/// What a clerk does with a get that needn't go through the log.
-protocol ClerkLie: Sendable {
+/// A faulty way to perform the gets that bypass the log.
+protocol GetFault: Sendable {
     static func get(_ key: String, by mode: ReadMode, from clerk: Clerk) async throws -> String
 }
 
-enum Remembers: ClerkLie {
+enum ReturnsCachedValue: GetFault {
     static func get(_ key: String, by mode: ReadMode, from clerk: Clerk) -> String { "1" }
 }
 
-enum Sleeps: ClerkLie {
+enum Sleeps: GetFault {
     static func get(_ key: String, by mode: ReadMode, from clerk: Clerk) async throws -> String {
         try await clerk.node.clock.sleep(for: .seconds(1000))
         return ""
     }
 }
 
-enum SleepsAlways: ClerkLie {
+enum SleepsAlways: GetFault {
     static func get(_ key: String, by mode: ReadMode, from clerk: Clerk) async throws -> String {
         try await Sleeps.get(key, by: mode, from: clerk)
     }
 }
 
-enum AsksTwice: ClerkLie {
+enum AsksTwice: GetFault {
     static func get(_ key: String, by mode: ReadMode, from clerk: Clerk) async throws -> String {
         async let other = clerk.get(key, by: mode)
         _ = try await clerk.get(key, by: mode)
@@ -127,21 +127,21 @@ enum AsksTwice: ClerkLie {
     }
 }
 
-enum Hesitates: ClerkLie {
+enum DelaysGets: GetFault {
     static func get(_ key: String, by mode: ReadMode, from clerk: Clerk) async throws -> String {
         try await clerk.node.clock.sleep(for: .milliseconds(20))
         return try await clerk.get(key, by: mode)
     }
 }
 
-enum UsesTheLog: ClerkLie {
+enum UsesTheLog: GetFault {
     static func get(_ key: String, by mode: ReadMode, from clerk: Clerk) async throws -> String {
         try await clerk.get(key, by: .log)
     }
 }
 
-/// The reference, but for gets.
-actor LyingClerk<Lie: ClerkLie>: ReadClerk {
+/// The reference's clerk with faulty gets.
+actor FaultyClerk<Fault: GetFault>: ReadClerk {
     nonisolated let node: Node
     private let clerk: Clerk
 
@@ -151,15 +151,15 @@ actor LyingClerk<Lie: ClerkLie>: ReadClerk {
     }
 
     func get(_ key: String, by mode: ReadMode) async throws -> String {
-        if mode == .log, Lie.self != SleepsAlways.self { return try await clerk.get(key, by: mode) }
-        return try await Lie.get(key, by: mode, from: clerk)
+        if mode == .log, Fault.self != SleepsAlways.self { return try await clerk.get(key, by: mode) }
+        return try await Fault.get(key, by: mode, from: clerk)
     }
 
     func put(_ key: String, _ value: String) async throws { try await clerk.put(key, value) }
     func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
 }
 
-/// The reference, but that it never hands over.
+/// The reference's server without leadership transfer.
 actor StaysLeader: ReadPeer {
     nonisolated let node: Node
     private let server: ReadServer
@@ -171,6 +171,6 @@ actor StaysLeader: ReadPeer {
 
     nonisolated var raft: Raft { server.raft }
     func run() async throws { try await server.run() }
-    // It lives on the same node, so nothing of it runs while this does.
+    // Both actors are on the same node, so they share an executor.
     var lastApplied: Int { server.assumeIsolated { $0.lastApplied } }
 }

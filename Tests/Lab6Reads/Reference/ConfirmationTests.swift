@@ -3,7 +3,7 @@ import XCTest
 @testable import Lab2Raft
 @testable import LabKit
 
-/// Since when a leader knows that it leads.
+/// How a leader tracks when a majority last confirmed its leadership.
 final class ConfirmationTests: XCTestCase {
     private let quorum = Quorum(majorityOf: 0..<5)
 
@@ -15,7 +15,7 @@ final class ConfirmationTests: XCTestCase {
         confirmations.last(inTerm: term, by: quorum, with: 0, now: time(1000))
     }
 
-    func testAMajorityMustHaveAnswered() {
+    func testConfirmationNeedsRepliesFromAMajority() {
         var confirmations = Confirmations()
         XCTAssertNil(last(confirmations))
         confirmations.note(1, inTerm: 3, sentAt: time(30))
@@ -24,12 +24,12 @@ final class ConfirmationTests: XCTestCase {
         XCTAssertEqual(last(confirmations), time(10))
         confirmations.note(3, inTerm: 3, sentAt: time(20))
         XCTAssertEqual(last(confirmations), time(20))
-        // One that was overtaken.
+        // A late reply to an older request changes nothing.
         confirmations.note(1, inTerm: 3, sentAt: time(5))
         XCTAssertEqual(last(confirmations), time(20))
     }
 
-    func testOnlyOneTermCounts() {
+    func testRepliesFromAnotherTermDoNotConfirm() {
         var confirmations = Confirmations()
         for peer in 1...4 { confirmations.note(peer, inTerm: 3, sentAt: time(10)) }
         XCTAssertNil(last(confirmations, term: 5))
@@ -39,12 +39,12 @@ final class ConfirmationTests: XCTestCase {
         XCTAssertNil(last(confirmations))
     }
 
-    func testAloneALeaderFollowsItselfNow() {
+    func testSingleServerIsAlwaysConfirmed() {
         let alone = Quorum(majorityOf: 0..<1)
         XCTAssertEqual(Confirmations().last(inTerm: 1, by: alone, with: 0, now: time(7)), time(7))
     }
 
-    /// A get that came when heartbeats were under way needs others, and all that came since share them.
+    /// A get that arrives during a round of heartbeats needs the next round, which all such gets share.
     func testReadsWaitForTheNextRound() async {
         var reads = WaitingReads()
         let early = reads.add(inTerm: 1, at: time(10))

@@ -4,13 +4,13 @@ import Lab6ReadsGrading
 import LabKit
 import XCTest
 
-/// What gets cost with the reference is exactly what they must.
+/// The reference's gets cost exactly the lower bound of their mode.
 final class CostTests: XCTestCase {
-    func testOneGet() {
+    func testSingleGetCostsTheLowerBound() {
         for servers in [3, 5] { for mode in ReadMode.allCases { expectLeast(mode, servers: servers, reads: 1) } }
     }
 
-    func testGetsThatShareAQuestion() {
+    func testConcurrentGetsShareOneConfirmationRound() {
         for servers in [3, 5] { for reads in [10, 100] { expectLeast(.readIndex, servers: servers, reads: reads) } }
     }
 

@@ -8,10 +8,10 @@ import XCTest
 @testable import Lab6Reads
 @testable import Lab6ReadsGrading
 
-/// What leases rest on, looked at from the inside.
+/// Checks the invariant of leases against the reference's internal state.
 final class LeaseInvariantTests: XCTestCase {
-    /// While a server has a lease, nobody leads a newer term and has committed anything in it.
-    func testNobodyElseCommitsDuringALease() {
+    /// While a server has a lease, no leader of a newer term has committed an entry.
+    func testNoNewerLeaderCommitsDuringALease() {
         let leases = Counter()
         for seed in 1...10 as ClosedRange<UInt64> {
             let result = Scenario(
@@ -53,7 +53,7 @@ final class LeaseInvariantTests: XCTestCase {
         }
     }
 
-    /// With clocks that are much worse than the servers were told, leases fail, and nothing else does.
+    /// If clocks drift far beyond `clockError`, only gets by lease become stale.
     func testLeasesFailWithBadClocks() {
         let stale = Counter()
         for seed in 1...20 as ClosedRange<UInt64> {

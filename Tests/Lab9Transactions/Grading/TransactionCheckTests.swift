@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 @testable import Lab9TransactionsGrading
 
-/// Each check of Lab 9 finds what it is for, and blames nothing that the page allows.
+/// Each check of Lab 9 detects its fault, and accepts what the lab's page allows.
 final class TransactionCheckTests: XCTestCase {
     private func run(
         _ clerk: any TransactionClerk.Type = Clerk.self, isolation: TransactionIsolation = .snapshot,
@@ -88,20 +88,20 @@ final class TransactionCheckTests: XCTestCase {
         XCTAssertEqual(run(Faulty<SlowPuts>.self) { try await $0.expectDisjointCommits() }?.kind, .needlessWait)
     }
 
-    func testUnknownIsNoProgress() {
+    func testUnknownResultDoesNotCountAsProgress() {
         XCTAssertEqual(run(Faulty<AlwaysUnknown>.self) { try await $0.contend() }?.kind, .noCommit)
         XCTAssertEqual(run(Faulty<AlwaysUnknown>.self) { try await $0.expectDisjointCommits() }?.kind, .needlessAbort)
     }
 
-    func testACommitNeedsAServer() {
+    func testCommitWithoutAnyServerIsReported() {
         XCTAssertEqual(run(Faulty<NoServers>.self) { try await $0.expectOnlyOwnServers() }?.kind, .unexpectedAnswer)
     }
 
-    func testAValueMustHaveBeenPut() {
+    func testValueThatWasNeverPutIsReported() {
         XCTAssertEqual(run(Faulty<Invents>.self) { _ = try await $0.values(of: ["x"]) }?.kind, .impossibleValue)
     }
 
-    func testAnotherErrorIsAMisuse() {
+    func testUnexpectedClerkErrorIsReportedAsMisuse() {
         XCTAssertEqual(run(Faulty<Cancels>.self) { _ = try await $0.values(of: ["x"]) }?.kind, .misuse)
     }
 
@@ -135,7 +135,7 @@ final class TransactionCheckTests: XCTestCase {
         }
     }
 
-    func testHalfOfADeadClientsPutsIsFound() {
+    func testPartialCommitIsReportedAsNotIsolated() {
         XCTAssertEqual(run(Faulty<LosesPutsOnS0>.self) { try await $0.putAfterCrash() }?.kind, .notIsolated)
     }
 

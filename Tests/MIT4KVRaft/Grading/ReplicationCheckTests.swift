@@ -29,11 +29,11 @@ final class ReplicationCheckTests: XCTestCase {
         XCTAssertNil(failure)
     }
 
-    func testARequestThatIsExecutedTwice() {
+    func testDuplicateExecutionIsReported() {
         assert(counter(SubmitsTwice.self) { _ in }, .executedTwice, says: "that request is at position 1 already")
     }
 
-    func testARequestThatBypassesTheLog() {
+    func testExecutionOutsideTheLogIsReportedAsDivergence() {
         let failure = counter(ExecutesLocally.self) { cluster in
             cluster.submit(.increment, to: 0)
             try await cluster.world.sleep(for: .milliseconds(1))
@@ -42,20 +42,20 @@ final class ReplicationCheckTests: XCTestCase {
         assert(failure, .replicasDiverge, says: "S1 executed decrement #2 at position 1")
     }
 
-    func testTheResponseToAnotherRequest() {
+    func testResponseToAnotherRequestIsReported() {
         assert(counter(Misdelivers.self) { _ in }, .wrongResponse, says: "returned the response to read #0")
     }
 
-    func testAServerThatLags() {
+    func testLaggingReplicaIsReported() {
         assert(counter(ExecutesLocally.self) { _ in }, .replicaLags, says: "another server reached 1 after 1")
     }
 
-    func testACallThatNeverReturns() {
+    func testBlockedSubmitIsReportedAsUnanswered() {
         let failure = counter(Hangs.self) { $0.submit(.read, to: 2) }
         assert(failure, .unanswered, says: "S2's submit of read #1")
     }
 
-    func testAPutThatTookEffectButWasReportedAsRefused() {
+    func testRefusalOfAnExecutedPutIsReported() {
         let failure = Scenario(
             StoreCluster<KVServer, DeniesItsPuts>.self, .init(servers: 3, maxRaftState: nil, isTimed: true),
             timeLimit: .seconds(60)

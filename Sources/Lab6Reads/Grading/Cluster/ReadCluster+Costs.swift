@@ -76,7 +76,7 @@ extension ReadCluster {
         }
         let slowest = readings.compactMap { reading in reading.end.map { $0 - reading.start } }.max() ?? .zero
         world.enforces(3.5, "round trips", .tooSlow)
-        // One round trip for the round in flight, and the usual two.
+        // One round trip each for the client, the round of heartbeats in flight, and the next round.
         guard slowest / (latency * 2) > 3.5 else { return }
         try world.report(
             LabFailure(
@@ -84,7 +84,8 @@ extension ReadCluster {
                 message: """
                     \(coming), and one of them took \
                     \((slowest / (latency * 2)).formatted(.number.precision(.fractionLength(1)))) round trips. Three \
-                    are enough: one for the round of confirmation in flight, and the usual two.
+                    are enough: one between client and leader, one to finish the round of heartbeats in flight, and \
+                    one for the next round.
                     """,
                 question: """
                     Does the next round start as soon as the previous one is confirmed, without waiting for another \

@@ -24,7 +24,7 @@ extension ReadCluster: MeasuredCluster {
         return Yardstick(subject: "What a get costs", figures: figures, reasons: rows.flatMap(reasons))
     }
 
-    /// A mode has one reason at most, that of its first column that is worse.
+    /// Explains only the first of a mode's metrics that is worse than the reference's.
     private static func reasons(of row: String) -> [Yardstick.Reason] {
         let all = columns.map { "\(row): \($0)" }
         let sentences = [

@@ -9,12 +9,12 @@ extension ReadCluster {
     func report(traffic failure: LabFailure) async throws {
         let calls = world.network.traffic.calls
         try await sleep(for: .seconds(1))
-        // Ten a second are allowed, and the second may begin and end with one.
+        // Ten heartbeats a second are allowed, and the interval may include one at each end.
         let isRaftsFault = world.network.traffic.calls - calls > 11 * (size - 1)
         try world.report(isRaftsFault ? failure.citing("2A.14") : failure)
     }
 
-    /// Reports a slow get. One through the log takes as long as Raft needs to commit its entry.
+    /// Reports a slow get. A get through the log takes as long as Raft needs to commit its entry.
     func report(slow mode: ReadMode, _ failure: LabFailure) throws {
         try world.report(mode == .log ? failure.citing("2B.19") : failure)
     }

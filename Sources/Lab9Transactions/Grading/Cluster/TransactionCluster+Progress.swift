@@ -57,8 +57,8 @@ extension TransactionCluster {
             "No other transaction has used its keys"
             + (others.isEmpty ? "." : ", and only servers that hold none of them were cut off.")
         try await expectPrompt(owners, situation) { _, client in try await client.begin() }
-        for place in keys[0].indices {
-            try await expectPrompt(owners, situation) { try await $1.append(keys[$0][place]) }
+        for position in keys[0].indices {
+            try await expectPrompt(owners, situation) { try await $1.append(keys[$0][position]) }
         }
         try await expectPrompt(owners, situation) { _, client in
             guard try await client.commit() == .committed else { throw TransactionAborted() }

@@ -5,7 +5,7 @@ import Simulation
 
 extension RSMCluster {
     /// How long MIT's tester tries to get one operation executed.
-    private static var patience: Duration { .seconds(10) }
+    private static var responseTimeout: Duration { .seconds(10) }
 
     static var questionOfProgress: String {
         """
@@ -22,14 +22,16 @@ extension RSMCluster {
     @discardableResult
     public func perform(_ operation: ReplicatedCounter.Operation, among candidates: [Int]? = nil) async throws -> Int {
         servers.group.check(candidates ?? [])
-        world.enforces(Self.patience, .unanswered)
+        world.enforces(Self.responseTimeout, .unanswered)
         let (start, candidates) = (world.now, candidates ?? Array(0..<servers.size))
-        if let value = try await retry(operation, among: candidates, until: start + Self.patience) { return value }
+        if let value = try await retry(operation, among: candidates, until: start + Self.responseTimeout) {
+            return value
+        }
         throw LabFailure(
             .unanswered, nodes: candidates, since: start, section: "8",
             message: """
                 the test submitted \(operation.rawValue) requests to \(servers.names(candidates)) for \
-                \(Self.patience.inSeconds) s, but no call returned a response. \(situation)
+                \(Self.responseTimeout.inSeconds) s, but no call returned a response. \(situation)
                 """,
             question: Self.questionOfProgress)
     }
@@ -100,9 +102,9 @@ extension RSMCluster {
     }
 
     private func waitForReturns(after event: String) async throws -> LabFailure? {
-        world.enforces(Self.patience, .unanswered, citing: Rubric.callsReturn)
-        try await world.wait(within: Self.patience) { pending.isEmpty }
-        return stuckCall(.unanswered, Self.patience, after: event)?.citing(Rubric.callsReturn)
+        world.enforces(Self.responseTimeout, .unanswered, citing: Rubric.callsReturn)
+        try await world.wait(within: Self.responseTimeout) { pending.isEmpty }
+        return stuckCall(.unanswered, Self.responseTimeout, after: event)?.citing(Rubric.callsReturn)
     }
 
     /// Like `expectReturns(after:)`, but a call that takes longer than `limit` is a slip.
@@ -142,7 +144,8 @@ extension RSMCluster {
 
     /// Raft's state, and the calls that are waiting.
     var situation: String {
-        let places = pending.map(\.server).uniqued()
-        return servers.situation + (places.isEmpty ? "" : " Calls of submit are waiting in \(servers.names(places)).")
+        let serverIDs = pending.map(\.server).uniqued()
+        return servers.situation
+            + (serverIDs.isEmpty ? "" : " Calls of submit are waiting in \(servers.names(serverIDs)).")
     }
 }

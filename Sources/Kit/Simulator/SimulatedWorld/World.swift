@@ -131,7 +131,8 @@ public final class World: @unchecked Sendable {
     /// Fills in the times of a failure that has just been detected.
     func dated(_ failure: LabFailure) -> LabFailure {
         var failure = failure
-        failure.virtualTime = now.seconds
+        // A check may have dated the failure already.
+        if failure.virtualTime == 0 { failure.virtualTime = now.seconds }
         // If a wait has just timed out, the problem began when the wait did.
         if failure.since == nil, !failure.isOfRule, let expiredWait, expiredWait.end == now {
             failure.since = expiredWait.start

@@ -15,7 +15,14 @@ public final class TransactionClient: @unchecked Sendable {
     private let clerk: any TransactionClerk
     private let platform: SimulatedPlatform
     private let history: TransactionHistory
-    private var transaction: Int = 0
+    /// The number of its latest transaction.
+    private(set) var transaction: Int = 0
+    /// The IDs of that transaction's operations, if the run is recorded.
+    private(set) var recordedOperations: [Int] = []
+    /// Whether `leave` has crashed it.
+    private(set) var hasLeft: Bool = false
+    /// Whether it has called `commit` and has no result. This stays true if it dies meanwhile.
+    private(set) var isCommitting: Bool = false
     private var isInTransaction: Bool = false
     private var ownPuts: [String: String] = [:]
     /// It is a violation only if the transaction commits.
@@ -45,6 +52,7 @@ public final class TransactionClient: @unchecked Sendable {
         isInTransaction = true
         ownPuts = [:]
         missedPut = nil
+        recordedOperations = []
         try await call("begin T\(transaction)") { try await clerk.begin(history.isolation) }
     }
 
@@ -57,6 +65,7 @@ public final class TransactionClient: @unchecked Sendable {
         guard value.isEmpty || history.wasPut(value, at: key) else {
             throw impossibleValue("get of '\(key)' returned \(oneLine(value)), which nobody has put there.")
         }
+        history.add(Access(isPut: false, key: key, value: value, time: world.now), to: transaction)
         if let own = ownPuts[key], !own.utf8.elementsEqual(value.utf8) {
             missedPut = "T\(transaction) put \(oneLine(own)) at '\(key)', then got \(oneLine(value)), and committed."
         }
@@ -68,6 +77,7 @@ public final class TransactionClient: @unchecked Sendable {
     public func put(_ key: String, _ value: String) async throws {
         try requireTransaction()
         history.willPut(value, at: key)
+        history.add(Access(isPut: true, key: key, value: value, time: world.now), to: transaction)
         ownPuts[key] = value
         try await call("put", key: key, value: value) { try await clerk.put(key, value) }
     }
@@ -98,12 +108,14 @@ public final class TransactionClient: @unchecked Sendable {
         try requireTransaction()
         isInTransaction = false
         history.willCommit(transaction)
+        isCommitting = true
         let result: CommitResult
         do {
             result = try await call("commit T\(transaction)", output: { "\($0)" }, { try await clerk.commit() })
         } catch is TransactionAborted {
             result = .aborted
         }
+        isCommitting = false
         history.end(transaction, result, at: world.now)
         guard result == .committed else { return result }
         if let missedPut { throw impossibleValue(missedPut) }
@@ -151,7 +163,9 @@ public final class TransactionClient: @unchecked Sendable {
 
     /// Crashes the client for good. Its pending call throws `CancellationError`.
     public func leave() {
-        if isRunning { world.crash(platform) }
+        guard isRunning else { return }
+        hasLeft = true
+        world.crash(platform)
     }
 
     /// Pauses the client's machine, including the tasks that its clerk has started.
@@ -166,6 +180,7 @@ public final class TransactionClient: @unchecked Sendable {
         guard isRunning else { throw CancellationError() }
         let number = world.recorder?.operationDidBegin(
             on: machineNumber, [("op", .text(operation)), ("key", .optional(key)), ("value", .optional(value))])
+        if let number { recordedOperations.append(number) }
         func record(_ output: @autoclosure () -> String?) {
             if let number { world.recorder?.operationDidEnd(number, on: machineNumber, output: .optional(output())) }
         }
@@ -196,6 +211,6 @@ public final class TransactionClient: @unchecked Sendable {
             question: "Does a get look at the transaction's own puts first, and does begin forget the earlier ones?")
         // It holds whatever the test does, so a shrunk run must not ignore it.
         failure.isOfRule = true
-        return failure
+        return failure.observed(at: world.now)
     }
 }

@@ -16,7 +16,7 @@ struct WarmupHistory {
     /// The letters of the appends to a key that have returned.
     func returned(at key: String) -> [Character] { appends(to: key).filter(\.hasReturned).compactMap(\.letter) }
 
-    /// What is wrong with the server's value of a key, if anything.
+    /// Checks the server's value of a key. Returns nil if it is correct.
     func failure(ofStored value: String, at key: String) -> LabFailure? {
         for append in appends(to: key) {
             if append.executions > 1 { return duplicate(append, in: value).showing(operations: [append.recordNumber]) }
@@ -30,7 +30,7 @@ struct WarmupHistory {
             question: "Does the server add the request's text, unchanged, to the end of the value of that key?")
     }
 
-    /// What is wrong with the result of a get, if anything.
+    /// Checks the result of a get. Returns nil if it is correct.
     func failure(ofResult value: String, of get: WarmupOperation) -> LabFailure? {
         flaw(of: value, at: get.key, required: get.predecessors).map { flaw in
             LabFailure(

@@ -2,7 +2,7 @@ import Harness
 import LabRPC
 import RunRecord
 
-/// Follows a run: checks the server's values after each of its steps, and writes the story of each operation.
+/// Checks the server's values after each of its steps, and logs the events of each operation for reports.
 final class WarmupMonitor: StepObserver, LifeObserver, MessageWatcher, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 

@@ -4,32 +4,32 @@ import Harness
 final class WarmupOperation: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// How far the latest request has come.
+    /// The progress of the latest request.
     enum Stage { case unsent, requestSent, requestArrived, replySent, replyArrived }
 
     /// The client's name and the number of its machine.
     let client: (name: String, machine: Int)
     let key: String
-    /// What it appends; nil for a get.
+    /// The letter to append; nil for a get.
     let letter: Character?
     /// The letters of the appends to its key that had returned when it began.
     let predecessors: [Character]
-    /// Its number in the run's record, if there is one.
+    /// The operation's ID in the run's record; nil if the run is not recorded.
     var recordNumber: Int?
     var hasReturned: Bool = false
     var stage: Stage = .unsent
     /// Whether its clerk ran another operation at the same time. Its messages cannot be identified then.
     var sharedItsClerk: Bool = false
-    /// Whether the server crashed after it began.
+    /// Whether the server has crashed since the operation began.
     var sawCrash: Bool = false
-    /// How often the server's value had its letter at the last step.
+    /// How many times `letter` occurred in the server's value after the last step.
     var executions: Int = 0
-    /// Whether the server's value has ever had its letter.
+    /// Whether the server's value has ever contained `letter`.
     var wasExecuted: Bool = false
     /// How many requests its clerk sent while this was its only operation.
     var requests: Int = 0
-    /// What happened, one line for each event, for the report.
-    private var story: [(time: VirtualTime, event: String)] = []
+    /// The operation's events, for the report.
+    private var events: [(time: VirtualTime, event: String)] = []
 
     init(client: (name: String, machine: Int), key: String, letter: Character?, predecessors: [Character]) {
         (self.client, self.key, self.letter, self.predecessors) = (client, key, letter, predecessors)
@@ -39,19 +39,19 @@ final class WarmupOperation: @unchecked Sendable {
     var call: String { letter.map { "append(\(oneLine(key)), \"\($0)\")" } ?? "get(\(oneLine(key)))" }
 
     func record(_ event: String, at time: VirtualTime) {
-        story.append((time, event))
+        events.append((time, event))
     }
 
     /// Records a change of the server's value. It is seen when the step ends, but it came before that step's reply.
     func recordChange(_ event: String, at time: VirtualTime) {
-        let hasJustReplied = stage == .replySent && story.last?.time == time
-        story.insert((time, event), at: story.count - (hasJustReplied ? 1 : 0))
+        let hasJustReplied = stage == .replySent && events.last?.time == time
+        events.insert((time, event), at: events.count - (hasJustReplied ? 1 : 0))
     }
 
-    /// The story with a heading. A long one keeps its two ends.
+    /// The operation's events under a heading. The middle of a long list is omitted.
     var picture: [String] {
-        let story = story.map { "  \($0.time)  \($0.event)" }
-        let lines = story.count > 12 ? story.prefix(6) + ["  ..."] + story.suffix(5) : story[...]
+        let events = events.map { "  \($0.time)  \($0.event)" }
+        let lines = events.count > 12 ? events.prefix(6) + ["  ..."] + events.suffix(5) : events[...]
         return ["What happened to this \(letter == nil ? "get" : "append"):"] + lines
     }
 }

@@ -45,7 +45,7 @@ final class LockMonitor: @unchecked Sendable {
     private var latest: [String: Event] = [:]
     /// The calls that have not returned, the oldest first.
     private var calls: [Event] = []
-    /// By the lock's name.
+    /// The puts and reads of each lock, by its name.
     private var writes: [String: LockWrites] = [:]
 
     init(in world: World) { self.world = world }
@@ -71,7 +71,7 @@ final class LockMonitor: @unchecked Sendable {
         calls.append(Event(method: method, name: handle.name, machine: handle.machine, time: world.now))
         defer { calls.removeAll { $0.machine == handle.machine && $0.name == handle.name } }
         try await call()
-        // The test has stopped waiting, or has removed the client, so the client will not act as the holder.
+        // If the test has stopped waiting or removed the client, the client must not count as the holder.
         try Task.checkCancellation()
         return true
     }

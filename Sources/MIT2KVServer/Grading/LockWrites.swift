@@ -12,7 +12,7 @@ struct LockWrites {
         let value: String
         let version: Int
         let start: VirtualTime
-        /// Its number in the run's record, if there is one.
+        /// The put's ID in the run's record; nil if the run is not recorded.
         let recordNumber: Int?
         var end: (result: PutResult, time: VirtualTime)?
 
@@ -27,7 +27,7 @@ struct LockWrites {
     /// The values that gets have returned, by key and version.
     var reads: [String: [Int: String]] = [:]
 
-    /// Another client's put in `release()` that aims at the version which this put in `acquire()` created.
+    /// Finds a put in another client's `release()` that tries to overwrite the version written by this acquiring put.
     func foreignRelease(after put: Put) -> Put? {
         guard put.method == "acquire", hasTakenEffect(put) else { return nil }
         let releases: [Put] = puts.filter {
@@ -36,7 +36,7 @@ struct LockWrites {
         return releases.first(where: hasTakenEffect) ?? releases.first
     }
 
-    /// A client's put since some time, if it wrote the latest version that any client has read.
+    /// The client's put since `time` that wrote the newest version read by any client, if there is one.
     func currentPut(by machine: Int, since time: VirtualTime) -> Put? {
         puts.last {
             $0.machine == machine && $0.start >= time && reads[$0.key]?.keys.max() == $0.version &+ 1
@@ -44,7 +44,7 @@ struct LockWrites {
         }
     }
 
-    /// False if that is not certain.
+    /// Whether the put is known to have taken effect.
     private func hasTakenEffect(_ put: Put) -> Bool {
         if put.end?.result == .ok { return true }
         return reads[put.key]?[put.version &+ 1] == put.value

@@ -28,7 +28,7 @@ final class LedgerTests: XCTestCase {
                 .utf8)
     }
 
-    func testAPassThatIsProvenCounts() {
+    func testPassWithValidProofIsAccepted() {
         XCTAssertEqual(ledger.accept(line(proof: proofs[0])), test)
         XCTAssertEqual(ledger.accept(line(seed: .max, proof: proofs[1])), test)
         XCTAssertEqual(ledger.entry(test, 7), .passed(digest: "d"))
@@ -38,7 +38,7 @@ final class LedgerTests: XCTestCase {
     private let precursor =
         #","failure":{"kind":"votedTwice","message":"m","severity":"safety","keepsPoints":true,"afterwards":"secret"}"#
 
-    /// The sheet of a hidden test that is worth 100 points, after it has been stored.
+    /// The score sheet for one hidden test worth 100 points, after a round trip through JSON.
     private func sheet(after lines: Data...) throws -> ScoreSheet {
         var ledger = ledger
         for line in lines { _ = ledger.accept(line) }
@@ -48,7 +48,7 @@ final class LedgerTests: XCTestCase {
         return try JSONDecoder().decode(ScoreSheet.self, from: JSONEncoder().encode(sheet))
     }
 
-    func testAHarmlessPrecursorEarnsCappedPointsOnlyWithItsProof() throws {
+    func testHarmlessViolationEarnsCappedPointsOnlyWithValidProof() throws {
         let pass = line(seed: .max, proof: proofs[1])
         let harmless = line(passed: false, proof: proofs[0], failure: precursor)
         let shown = try sheet(after: harmless, pass).forStudents
@@ -61,7 +61,7 @@ final class LedgerTests: XCTestCase {
         XCTAssertEqual(try sheet(after: harmless, line(), pass).worstSeverity?.rawValue, "safety")
     }
 
-    func testAHarmlessPrecursorDoesNotHideTheStallOfAnotherSeed() throws {
+    func testHarmlessViolationDoesNotHideLivenessFailureOfAnotherSeed() throws {
         let sheet = try sheet(
             after: line(passed: false, proof: proofs[0], failure: precursor),
             line(seed: .max, passed: false, failure: #","failure":{"kind":"noLeader","message":"m"}"#))
@@ -70,29 +70,29 @@ final class LedgerTests: XCTestCase {
         XCTAssert(TextSheet.render(sheet).contains("another run failed with noLeader"))
     }
 
-    func testALateAssertionTakesAPassBack() {
+    func testLateAssertionFailureRevokesPass() {
         _ = ledger.accept(line(proof: proofs[0]))
         _ = ledger.accept(line(passed: false, failure: #","failure":{"kind":"assertionFailed","message":"late"}"#))
         XCTAssertEqual(TestResult(test, seeds: [7], ledger, nil).failure?.message, "late")
     }
 
-    func testAPassWithoutProofIsWorthNothing() {
+    func testPassWithoutProofIsRejected() {
         XCTAssertEqual(ledger.accept(line()), test)
         XCTAssertEqual(ledger.entry(test, 7), .unproven)
     }
 
-    func testTheProofOfAnotherSeedIsNone() {
+    func testProofForAnotherSeedIsRejected() {
         _ = ledger.accept(line(proof: proofs[1]))
         XCTAssertEqual(ledger.entry(test, 7), .unproven)
     }
 
-    func testTheProofOfAnEarlierProcessIsNone() {
+    func testProofFromEarlierProcessIsRejected() {
         var later = Ledger(tests: [test], seeds: [7, .max])
         _ = later.accept(line(proof: proofs[0]))
         XCTAssertEqual(later.entry(test, 7), .unproven)
     }
 
-    func testTwoLinesOfOneRunAreWorthNothing() {
+    func testDuplicateResultLinesInvalidateRun() {
         XCTAssertEqual(ledger.accept(line(proof: proofs[0])), test)
         XCTAssertNil(ledger.accept(line(proof: proofs[0])))
         XCTAssertEqual(ledger.entry(test, 7), .repeated)
@@ -100,7 +100,7 @@ final class LedgerTests: XCTestCase {
         XCTAssertEqual(ledger.entry(test, 7), .repeated)
     }
 
-    func testAFailureStaysOneWhateverElseTheLineSays() {
+    func testFailureOverridesPassedFlagAndValidProof() {
         let failure = #","failure":{"kind":"votedTwice","message":"S1 voted twice.","question":"Why?","section":"5.2"}"#
         _ = ledger.accept(line(proof: proofs[0], failure: failure))
         XCTAssertEqual(
@@ -108,7 +108,7 @@ final class LedgerTests: XCTestCase {
             .failed(.init(kind: "votedTwice", message: "S1 voted twice.", question: "Why?", section: "5.2")))
     }
 
-    func testWhatNobodyAskedForIsUnknown() {
+    func testMalformedAndUnrequestedResultsAreCountedAsUnknown() {
         for data in [
             line(test: "Lab2ATests.Other/test", proof: proofs[0]), line(seed: 8, proof: proofs[0]), Data("{".utf8),
             Data([0, 1, 2]), Data(#"{"test":"\#(test)","seed":-7,"passed":true,"digest":""}"#.utf8), nil,
@@ -118,14 +118,14 @@ final class LedgerTests: XCTestCase {
         XCTAssertEqual(ledger.tests, [])
     }
 
-    func testPointsInALineAreNotRead() {
+    func testPointsClaimedInResultLineAreIgnored() {
         let data = Data(
             #"{"points":1000000,"test":"\#(test)","seed":7,"passed":true,"digest":"","proof":"\#(proofs[0])"}"#.utf8)
         XCTAssertEqual(ledger.accept(data), test)
         XCTAssertEqual(ledger.entry(test, 7), .passed(digest: ""))
     }
 
-    func testALongMessageIsCut() throws {
+    func testLongFailureMessageIsTruncated() throws {
         let long = String(repeating: "x", count: 20_000)
         _ = ledger.accept(line(failure: #","failure":{"kind":"k","message":"\#(long)"}"#))
         guard case .failed(let failure) = ledger.entry(test, 7) else { return XCTFail("no failure") }

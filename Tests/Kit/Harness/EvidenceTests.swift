@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Harness
 
-/// What a report shows of a failed run: its evidence, and the solution's variables.
+/// Tests the evidence and the solution's variables in the report of a failed run.
 final class EvidenceTests: XCTestCase {
     private struct Ask: RPC {
         var text: String
@@ -68,22 +68,22 @@ final class EvidenceTests: XCTestCase {
         XCTAssert(String(decoding: result.fullRecord(of: "T") ?? [], as: UTF8.self).contains(#"["S0: asked = 3"]"#))
     }
 
-    func testOnlyARecordedFailureIsInspectedAndItsRunDoesNotChange() {
+    func testVariablesAreCapturedOnlyForRecordedFailuresWithoutChangingDigest() {
         XCTAssertNil(run(["a"]).variables)
         XCTAssertNil(run(["unsafe"], isRecorded: false).variables)
         XCTAssertEqual(run(["unsafe"], isRecorded: false).digest, run(["unsafe"]).digest)
     }
 
-    func testTheVariablesOfASlipAreThoseOfItsMoment() {
+    func testVariablesAreCapturedAtTimeOfNonFatalFailure() {
         XCTAssertEqual(run(["a", "slip", "b", "c"]).variables?.lines, ["S0: asked = 2"])
     }
 
-    func testAClientsFailureShowsTheServerThatRepliedToIt() {
+    func testClientFailureShowsVariablesOfReplyingServer() {
         let result = run(["a"]) { _ in throw LabFailure(.noLeader, nodes: [2], message: "") }
         XCTAssertEqual(result.variables?.lines, ["S0: asked = 1"])
     }
 
-    func testTheLargestMessagesAreThoseOfTheMeasuredTraffic() {
+    func testLargestMessagesExcludeTrafficBeforeMeasuredPeriod() {
         let result = run([9000, 1, 5000, 1].map { String(repeating: "x", count: $0) }) { world in
             throw LabFailure(.noLeader, message: "").showing(
                 messages: world.recorder?.largestMessages(inLast: 5000) ?? [])
@@ -91,7 +91,7 @@ final class EvidenceTests: XCTestCase {
         XCTAssertEqual(result.failure?.evidence.messages, [5])
     }
 
-    func testAWriteIsNotConfusedWithOneWhoseValueItBegins() {
+    func testWritesWithCommonValuePrefixAreDistinguished() {
         func writes(contradictedBy result: String) -> [Int] {
             var history = ClientHistory<KeyValueModel>()
             for value in [" 6.1", " 6.2", " 6.11"] {
@@ -105,7 +105,7 @@ final class EvidenceTests: XCTestCase {
         XCTAssertEqual(writes(contradictedBy: " 6.2 6.11"), [0])
     }
 
-    func testADumpSurvivesCyclesAndHugeStates() {
+    func testPropertyDumpIsBoundedForCyclicAndHugeState() {
         final class Link {
             var next: Link?
             let log: [Int]

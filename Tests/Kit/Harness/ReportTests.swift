@@ -9,14 +9,14 @@ final class ReportTests: XCTestCase {
 
     // MARK: - Passes
 
-    func testThePassLine() {
+    func testPassLineShowsRunStatistics() {
         XCTAssertEqual(
             Report.passed([sampleResult(), sampleResult()], test: test),
             "testReElection           passed: 12.5 s virtual, 3 servers, 1200 RPCs, 45.7 kB, 7 commits, 2 seeds, 6.5 ms"
         )
     }
 
-    func testThePassLineOfOneSeed() {
+    func testPassLineFormatsSingleSeedAndLongTestName() {
         let result = RunResult(
             seed: 1, failure: nil, virtualSeconds: 0.04, servers: 5, rpcs: 3, bytes: 9999, commits: 0, digest: "",
             steps: 1, wallMilliseconds: 1234.5, options: "", names: MachineNames(), hints: [], paper: "",
@@ -30,7 +30,7 @@ final class ReportTests: XCTestCase {
 
     // MARK: - Failures
 
-    func testAWholeFailure() {
+    func testFailureReportShowsDetailsEventsAndCommands() {
         let first = sampleResult(failure: sampleFailure, events: ["3.200000 s  S0 crashes", "3.250000 s  S2 asks S0"])
         let results = [sampleResult(seed: 1), first, sampleResult(seed: 0x2b, failure: sampleFailure)]
         let lines = """
@@ -63,7 +63,7 @@ final class ReportTests: XCTestCase {
         XCTAssertEqual(Report.failed(results, first: first, test: test), lines)
     }
 
-    func testAFailureThatKnowsLittle() {
+    func testFailureReportOmitsMissingFields() {
         let first = sampleResult(failure: LabFailure(.testError, message: "oops"), events: ["0.000000 s  S0 starts"])
         let lines = """
             T.C/m failed: testError (liveness)
@@ -94,31 +94,31 @@ final class ReportTests: XCTestCase {
         XCTAssertEqual(lines.filter { $0.hasPrefix("               word") }.count, 3)
     }
 
-    func testManyFailedSeedsAreCutShort() {
+    func testLongListOfFailedSeedsIsTruncated() {
         let results = (1...20).map { sampleResult(seed: $0, failure: sampleFailure) }
         let text = Report.failed(results, first: results[0], test: "T.C/m")
         XCTAssert(text.contains("  Seeds:       20 of 20 failed: 0x1 0x2 0x3 0x4 0x5 0x6 0x7 0x8 ...\n"), text)
     }
 
-    func testTheProblemTheRequirementAndTheCheckComeFirst() {
+    func testReportStartsWithProblemRequirementAndCheck() {
         let first = sampleResult(failure: LabFailure(.crashed, message: "oops", question: "Why?"))
         let labels = Report.failed([first], first: first, test: "T.C/m").split(separator: "\n").dropFirst()
         XCTAssertEqual(labels.prefix(3).map { $0.split(separator: " ")[0] }, ["Problem:", "Requirement:", "Check:"])
     }
 
-    func testTheDescriptionFollowsTheName() {
+    func testReportShowsDescriptionAfterTestName() {
         let first = sampleResult(failure: sampleFailure)
         let lines = Report.failed([first], first: first, test: "T.C/m", description: "It votes.").split(separator: "\n")
         XCTAssertEqual(lines[1], "  Test:        It votes.")
     }
 
-    func testTheScenarioIsNamedByItsPathInTheKit() {
+    func testScenarioPathIsRelativeToKitRoot() {
         let first = sampleResult(failure: sampleFailure)
         let text = Report.failed([first], first: first, test: "T.C/m", source: SourceLine(file: #filePath, line: 7))
         XCTAssert(text.contains("  Scenario:    Tests/Kit/Harness/ReportTests.swift:7\n"), text)
     }
 
-    func testTheTimeIsRoundedDownAsInTheEvents() {
+    func testFailureTimeIsTruncatedToMicroseconds() {
         var first = sampleResult(failure: sampleFailure)
         first.failure?.virtualTime = 0.1246938
         XCTAssert(Report.failed([first], first: first, test: "T.C/m").contains("0.124693 s of virtual time"))
@@ -138,22 +138,22 @@ final class ReportTests: XCTestCase {
 
     // MARK: - The replay command
 
-    func testReplayOfTheStudentsOwnCode() {
+    func testReplayCommandOmitsDefaultSolution() {
         XCTAssertEqual(replay([:]), "LAB_SEED=0x2a swift test --filter '\(test)$'")
         XCTAssertEqual(replay(["LAB_SOLUTION": ""]), replay([:]))
     }
 
-    func testReplayNamesTheSolution() {
+    func testReplayCommandIncludesSelectedSolution() {
         XCTAssertEqual(
             replay(["LAB_SOLUTION": "reference"]),
             "LAB_SOLUTION=reference LAB_SEED=0x2a swift test --filter '\(test)$'")
     }
 
-    func testReplayBuildsNoMoreThanThisProcess() {
+    func testReplayCommandPreservesLabOnlyVariable() {
         XCTAssert(replay(["LAB_ONLY": "Lab2"]).hasPrefix("LAB_ONLY=Lab2 LAB_SEED=0x2a swift test"))
     }
 
-    func testACommandForTheTrackBuildsIt() {
+    func testCommandForMITTestSelectsItsLabForBuild() {
         func line(_ filter: String, only: String) -> String {
             TestCommand(filter: filter, environment: ["LAB_ONLY": only], executable: "T").line
         }
@@ -164,7 +164,7 @@ final class ReportTests: XCTestCase {
         XCTAssert(line("Lab2A", only: "").hasPrefix("swift test"))
     }
 
-    func testTheNextLabIsTheOnlyOne() {
+    func testCommandForAnotherLabReplacesLabOnlyVariable() {
         let next = TestCommand(filter: "Lab3A", environment: ["LAB_ONLY": "Lab2"], executable: "T")
         XCTAssertEqual(next.line, "LAB_ONLY=Lab3 swift test --filter Lab3A")
         let same = TestCommand(filter: "Lab2C", environment: ["LAB_ONLY": "Lab2"], executable: "T")
@@ -179,7 +179,7 @@ final class ReportTests: XCTestCase {
         XCTAssert(outside.contains(" --scratch-path '/tmp/a b' --filter"), outside)
     }
 
-    func testReplayNamesAnotherBuildSystem() {
+    func testReplayCommandIncludesNonDefaultBuildSystem() {
         let runner = replay([:], executable: "/tmp/b/out/Products/Debug-linux/Lab2ATests-test-runner")
         let bundle = replay([:], executable: "/tmp/b/x86_64-linux/debug/Tests.xctest")
         #if compiler(>=6.4)
@@ -191,17 +191,17 @@ final class ReportTests: XCTestCase {
         XCTAssertEqual(other.replacingOccurrences(of: " --build-system \(name)", with: ""), usual)
     }
 
-    func testReplayKeepsAListOfLabs() {
+    func testReplayCommandPreservesListOfSelectedLabs() {
         XCTAssert(replay(["LAB_ONLY": "Lab5,Lab2"]).hasPrefix("LAB_ONLY=Lab5,Lab2 LAB_SEED=0x2a swift test"))
         let hidden = TestCommand(filter: "Exam.Lab2AExamTests/testOne", environment: ["LAB_ONLY": "Lab2"])
         XCTAssert(hidden.line.hasPrefix("LAB_ONLY=Lab2 swift test"), hidden.line)
     }
 
-    func testReplayQuotesWhatAShellWouldSplit() {
+    func testReplayCommandQuotesValuesForShell() {
         XCTAssert(replay(["LAB_SOLUTION": "it's mine"]).hasPrefix("LAB_SOLUTION='it'\\''s mine' LAB_SEED"))
     }
 
-    func testReplayKnowsTheBuildDirectoryByItsLink() throws {
+    func testReplayCommandResolvesSymlinkedBuildDirectory() throws {
         let root = temporaryPath()
         defer { try? FileManager.default.removeItem(atPath: root) }
         let files = FileManager.default

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Harness
 
-/// What a precursor of harm costs in each profile.
+/// Tests each profile's penalty for a precursor of harm, such as a double vote.
 final class SequelTests: XCTestCase {
     private static let precursor = LabFailure(.init(precursor: "votedTwice"), message: "two votes")
 
@@ -21,7 +21,7 @@ final class SequelTests: XCTestCase {
         return Series(retries: false) { _ in scenario }.run(seed: 1)
     }
 
-    func testAPrecursorAloneFailsTheTestAndCapsTheLab() throws {
+    func testHarmlessViolationFailsTestAndCapsLabScore() throws {
         var entry = Gradebook.Entry(test: "Lab9ATests.T/testPlain", points: 100)
         entry.add(run())
         let text = Summary(entries: [entry], seeds: 1).text ?? ""
@@ -30,14 +30,14 @@ final class SequelTests: XCTestCase {
         XCTAssertEqual([line.passed, line.earnsPoints], [false, true])
     }
 
-    func testItCostsThePointsOfItsOwnTestAndOfAnyInStrictOrVersion3() {
+    func testHarmlessViolationLosesPointsInTargetedTestOrStrictProfileOrVersion3() {
         XCTAssertFalse(run("testNew").earnsPoints)
         XCTAssertFalse(run(in: .strict).earnsPoints)
         XCTAssertFalse(run(at: .third).earnsPoints)
         XCTAssertFalse(run(in: .mit, at: .third).earnsPoints)
     }
 
-    func testHarmOrAStallCostsThePointsAndIsReportedSecond() {
+    func testLaterFailureLosesPointsAndIsReportedAfterFirstViolation() {
         for name in [Profile.Name.standard, .mit] {
             for kind in [LabFailure.Kind.applyMismatch, .noLeader] {
                 let result = run(in: name) { _ in throw LabFailure(kind, message: "later") }
@@ -48,13 +48,13 @@ final class SequelTests: XCTestCase {
         }
     }
 
-    func testAPrecursorDoesNotExcuseTheTestsOwnExpectations() {
+    func testScenarioExpectationsStillApplyAfterHarmlessViolation() {
         XCTAssertFalse(run(then: { _ in throw Self.precursor }).earnsPoints)
         XCTAssertFalse(run(in: .mit) { try $0.report(Self.precursor) }.earnsPoints)
         XCTAssertFalse(run("testSpeed") { try $0.report(LabFailure(.tooSlow, message: "")) }.earnsPoints)
     }
 
-    func testInMITsProfileAPrecursorAloneIsAWarning() {
+    func testHarmlessViolationIsOnlyAWarningInMITProfile() {
         let result = run(in: .mit)
         XCTAssertNil(result.failure)
         XCTAssertEqual(result.warnings.map(\.citation.kind), ["votedTwice"])

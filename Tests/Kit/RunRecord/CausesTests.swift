@@ -26,7 +26,7 @@ final class CausesTests: XCTestCase {
         XCTAssert(Set(causes.violation).isSubset(of: causes.lines))
     }
 
-    func testAnOperationOnAnotherKeyIsNotMarked() {
+    func testOperationOnAnotherKeyIsNotMarkedAsViolation() {
         let run = Script()
         run.call(1, by: "C0", ["op": "get", "key": "x"])
         run.reply(to: run.deliver("Get", from: "C0", to: "S0", ["key": "x"]), ["value": "old"])
@@ -38,7 +38,7 @@ final class CausesTests: XCTestCase {
         XCTAssertEqual(causes.entries.filter(\.isViolation).map(\.consequences), [#"get("x") returns "old""#])
     }
 
-    func testAnIndexIsFollowedOnEveryServer() {
+    func testCausesIncludeOtherServersAppendsAtFailingIndex() {
         let run = Script()
         run.state("S2", ["log": .fields([("from", .number(1)), ("terms", .list([.number(1), .number(1)]))])])
         for _ in 0..<50 { run.heartbeat() }
@@ -46,7 +46,7 @@ final class CausesTests: XCTestCase {
         XCTAssert(run.text(on: "S0", ["index": .number(2)]).contains("S2: appends entries 1-2 of term 1"))
     }
 
-    func testAStallShowsItsExchangeOnceAndSinceWhen() {
+    func testRepeatedRequestIsShownOnceWithCountAndStartTime() {
         let run = Script()
         run.call(1, by: "C0", ["op": "get", "key": "x"])
         for _ in 0..<30 { run.reply(to: run.deliver("Get", from: "C0", to: "S1", ["key": "x"]), ["no": "leader"]) }
@@ -57,7 +57,7 @@ final class CausesTests: XCTestCase {
             [#"0.600000 s  S1 receives from C0: Get(key: "x")  (30 times since 0.020000 s)"#])
     }
 
-    func testARequestThatIsNeverAnswered() {
+    func testUnansweredRequestIsReported() {
         let run = Script()
         run.call(1, by: "C0", ["op": "get", "key": "x"])
         run.deliver("Get", from: "C0", to: "S0", ["key": "x"])
@@ -65,7 +65,7 @@ final class CausesTests: XCTestCase {
         XCTAssert(run.text(on: "C0", isAtStep: false).contains("has not replied by 1.000000 s"))
     }
 
-    func testAReplyThatTheRecordCanMissIsNotDenied() {
+    func testRequestIsNotReportedUnansweredIfRecordMayLackReply() {
         let losses: [(Script, Int) -> Void] = [
             { run, _ in run.line(.crash, on: "C0", [:]) },
             { $0.line(.lost, on: "S0", ["id": .number($1), "why": .text("unreachable")]) },
@@ -97,7 +97,7 @@ final class CausesTests: XCTestCase {
         XCTAssertEqual(hints.map { $0.hasPrefix("a handler for Get returned nil 3 times, first on S1") }, [true])
     }
 
-    func testAReplyIsShownWithItsRequestAndThoseThatCameWithIt() {
+    func testReplyIsShownWithItsRequestAndSimultaneousReplies() {
         let run = Script()
         let ids = ["S1", "S2"].map { run.deliver("Vote", from: "S0", to: $0, ["term": "old"]) }
         run.reply(to: ids[0], ["granted": "yes"], after: 0)
@@ -109,7 +109,7 @@ final class CausesTests: XCTestCase {
         XCTAssertEqual(run.causes(on: "S0").entries.count(where: \.isViolation), 2)
     }
 
-    func testANamedOperationIsShownEvenInTheUnreadPartOfALongRecord() {
+    func testEvidenceOperationEarlyInLongRecordIsShown() {
         let run = Script()
         for _ in 0..<100 { run.heartbeat() }
         run.call(1, by: "C0", ["op": "put", "key": "early"])
@@ -122,7 +122,7 @@ final class CausesTests: XCTestCase {
         XCTAssert(entries.dropLast().allSatisfy { $0.cause.contains("early") })
     }
 
-    func testANamedRequestIsShownWithTheReplyBeforeIt() {
+    func testEvidenceRequestIsShownWithPrecedingReply() {
         let run = Script()
         run.reply(to: run.deliver("AppendEntries", from: "S0", to: "S1", [:]), ["success": "no"])
         run.state("S2", ["term": .number(1)])
@@ -133,7 +133,7 @@ final class CausesTests: XCTestCase {
         XCTAssert(text.contains { $0.contains(#"from S1: (success: "no")"#) }, "\(text)")
     }
 
-    func testTheLimitHolds() {
+    func testLimitControlsNumberOfSelectedSteps() {
         let run = Script()
         for term in 1...100 { run.state("S0", ["term": .number(term)]) }
         XCTAssertEqual(run.causes(on: "S0", limit: 3).entries.count, 3)

@@ -78,7 +78,7 @@ final class KVCheckTests: XCTestCase {
             asks: "which server does the clerk")
     }
 
-    func testALeaderThatCommitsNothingIsBlamedBeforeTheService() {
+    func testReportPointsToRaftWhenLeaderCommitsNothing() {
         let failure = run(KVServer.self, Clerk.self, timeLimit: .seconds(22)) { cluster in
             let leader = try await cluster.servers.checkOneLeader()
             cluster.world.messages.drop(.replies(from: [0, 1, 2], to: [leader]))
@@ -87,7 +87,7 @@ final class KVCheckTests: XCTestCase {
         assert(failure, .unanswered, says: "committed up to 0", asks: "Look at Raft first")
     }
 
-    func testAFailedHistoryNamesItsOperations() {
+    func testNonLinearizableHistoryCitesConflictingOperations() {
         let world = World(seed: 1, timeLimit: .seconds(1), isRecorded: true)
         let clients = KVClients<Clerk>(world: world) { Clerk(node: $0, servers: []) }
         clients.end(clients.begin(.put(key: "other", value: "a"), of: 0, by: 0), .done)

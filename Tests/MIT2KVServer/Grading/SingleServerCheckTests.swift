@@ -56,7 +56,7 @@ final class SingleServerCheckTests: XCTestCase {
             try await client.get("k")
         }
         XCTAssertEqual(failure?.kind, .notLinearizable)
-        // The history knows a restarted client by another number, which the report must not show.
+        // A restarted client has a new number in the history, which the report must not show.
         XCTAssertEqual(failure?.message.lowercased().contains("client 1"), false)
     }
 
@@ -75,7 +75,7 @@ final class SingleServerCheckTests: XCTestCase {
         XCTAssertEqual(failure?.kind, .lockUnavailable)
     }
 
-    func testTheClientThatReleasesAnothersLockIsNamed() {
+    func testReportNamesClientThatReleasesAnotherClientsLock() {
         let failure = run(Clerk.self) { cluster in
             let locks = (0..<3).map { _ in cluster.makeLock(Lock.self, named: "a", for: cluster.makeClient()) }
             try await locks[0].acquire()
@@ -86,7 +86,7 @@ final class SingleServerCheckTests: XCTestCase {
         XCTAssertEqual(failure?.nodes, [2, 1, 3])
     }
 
-    func testTheClientThatWaitsForItselfIsNamed() {
+    func testClientWaitingForLockItAlreadyHoldsIsReported() {
         let failure = run(Clerk.self) {
             try await $0.makeLock(ForgetfulLock.self, named: "a", for: $0.makeClient()).acquire()
         }

@@ -13,7 +13,7 @@ public struct LabFailure: Error, Sendable, Equatable {
         public let rawValue: String
         /// How serious the failure is.
         public let severity: Severity
-        /// Whether it is a violation of safety that can lead to harm, but is not harm itself.
+        /// Whether this safety violation, such as a forgotten vote, only risks harm, such as a lost committed entry.
         package private(set) var isPrecursor: Bool = false
 
         /// Creates a kind with the severity `liveness`.
@@ -37,7 +37,7 @@ public struct LabFailure: Error, Sendable, Equatable {
             isPrecursor = true
         }
 
-        /// A precursor's kind, for a lab that uses the same name for harm that it has observed.
+        /// The same kind with `isPrecursor` cleared, for a check that has observed actual harm, such as a lost write.
         package var asHarm: Kind { Kind(harm: rawValue) }
 
         /// Kinds are equal if their names are.
@@ -63,7 +63,7 @@ public struct LabFailure: Error, Sendable, Equatable {
     public package(set) var virtualTime: Double = 0
     /// Whether an invariant was violated. Otherwise, one of the test's own expectations failed.
     package var isOfRule = false
-    /// The messages and operations that the finding rests on. It is empty unless the run is recorded.
+    /// The messages and operations that demonstrate the failure. Empty unless the run is recorded.
     package var evidence: RecordedEvidence = RecordedEvidence()
     /// The assertion that failed, if one did.
     package var assertion: SourceLine?

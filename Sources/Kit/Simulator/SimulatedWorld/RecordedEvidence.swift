@@ -1,4 +1,4 @@
-/// The messages and operations that a finding rests on, by their numbers in the run's record. A report always shows
+/// The messages and operations that demonstrate a failure, by their IDs in the run's record. A report always shows
 /// them.
 package struct RecordedEvidence: Sendable, Equatable {
     package fileprivate(set) var messages: [Int] = []
@@ -16,7 +16,7 @@ extension LabFailure {
     }
 }
 
-/// A message of a recorded run, as a check needs it to choose its evidence.
+/// A summary of a recorded message. Checks use it to select their evidence.
 package struct SentMessage {
     package let number: Int
     /// The request that it answers; nil for a request.
@@ -29,7 +29,7 @@ package struct SentMessage {
 }
 
 extension Recorder {
-    /// Up to three of the largest messages in the latest bytes of traffic.
+    /// Up to three of the largest messages among the last `bytes` bytes sent.
     package func largestMessages(inLast bytes: Int) -> [Int] {
         var remaining: Int = bytes
         let latest: [SentMessage] = sent.reversed().prefix { message in

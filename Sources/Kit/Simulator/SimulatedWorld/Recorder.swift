@@ -32,16 +32,16 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     private var arrivals: [Message] = []
     /// The request whose handler began last, and in which step.
     private var handled: (request: Int, step: Int)?
-    /// Whether messages are also recorded in the lab's own words. That is slow, because it needs reflection.
+    /// Whether each message's description is recorded too. That is slow, because it needs reflection.
     package var describesMessages: Bool = false
     /// Receives the variables of a machine whenever they change.
     package var didChange: ((_ machine: Int, [(name: String, value: RecordValue)]) -> Void)?
     private var descriptions: [[UInt8]: String] = [:]
     /// All messages, in the order in which they were sent.
     package private(set) var sent: [SentMessage] = []
-    /// The replies that arrived at the latest instant at which any did.
+    /// The most recent replies, all of which arrived at the same instant.
     private var replies: [(number: Int, receiver: Int, time: UInt64)] = []
-    /// After the run, each of these can add evidence to its findings. They serve failures that many checks report.
+    /// Callbacks that add evidence to a failure after the run, for kinds of failure that many checks report.
     package var evidenceSources: [(LabFailure) -> LabFailure] = []
 
     init(of simulator: Simulator) {
@@ -49,7 +49,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         simulator.trace.listener = self
     }
 
-    /// All lines but the first, which says what was run, and the last, the verdict.
+    /// Flushes and returns the record, without its header and verdict lines.
     package func finish() -> [UInt8] {
         endStep()
         endLinks()
@@ -134,7 +134,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     /// Records a call of a client or of the test.
     /// - Parameters:
     ///   - machine: the caller's machine; negative for the test's own.
-    ///   - request: what is asked, such as `[("op", "put"), ("key", "x"), ("value", "1")]`.
+    ///   - request: the operation's fields, such as `[("op", "put"), ("key", "x"), ("value", "1")]`.
     /// - Returns: the operation's number, for `operationDidEnd`.
     package func operationDidBegin(on machine: Int, _ request: [(name: StaticString, value: RecordValue)]) -> Int {
         operations += 1
@@ -209,7 +209,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         handled = index.map { (arrivals.remove(at: $0).number, simulator.steps) }
     }
 
-    /// The request whose handler began in this step, or else the replies that have just reached some machines.
+    /// The request whose handler began in this step, or else the replies that have just reached `machines`.
     func messagesBeingHandled(by machines: [Int]) -> [Int] {
         if let handled, handled.step == simulator.steps { return [handled.request] }
         return replies.filter { $0.time == now && machines.contains($0.receiver) }.suffix(4).map(\.number)
@@ -276,7 +276,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         }
     }
 
-    /// The fields of a reply in which all are nil. The encoding omits such fields, so the reply would seem empty.
+    /// Describes a reply whose fields are all nil. The encoding omits such fields, so the reply would seem empty.
     private func nilFields(of message: Message) -> String? {
         guard message.reply == MachineDirectory.emptyReply, let text = description(of: message), text.hasSuffix("nil)")
         else { return nil }

@@ -12,7 +12,7 @@ package final class Reduction {
     private var reads: Int = 0
     private var nextCheckedRead: Int = 0
 
-    /// - Returns: nil unless the run's choices omit the test's expectations.
+    /// - Returns: nil unless shrinking has disabled the test's expectations for this run.
     package init?(of world: World, verdict: @escaping () -> LabFailure?) {
         guard world.leavesOut("expectations") else { return nil }
         (self.world, self.verdict) = (world, verdict)
@@ -42,8 +42,7 @@ package final class Reduction {
 }
 
 extension World {
-    /// Whether a failure is one of the test's own expectations, which a shrunk run ignores, or a precursor whose check
-    /// is switched off.
+    /// Whether to ignore a failure: either a test's own expectation in a shrunk run, or one that `checks` disables.
     package func ignores(_ failure: LabFailure) -> Bool {
         reduction != nil && !failure.isOfRule && !failure.isOfConduct
             || checks.excludes(failure) && !findings.keepsExpectations

@@ -35,7 +35,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     private let make: Maker
     /// Nil for each server that is down.
     package private(set) var running: [Running?]
-    private var hasLived: [Bool]
+    private var hasStarted: [Bool]
     private let machines: ReplicaMachines
 
     /// Creates a group without starting its servers.
@@ -49,7 +49,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         world.recorder?.didGroup(numbers, named: names)
         disks = numbers.map { _ in SimulatedDisk() }
         running = Array(repeating: nil, count: numbers.count)
-        hasLived = Array(repeating: false, count: numbers.count)
+        hasStarted = Array(repeating: false, count: numbers.count)
         machines = ReplicaMachines(numbers: numbers, nemesis: world.nemesis, recorder: world.recorder)
         for (server, disk) in disks.enumerated() {
             disk.didSave = { [weak self] in self?.serverDidSave(server) }
@@ -71,7 +71,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     /// Adds an observer of steps and messages.
     package func observeSteps(by observer: some StepObserver) { machines.stepObservers.append(observer) }
 
-    // MARK: - Lives
+    // MARK: - Starts and crashes
 
     /// Starts a server from its disk, unless it is already running.
     public func start(_ server: Int) {
@@ -81,8 +81,8 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         let replica = create(server, on: platform)
         running[server] = Running(replica: replica, platform: platform)
         machines.running[server] = platform.machine
-        let isRestart = hasLived[server]
-        hasLived[server] = true
+        let isRestart = hasStarted[server]
+        hasStarted[server] = true
         for observer in machines.lifeObservers { observer.serverDidStart(server, isRestart: isRestart) }
         world.startLife(of: life(replica), on: platform)
     }
@@ -129,7 +129,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         guard has(server) else { return }
         stop(server)
         disks[server].replace()
-        hasLived[server] = false
+        hasStarted[server] = false
         for observer in machines.lifeObservers { observer.diskWasReplaced(of: server) }
     }
 
@@ -215,41 +215,40 @@ final class ReplicaMachines {
     }
 
     /// A machine's index in the group; nil if it is not a member.
-    fileprivate func place(of machine: Int) -> Int? {
+    fileprivate func serverIndex(of machine: Int) -> Int? {
         running.indices.contains(machine - first) ? machine - first : nil
     }
 
-    /// A machine's step has ended, possibly with a crash.
+    /// Called when a machine's step has ended, possibly with a crash.
     /// - Parameter isIsolated: whether the step was isolated to an actor. Other steps cannot change an actor's state.
     func machineDidStep(_ machine: Machine, isIsolated: Bool) {
         guard machine.isRunning else {
             for observer in stepObservers { observer.stepWithoutPowerDidEnd() }
             return
         }
-        guard let server = place(of: machine.number), running[server] === machine else { return }
+        guard let server = serverIndex(of: machine.number), running[server] === machine else { return }
         for observer in stepObservers { observer.serverDidStep(server, isIsolated: isIsolated) }
         if let outage = nemesis.serverDidStep(on: machine.number) { crash?(server, outage) }
     }
 
     func messageDidLeave(_ machine: Int, _ message: LeavingMessage) {
-        guard let server = place(of: machine) else { return }
+        guard let server = serverIndex(of: machine) else { return }
         if message.isReply { nemesis.serverDidReply(on: machine) }
         for observer in stepObservers { observer.messageDidLeave(server, message) }
     }
 
     func handlerWillBegin(at machine: Int, from caller: Int, _ method: any Method.Type, arguments: [UInt8]) {
-        guard let server = place(of: machine) else { return }
+        guard let server = serverIndex(of: machine) else { return }
         recorder?.handlerWillBegin(at: machine, from: caller, arguments: arguments)
         for observer in stepObservers {
-            observer.handlerWillBegin(at: server, from: place(of: caller), method, arguments: arguments)
+            observer.handlerWillBegin(at: server, from: serverIndex(of: caller), method, arguments: arguments)
         }
     }
 
-    /// A request reaches a machine.
-    /// - Returns: a value that is not negative, and that travels back with the reply, hidden from lab code; nil for
-    ///   none.
+    /// Called when a request reaches a machine.
+    /// - Returns: an optional non-negative tag that travels back with the reply, hidden from lab code.
     func postmark(at machine: Int, _ method: any Method.Type, arguments: [UInt8]) -> Int? {
-        guard let server = place(of: machine) else { return nil }
+        guard let server = serverIndex(of: machine) else { return nil }
         for observer in stepObservers {
             if let postmark = observer.postmark(at: server, method, arguments: arguments) { return postmark }
         }
@@ -257,7 +256,7 @@ final class ReplicaMachines {
     }
 
     func replyDidArrive(at machine: Int, from other: Int, postmark: Int, asked: VirtualTime) {
-        guard let server = place(of: machine), let other = place(of: other) else { return }
+        guard let server = serverIndex(of: machine), let other = serverIndex(of: other) else { return }
         for observer in stepObservers {
             observer.replyDidArrive(at: server, from: other, postmark: postmark, asked: asked)
         }
@@ -273,7 +272,7 @@ final class ReplicaMachines {
 
 /// Routes the events of the simulator and the network, which have only one observer, to each machine's group.
 final class MachineDirectory: NetworkObserver {
-    /// No postmark is negative.
+    /// A sentinel. Real postmarks are never negative.
     private static let noPostmark = -1
     /// The encoding of a struct without fields. Such a reply carries no information; the answer may follow in a
     /// request.
@@ -300,12 +299,12 @@ final class MachineDirectory: NetworkObserver {
     }
 
     func server(on machine: Int) -> (any LabActor)? {
-        guard let group = self[machine], let server = group.place(of: machine) else { return nil }
+        guard let group = self[machine], let server = group.serverIndex(of: machine) else { return nil }
         return group.actor?(server)
     }
 
     func setRunning(_ machine: Int, _ isRunning: Bool) {
-        guard let group = self[machine], let server = group.place(of: machine) else { return }
+        guard let group = self[machine], let server = group.serverIndex(of: machine) else { return }
         group.setRunning?(server, isRunning)
     }
 

@@ -1,6 +1,6 @@
 /// Which violations of safety end a run.
 package enum SafetyChecks: Sendable {
-    /// Harm and its precursors. Every graded run begins with these.
+    /// Both harm, such as a lost committed entry, and its precursors, such as a forgotten vote. This is the default.
     case all
     /// Only harm, so that a run can show what a mistake leads to. Findings of other severities are not affected.
     case harmOnly
@@ -10,7 +10,7 @@ package enum SafetyChecks: Sendable {
 
     /// Throws a failure, unless its check is switched off.
     ///
-    /// A checker uses it wherever a precursor would skip a check for harm, or a record that such a check needs.
+    /// Use it instead of `throw` where leaving early would skip a check for harm, or that check's bookkeeping.
     package func raise(_ failure: LabFailure) throws(LabFailure) {
         if !excludes(failure) { throw failure }
     }

@@ -15,7 +15,7 @@ package struct Circumstances: OptionSet, Sendable {
     package static let inRecovery: Circumstances = Circumstances(rawValue: 4)
 }
 
-/// What a finding does to its run and its test.
+/// The effect of a finding on its run and its test.
 package enum Ruling: Sendable {
     /// It is not reported.
     case ignored
@@ -36,11 +36,11 @@ package struct Findings {
         package let requirement: String?
     }
 
-    /// Decides what each finding does. The harness installs its `Judge` here.
+    /// Decides the effect of each finding. The harness installs its `Judge` here.
     package var ruling: (LabFailure, Circumstances) -> Ruling = { _, _ in .fatal }
-    /// The circumstances of any finding from now on.
+    /// The current circumstances, which apply to each new finding.
     package var circumstances: Circumstances = []
-    /// Whether a precursor that the test itself finds counts even under `.harmOnly`.
+    /// Whether the test's own expectations still apply under `.harmOnly`, even those that detect only a precursor.
     package var keepsExpectations: Bool = false
     /// The first finding of each kind and requirement, in order.
     package fileprivate(set) var tolerated: [LabFailure] = []
@@ -48,7 +48,7 @@ package struct Findings {
     package var bounds: Set<Bound>?
 }
 
-/// Ends a scenario after a slip that it cannot continue from. The cluster must still recover.
+/// Ends a scenario that cannot continue after a non-fatal finding. The recovery check still runs.
 package struct ScenarioEnded: Error {}
 
 extension World {
@@ -64,15 +64,15 @@ extension World {
         if !tolerates(failure) { simulator.stop(with: failure) }
     }
 
-    /// Marks a finding as an invariant's, whose evidence includes the message that is being handled.
+    /// Marks a failure as an invariant violation, and adds the messages being handled to its evidence.
     private func asViolation(_ failure: LabFailure) -> LabFailure {
         var failure: LabFailure = failure
         failure.isOfRule = true
         return recorder.map { failure.showing(messages: $0.messagesBeingHandled(by: failure.nodes)) } ?? failure
     }
 
-    /// Reports what a test's check has found. The test goes on if the profile tolerates the finding.
-    /// - Throws: the failure otherwise. Only a lab's own tests tolerate findings of their own checks.
+    /// Reports a failed check of the test. The test continues if the profile tolerates the failure.
+    /// - Throws: the failure otherwise. The checks of an added test, such as a hidden one, are not tolerated.
     package func report(_ failure: LabFailure) throws(LabFailure) {
         guard tolerates(failure) else { throw failure }
     }
@@ -109,12 +109,12 @@ extension World {
         findings.bounds?.insert(.init(text: "\(bound.withSeparators) \(unit)", kind: kind, requirement: requirement))
     }
 
-    /// The same for a whole number.
+    /// Declares an integer bound.
     package func enforces(_ bound: Int, _ unit: String, _ kind: LabFailure.Kind, citing requirement: String? = nil) {
         enforces(Double(bound), unit, kind, citing: requirement)
     }
 
-    /// The same for a time, which a requirement states as `700 ms` below a second, and otherwise as `3.5 s`.
+    /// Declares a time bound, which a requirement states as `700 ms` below a second, and otherwise as `3.5 s`.
     package func enforces(_ bound: Duration, _ kind: LabFailure.Kind, citing requirement: String? = nil) {
         let (unit, name): (Duration, String) = bound < .seconds(1) ? (.milliseconds(1), "ms") : (.seconds(1), "s")
         enforces(bound / unit, name, kind, citing: requirement)

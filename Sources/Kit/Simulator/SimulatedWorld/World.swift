@@ -8,7 +8,7 @@ public final class World: @unchecked Sendable {
 
     /// The seed that determines every random choice in the run.
     public let seed: UInt64
-    /// Which changes to the graders apply. The profile's version decides that.
+    /// The revision of the graders' behaviour, which the profile's version determines.
     package let revision: Revision
     /// Which violations of safety end the run.
     package let checks: SafetyChecks
@@ -66,7 +66,7 @@ public final class World: @unchecked Sendable {
 
     /// - Parameters:
     ///   - timeLimit: the virtual time within which the test must end.
-    ///   - stepLimit: catches messages that multiply. The default is over five times the reference's longest run.
+    ///   - stepLimit: stops message storms. The default is over five times the reference's longest run.
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
     ///   - hasOwnService: whether the solution, and not the harness, provides the service that applies entries.
     ///   - choices: overrides the seed's choices; nil in an ordinary run.
@@ -123,7 +123,7 @@ public final class World: @unchecked Sendable {
         } catch let error as SimulationFailure {
             return dated(LabFailure(error))
         } catch {
-            // The error may be a clerk's, so the solution is not excused.
+            // The solution's clerk may have thrown the error, so it counts against the solution.
             return dated(LabFailure(.testError, message: "the test itself threw an error: \(error)").citing("Kit.4"))
         }
     }
@@ -219,7 +219,7 @@ public final class World: @unchecked Sendable {
 
     // MARK: - Shrinking
 
-    /// How much of something the test leaves out. It is zero, except in a run that `labs shrink` makes.
+    /// How much of `thing` the test should omit. Always zero, except under `labs shrink`.
     /// - Parameters:
     ///   - thing: one word, such as `servers`, `commands`, `faults` or `waiting`.
     ///   - most: the greatest amount that can be left out.
@@ -297,7 +297,7 @@ public final class World: @unchecked Sendable {
     /// The machine with this number; nil while it is down.
     package func machine(_ number: Int) -> Machine? { platforms[number]?.machine }
 
-    /// The solution's server on a machine. Nil if it is down, or if only a stand-in for it is in this process.
+    /// The solution's server on a machine. Nil if it is down or runs in another process.
     package func server(on machine: Int) -> (any LabActor)? { directory.server(on: machine) }
 
     /// Starts or crashes a server of any group.
@@ -353,7 +353,7 @@ public final class World: @unchecked Sendable {
         }
     }
 
-    /// A server's `run()` has thrown an error other than cancellation.
+    /// Fails the run because a server's `run()` has thrown an error other than cancellation.
     package func runDidThrow(_ error: String, on platform: SimulatedPlatform) {
         guard platform.machine.isRunning else { return }
         fail(

@@ -25,7 +25,8 @@ public final class Simulator: @unchecked Sendable {
     public internal(set) var now = VirtualTime.zero
     /// The machine whose code is running.
     public var currentMachine: Machine? { running?.takeUnretainedValue() }
-    /// The same. Whoever lets it run holds it meanwhile; counting that reference at each step, too, took 3 % of a run.
+    /// Backs `currentMachine`. It is unmanaged because the caller keeps the machine alive, and reference counting at
+    /// each step took 3 % of a run.
     private var running: Unmanaged<Machine>? {
         didSet { if statics != nil { loadStatics() } }
     }
@@ -54,20 +55,20 @@ public final class Simulator: @unchecked Sendable {
     /// The result of the run, or nil while it is in progress.
     public private(set) var ending: Result<Void, any Error>?
     private var stepsAtInstant = 0
-    /// Whether somebody wants to look when the step that runs is over.
-    private var isLookAsked = false
+    /// Whether `lookAfterThisStep()` was called during the current step.
+    private var isDidStepRequested = false
     /// Whether jobs that are made ready now are about to hop to their machine's actor executor.
     private var startsOnActor = false
-    /// Each version of the profiles keeps its rule, because its runs must not change.
+    /// Determines where a step ends. It is fixed for each profile version, because published runs must not change.
     package var stepRule: StepRule = .changeOfExecutor
     private var runningJob: RunningJob?
-    /// Who decides in its place what runs when; nil for nobody.
+    /// An external scheduler that receives all jobs and events; nil if the simulator schedules them itself.
     var conductor: (any Conductor)?
     /// The static variables of lab code; nil if it has none that can change.
     private let statics: StaticVariables?
-    /// What these hold for all machines that have none of their own.
+    /// The values of the static variables for all machines that have no copy of their own.
     private lazy var sharedValues = statics!.makeValues()
-    /// What it does for machines that have processes of their own; see `runErrands`.
+    /// Local jobs of machines whose lab code runs in another process; see `runErrands`.
     private var errands: [(work: Work, machine: Machine, isIsolated: Bool)] = []
 
     /// - Parameters:
@@ -108,7 +109,7 @@ public final class Simulator: @unchecked Sendable {
         if isServer { machine.staticValues = statics?.makeValues() }
         machines.append(machine)
         trace.record(.started, subject: number)
-        // Tasks that wind up after the end may still boot machines; those must not run on.
+        // A task that is still finishing after the run has ended may boot a machine, which must not keep running.
         if ending != nil { machine.crash() }
         return machine
     }
@@ -118,7 +119,7 @@ public final class Simulator: @unchecked Sendable {
     public func bootForTrial(number: Int, name: String) -> Machine {
         let machine = Machine(number: number, name: name, clockRate: 1, isTrial: true, simulator: self)
         machine.staticValues = statics?.makeValues()
-        // Tasks that the trial started must find their executor until they have ended.
+        // Keep the machine alive, because its tasks need its executor until they end.
         trials.append(machine)
         return machine
     }
@@ -141,25 +142,25 @@ public final class Simulator: @unchecked Sendable {
         return taken
     }
 
-    /// Lets a `director` wait for input without alarming the watchdog.
+    /// Lets a `director` wait for input without triggering the watchdog.
     package func unwatched<Value>(_ body: () -> Value) -> Value {
         Watchdog.runDidEnd()
         defer { Watchdog.runDidBegin() }
         return body()
     }
 
-    /// Lets a waiting task go on.
+    /// Runs `body`, which resumes a suspended task on `machine`.
     ///
-    /// Swift resumes every continuation as code without isolation and has it hop to its actor from there, which takes a
-    /// job more. Whoever waits knows its actor, so a job that is about to hop there starts there.
-    /// - Parameter isActorWaiting: whether code isolated to an actor of `machine` waits.
+    /// Swift resumes every continuation as nonisolated code, which then needs an extra job to hop to its actor. The
+    /// waiting task's isolation is known, so its job starts directly on the actor's executor instead.
+    /// - Parameter isActorWaiting: whether the suspended code is isolated to an actor of `machine`.
     func resume(on machine: Machine, isActorWaiting: Bool, _ body: () -> Void) {
         startsOnActor = isActorWaiting
         defer { startsOnActor = false }
         perform(as: machine, body)
     }
 
-    /// Runs `body` as if `machine` did it.
+    /// Runs `body` with `machine` as the current machine.
     package func perform<Value>(as machine: Machine?, _ body: () throws -> Value) rethrows -> Value {
         let caller = running
         running = machine.map(Unmanaged.passUnretained)
@@ -167,7 +168,7 @@ public final class Simulator: @unchecked Sendable {
         return try body()
     }
 
-    /// Puts the static variables of the machine whose code runs next in place of the last one's.
+    /// Swaps in the current machine's copy of the static variables.
     private func loadStatics() {
         if let currentMachine { statics?.load(currentMachine.staticValues ?? sharedValues) }
     }
@@ -181,7 +182,7 @@ public final class Simulator: @unchecked Sendable {
         try run(on: machine, hasHook: GlobalExecutorHook.isInstalled, body)
     }
 
-    /// - Parameter hasHook: whether jobs without an executor are caught; without that no run is deterministic.
+    /// - Parameter hasHook: whether jobs for the global executor are intercepted, which determinism requires.
     func run(on machine: Machine, hasHook: Bool, _ body: @escaping @Sendable () async throws -> Void) throws {
         guard machine.simulator === self else { fatalError("a simulator runs once, on a machine of its own") }
         guard hasHook else { throw failure(.noHook, machine: nil) }
@@ -225,11 +226,11 @@ public final class Simulator: @unchecked Sendable {
             message: kind.message(machine: machine?.name ?? "the test", time: now, limits: limits))
     }
 
-    /// The machine of a job without an executor of its own: that of the machine whose code made it ready. What the
-    /// simulation itself makes ready counts as the first machine's.
+    /// The machine that runs a job for the global executor: the one whose code enqueued the job, or the first machine
+    /// if the simulator did.
     var machineForGlobalJob: Machine? { currentMachine ?? machines.first }
 
-    /// Lets a job run some time at this instant.
+    /// Enqueues a job to run at the current virtual time.
     /// - Parameter isIsolated: whether it is isolated to one of the machine's actors.
     func makeReady(_ job: UnownedJob, on machine: Machine, isIsolated: Bool) {
         if runningJob?.continues(as: job, on: machine, isIsolated: isIsolated) == true { return }
@@ -245,8 +246,8 @@ public final class Simulator: @unchecked Sendable {
         ready.append(work, of: machine, isIsolated: isIsolated)
     }
 
-    /// Runs at once what has become ready here of machines that have processes of their own, such as the service that
-    /// takes an entry. If the machine's code were here, that would be a part of the step that is going on.
+    /// Immediately runs the local jobs of machines whose lab code is in another process, such as the service's handling
+    /// of an applied entry. In a single process, that work would be part of the current step.
     package func runErrands() {
         while !errands.isEmpty {
             let errand = errands.removeFirst()
@@ -300,17 +301,19 @@ public final class Simulator: @unchecked Sendable {
         let isAlive = machine.isRunning
         if !isAlive {
             machine.stepsAfterCrash += 1
-            // A task that goes on after its machine's crash is parked: it never runs again.
+            // A task that keeps running after its machine's crash is eventually suspended for good.
             guard machine.stepsAfterCrash <= limits.stepsAfterCrash else { return }
         }
         count(machine)
-        isLookAsked = false
+        isDidStepRequested = false
         running = Unmanaged.passUnretained(machine)
         run(next.work, on: machine, isIsolated: next.isIsolated)
         running = nil
         // A step that can hop may have visited an actor. Whether it did would depend on the optimiser.
         let isIsolated = next.isIsolated || stepRule == .waitOnly
-        if isAlive, ending == nil, isIsolated || isLookAsked || !machine.isRunning { didStep?(machine, isIsolated) }
+        if isAlive, ending == nil, isIsolated || isDidStepRequested || !machine.isRunning {
+            didStep?(machine, isIsolated)
+        }
     }
 
     func run(_ work: Work, on machine: Machine, isIsolated: Bool) {
@@ -320,8 +323,8 @@ public final class Simulator: @unchecked Sendable {
         }
     }
 
-    /// An isolated job is run without its task's executor preference, which is not known here. Swift takes that for a
-    /// change of executor, and enqueues the task at each hop, even to the actor that it is on.
+    /// An isolated job runs without its task's executor preference, which is not known here. Swift treats that as a
+    /// change of executor, and enqueues the task at each hop, even a hop to its current actor.
     private func run(_ job: UnownedJob, until rule: StepRule, on machine: Machine, isIsolated: Bool) {
         let outer = runningJob
         defer { runningJob = outer }
@@ -338,7 +341,7 @@ public final class Simulator: @unchecked Sendable {
 
     /// Requests a call to `didStep` after the current step, even if the step is not isolated to an actor. Call it when
     /// a message leaves the machine.
-    public func lookAfterThisStep() { isLookAsked = true }
+    public func lookAfterThisStep() { isDidStepRequested = true }
 
     /// Reports that a synchronous call to another machine has returned, so the watchdog does not treat the thread as
     /// blocked. These calls count as steps of the current instant, so an endless loop of them is still detected.

@@ -1,15 +1,14 @@
 /// How the simulator and the graders behave. Each version of a profile keeps one revision for good.
 ///
-/// Code that changes a run, or makes a check stricter, applies only from the open revision on: it asks
-/// `world.revision` for a property that names the difference. Code that stops blaming a correct solution
-/// applies to all revisions.
+/// A change that alters runs or tightens a check applies only from the open revision on, guarded by a named property of
+/// `world.revision`. A fix for a false alarm applies to all revisions.
 package enum Revision: Int, Comparable, Sendable {
     case first = 1
     /// An `await` that stays on one actor does not suspend, and the adversary and the invariants are stronger.
     case second
-    /// Only a real wait ends a step, so a run is the same at any optimisation.
+    /// A step ends only when its task has to wait, so runs do not depend on the optimisation level.
     case third
-    /// A precursor of harm does not end a run, and the tests try harder to reach the harm.
+    /// A run continues after a precursor, such as a forgotten vote, and the tests try harder to provoke actual harm.
     case fourth
 
     /// The default, which is the newest published revision.
@@ -30,19 +29,19 @@ extension Revision {
     package var hasTrack: Bool { self >= .second }
     /// Whether elective labs have tests.
     package var hasElective: Bool { self >= .third }
-    /// Whether a slip against a requirement that the rubric lists as advice is only a warning.
+    /// Whether violating a requirement that the rubric lists as advice is only a warning.
     package var hasAdvice: Bool { self >= .second }
-    /// Whether the graders still look for a violation of safety in a run, and in a test, that has stalled.
+    /// Whether the graders keep looking for safety violations after a stall, both in that run and in later seeds.
     package var looksForHarmAfterStalls: Bool { self >= .third }
-    /// Whether a test goes on after a precursor of harm, and can still earn its points.
+    /// Whether a test continues after a precursor, such as a forgotten vote, and can still earn its points.
     package var continuesAfterPrecursors: Bool { self >= .fourth }
     /// Whether the adversary also starts a client's operation at the instant at which a message arrives.
     package var startsOperationsAsMessagesArrive: Bool { self >= .second }
-    /// Whether the adversary demands progress of the smallest quorums before it ends all faults.
+    /// Whether the adversary requires minimal quorums to make progress before it ends all faults.
     package var demandsProgressOfBareQuorums: Bool { self >= .second }
     /// Whether a call whose handler is waiting fails when the adversary cuts its server off, as it does for a cut link.
     package var failsCallsToIsolatedServers: Bool { self >= .third }
-    /// Whether the adversary also makes long outages, and aims requests at changes of leader.
+    /// Whether the adversary also causes long outages, and times requests to coincide with leader changes.
     package var attacksChangesOfLeader: Bool { self >= .third }
     /// Whether each vote that a Paxos acceptor holds must come from a proposal.
     package var checksOriginOfVotes: Bool { self >= .second }

@@ -121,8 +121,8 @@ extension ClientHistory {
         return adding(involved, to: failure)
     }
 
-    /// Adds the operation that has just returned a wrong value to a failure's evidence. Many tests check values
-    /// themselves.
+    /// Adds the read that has just returned to the evidence of a `wrongValue` failure. This covers the many tests that
+    /// check values themselves.
     func addingWrongRead(to failure: LabFailure) -> LabFailure {
         guard failure.kind == .wrongValue else { return failure }
         let time: Int = Int((failure.virtualTime * 1e9).rounded())
@@ -131,7 +131,7 @@ extension ClientHistory {
         return read.map { adding([$0], to: failure) } ?? failure
     }
 
-    /// Adds the last of some operations to a failure's evidence, with the writes that their results contradict.
+    /// Adds the last few of `involved` to a failure's evidence, with the writes that their results contradict.
     private func adding(_ involved: [Int], to failure: LabFailure) -> LabFailure {
         guard !recordNumbers.isEmpty else { return failure }
         let last: [Int] = involved.sorted { operations[$0].end ?? .max < operations[$1].end ?? .max }.suffix(6)

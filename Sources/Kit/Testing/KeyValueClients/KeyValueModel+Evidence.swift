@@ -1,8 +1,8 @@
 import Linearizability
 
 extension KeyValueModel {
-    /// Splits the result into the values that were written to its key. A search for each value would also find `6.1` in
-    /// `6.11`.
+    /// Finds the writes that a read repeats or lacks, by splitting its result into the values written to its key. A
+    /// substring search would wrongly find `6.1` in `6.11`.
     package static func writes(
         contradictedBy read: ClientOperation<Input, Output>, in history: [ClientOperation<Input, Output>]
     ) -> [Int] {

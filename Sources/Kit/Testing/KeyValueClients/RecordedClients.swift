@@ -59,9 +59,9 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
     package var sectionOfOrder: String? = "8"
     private var count: Int = 0
     private var historyClients: Int = 0
-    /// By machine. A client's disk survives a restart, as a server's does.
+    /// The clients' disks, by machine. They survive a restart, as a server's disk does.
     private var disks: [Int: SimulatedDisk] = [:]
-    /// By the operation's index in the history.
+    /// The pending operations, by index in the history.
     private var waiting: [Int: Waiting] = [:]
     /// Each client's latest operation, by its number in the history.
     private var latest: [Int: Int] = [:]
@@ -100,7 +100,7 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
 
     // MARK: - Operations
 
-    /// A new client number for the history, in which no operation may follow one that never returned.
+    /// Allocates a client number in the history. A client needs a new one after an operation that never returned.
     /// - Parameter client: the number by which reports name the client; nil for the new number.
     package func newHistoryNumber(on machine: Int, shownAs client: Int? = nil) -> Int {
         history.setMachine(of: historyClients, to: machine, shownAs: client)
@@ -139,10 +139,10 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
         history.end(operation, output, at: world.now)
     }
 
-    /// Another copy of an operation may still take effect, although the operation has returned.
+    /// Allows a delayed duplicate of an operation to take effect after the operation has returned.
     package func allowLateCopy(of operation: Int) { history.allowLateCopy(of: operation) }
 
-    /// The caller no longer waits for an operation, which may still take effect.
+    /// Records that the caller has stopped waiting for an operation, which may still take effect.
     package func abandon(_ operation: Int) { waiting[operation] = nil }
 
     /// The failure if the history so far is not linearizable; otherwise nil.

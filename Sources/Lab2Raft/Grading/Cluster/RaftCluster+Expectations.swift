@@ -2,7 +2,7 @@ import Harness
 import LabKit
 import LabRPC
 
-// Small checks that scenarios share, each with the words that explain its failure.
+// Small checks that scenarios share, with their failure messages.
 
 extension RaftCluster {
     /// Checks that a command was applied at the index that `agree` returned, and that this is the expected index.
@@ -48,7 +48,7 @@ extension RaftCluster {
         _ = try acceptedIndex(of: command, by: server, expecting: indexes)
     }
 
-    /// The same, and returns the index, which is beyond the range after a slip.
+    /// Like `expectAccepted`, but returns the index. It can exceed the range if the profile tolerates extra entries.
     package func acceptedIndex(of command: String, by server: Int, expecting indexes: ClosedRange<Int>) throws -> Int {
         guard let submission = submit(command, to: server) else {
             throw LabFailure(
@@ -309,10 +309,10 @@ extension RaftCluster {
                 question: "Is the election timeout at most 2.5 s? It must not grow after a defeat."))
     }
 
-    /// Checks that a server waits no longer after a defeat than before its first election. Timeouts are random, so the
+    /// Checks that a server's election timeout does not grow after it loses an election. Timeouts are random, so the
     /// check fails only if every later wait is longer, and the mean is nearly twice as long.
     /// - Parameters:
-    ///   - later: the times that a server waited after its defeats.
+    ///   - later: the times that a server waited after losing elections.
     ///   - first: the times that followers waited after the last request from their leader.
     public func expect(_ later: [Duration], of server: Int, toBeLike first: [Duration]) throws {
         func mean(_ waits: [Duration]) -> Duration { waits.reduce(.zero, +) / waits.count }

@@ -4,7 +4,7 @@ import LabKit
 import Linearizability
 import Simulation
 
-// Clients that wait too long.
+// Liveness checks for clients that wait too long.
 
 extension KVCluster {
     /// How long a client may wait. No fault in a scenario lasts this long.
@@ -28,7 +28,7 @@ extension KVCluster {
                 \(KeyValueModel().describe(waiting.input, nil)). \(servers.situation) \
                 \(holders.isEmpty ? "No request waits in any server." : "Requests wait in \(places).")
                 """,
-            question: questionOfRaft ?? """
+            question: raftAdvice ?? """
                 If the request is waiting in a server, does the wait end when its entry is executed, when another \
                 entry takes its index, and when the server stops being the leader? If not, which server does the clerk \
                 try after a timeout or a refusal? Do two clients share an ID, so that a new command is treated as a \
@@ -42,9 +42,9 @@ extension KVCluster {
         return failure
     }
 
-    /// What to check if a leader holds entries of its own term, and has either committed nothing or needs no other
-    /// server to commit them.
-    private var questionOfRaft: String? {
+    /// Advice that points to Raft rather than the service. Nil unless a leader has uncommitted entries of its own term,
+    /// and either nothing has been committed or it is the only server.
+    private var raftAdvice: String? {
         let states: [RaftState] = (0..<size).compactMap { servers.inspect($0) }
         guard size == 1 || states.allSatisfy({ $0.commitIndex == 0 }),
             let leader = states.first(where: { $0.role == .leader && $0.lastTerm == $0.term }),

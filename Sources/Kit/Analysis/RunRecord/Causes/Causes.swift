@@ -2,26 +2,26 @@ import Foundation
 
 /// The events that led to a failure, selected from the record of its run.
 package struct Causes: Sendable {
-    /// One step of a machine, in words.
+    /// A description of one step of a machine.
     package struct Entry: Sendable {
         /// The time, and what happened.
         package let cause: String
-        /// What the machine did about it; empty if nothing.
+        /// What the machine did in response; empty if it did nothing.
         package let consequences: String
         package let isViolation: Bool
-        /// Whether it belongs to a message or an operation that the check has named.
+        /// Whether the step belongs to a message or an operation that the failure cites as evidence.
         package let isEvidence: Bool
-        /// Whether operations of the failure's clients are left out before it.
+        /// Whether calls or returns of the clients involved are omitted just before this entry.
         let followsGap: Bool
     }
 
-    /// In the order in which they happened.
+    /// The selected steps, in chronological order.
     package let entries: [Entry]
     /// The numbers of the selected lines in the whole record, whose header is line 0.
     package let lines: [Int]
-    /// Those of the violating step.
+    /// The line numbers of the violating step.
     package let violation: [Int]
-    /// Oddities that the selected steps alone do not show.
+    /// Notes on suspicious behaviour that the selected steps alone do not show.
     package let hints: [String]
 
     /// The most steps that a report shows by default.
@@ -32,7 +32,7 @@ package struct Causes: Sendable {
     /// - Parameters:
     ///   - record: the lines between the header and the verdict.
     ///   - failure: the verdict's `failure`.
-    ///   - isAtStep: whether one step caused the failure, and not the lack of one.
+    ///   - isAtStep: whether a particular step caused the failure. False for a stall.
     ///   - limit: the most steps to select; nil for the usual number.
     package init(in record: [UInt8], of failure: RecordValue, isAtStep: Bool, limit: Int? = nil) {
         let (events, isComplete) = Self.events(in: record, before: failure)
@@ -59,7 +59,7 @@ package struct Causes: Sendable {
         hints = selector.violation.isEmpty ? Self.hints(aboutHandlers: steps.filter(\.isUnanswered)) : []
     }
 
-    /// What a report shows of a whole record: the failure's picture and its causes, each after an empty line.
+    /// The report's diagram and list of causes for a complete record, each preceded by an empty line.
     package static func evidence(inWhole record: [UInt8]) -> [String] {
         let lines: [ArraySlice<UInt8>] = record.split(separator: UInt8(ascii: "\n"))
         guard lines.count > 2, let last = lines.last, let failure = RecordEvent(last)?["failure"] else { return [] }
@@ -100,7 +100,8 @@ package struct Causes: Sendable {
         }
     }
 
-    /// The events up to the failure. Of a long run, these are the last ones and those around the start of a stall.
+    /// The events up to the failure. For a long run, it reads only the last ones, the evidence, and those around the
+    /// start of a stall.
     private static func events(in record: [UInt8], before failure: RecordValue) -> ([RecordEvent], isComplete: Bool) {
         var starts = [0]
         record.withUnsafeBytes { bytes in

@@ -48,7 +48,7 @@ struct NamedEvidence {
             // A reply that arrives is shown with its request.
             return steps[index].isRequest || steps[index].trigger?.kind == .lost
         }
-        // The last request tells the operation's own RPC from those that only look for a server.
+        // The last request identifies the operation's own RPC, as opposed to RPCs that only locate a server.
         let own: [Int] = attempts.filter { steps[$0].message?.rpc == requests.last?.rpc }
         let arrivals: [Int] = own.filter { steps[$0].isRequest }
         // Some labs record no state, so any arrival may have had an effect.
@@ -88,7 +88,7 @@ struct NamedEvidence {
             }
     }
 
-    /// The lines that contain a text which no digit follows. `strstr` is many times faster than parsing them.
+    /// The lines in which `text` occurs without a digit after it. `strstr` is many times faster than parsing them.
     private static func lines(containing text: String, in record: [UInt8], starts: [Int]) -> [Int] {
         (record + [0]).withUnsafeBytes { bytes in
             guard let base = bytes.bindMemory(to: CChar.self).baseAddress else { return [] }

@@ -6,17 +6,17 @@ extension Step {
     /// - Parameter isDetailed: whether to show the contents of the requests that it sent.
     func words(in run: RecordedRun, isDetailed: Bool) -> (cause: String, consequences: String) {
         let isStart = trigger?.kind == .start
-        var deeds = isStart ? wordsAfterStart : Self.shortened(changes.compactMap(\.words), to: 8)
-        deeds += Self.shortened(effects.map { words(ofEffect: $0, in: run) }, to: 4)
-        deeds += wordsOfMessages(isDetailed: isDetailed || trigger == nil)
-        if let (reply, time) = laterReply { deeds.append("at \(secondsText(time)) s, replies \(reply.words())") }
+        var actions = isStart ? wordsAfterStart : Self.shortened(changes.compactMap(\.words), to: 8)
+        actions += Self.shortened(effects.map { words(ofEffect: $0, in: run) }, to: 4)
+        actions += wordsOfMessages(isDetailed: isDetailed || trigger == nil)
+        if let (reply, time) = laterReply { actions.append("at \(secondsText(time)) s, replies \(reply.words())") }
         if isStillOpen, !mayMissReply, let end = run.events.last?.time, end - time > Self.longDelay {
-            deeds.append("has not replied by \(secondsText(end)) s")
+            actions.append("has not replied by \(secondsText(end)) s")
         }
-        if isUnanswered { deeds.append("its handler returns nil") }
-        guard let trigger else { return ("\(machine): \(deeds.joined(separator: "; "))", "") }
+        if isUnanswered { actions.append("its handler returns nil") }
+        guard let trigger else { return ("\(machine): \(actions.joined(separator: "; "))", "") }
         let others = hasEffect ? wordsOfOtherReplies : ""
-        return (words(ofTrigger: trigger, in: run) + others, deeds.joined(separator: "; "))
+        return (words(ofTrigger: trigger, in: run) + others, actions.joined(separator: "; "))
     }
 
     private var wordsOfOtherReplies: String {
@@ -86,7 +86,7 @@ extension Step {
         let call = run.operation(of: event)?.call
         let operation = call?.line == trigger?.line ? "the call" : call?.operationWords ?? "an operation"
         guard let output = event["output"], output != .none else { return "\(operation) returns" }
-        // A client's result is data; a server answers the test in words.
+        // A client's result is shown as a literal. A server's result for a call by the test is already a description.
         return "\(operation) returns \(call?["at"] == nil ? output.literal() : output.brief)"
     }
 
@@ -114,7 +114,7 @@ extension Step.Change {
     /// For example `term 4 -> 5`; nil if another part of the step says the same.
     fileprivate var words: String? {
         if name == "lastApplied" || old == new { return nil }
-        // A new leader's `nextIndex` says nothing new, and neither does a slot without a promise.
+        // Omit initial values: a new leader's `nextIndex`, and a slot without a promise.
         if name == "nextIndex", new == .none || old ?? .none == .none { return nil }
         if old == nil, new["promised"] == .text("(0, 0)"), new["accepted"] == RecordValue.none { return nil }
         guard name == "log" else {
@@ -167,7 +167,7 @@ extension RecordEvent {
 }
 
 extension RecordValue {
-    /// Like `brief`, but a list such as the owners of all shards stays whole, and an empty text is visible.
+    /// Like `brief`, but shows a short list of numbers in full, such as the shards' owners, and quotes an empty string.
     fileprivate var inFull: String {
         if let list, list.count <= 12, list.allSatisfy({ $0.number != nil }) {
             return "[\(list.map(\.brief).joined(separator: ", "))]"

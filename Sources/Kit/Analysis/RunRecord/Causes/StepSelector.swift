@@ -1,5 +1,5 @@
-/// Chooses the steps that explain a failure. It follows what the failure names, on whichever machine: the messages that
-/// led to the violating step, keys, values and slots, the index and the term, and for a stall whatever repeats.
+/// Selects the steps that explain a failure, across all machines: the messages that led to the violating step, the
+/// steps that involve the failure's keys, values, slots, index or term, and for a stall the exchanges that repeat.
 struct StepSelector {
     let steps: [Step]
     /// The step that violated the requirement. There are several if it could have handled any of several replies.
@@ -7,13 +7,13 @@ struct StepSelector {
     /// The other steps of the messages and operations that the failure names.
     private(set) var evidence: Set<Int> = []
     private(set) var chosen: Set<Int> = []
-    /// For a chosen step that stands for others: how many there are, and when the first happened.
+    /// For each chosen step that represents repeated ones: their number, and the time of the first.
     private(set) var repeats: [Int: (count: Int, since: UInt64, isExact: Bool)] = [:]
 
     private let run: RecordedRun
     private let failure: RecordValue
     private let limit: Int
-    /// See `Step.signature`.
+    /// The exact signature of each step. `shapes` holds the inexact ones; see `Step.signature`.
     private let exact: [Int]
     private let shapes: [Int]
     /// How many steps have each shape.
@@ -21,14 +21,14 @@ struct StepSelector {
     /// The replica group of each server.
     private let groups: [String: String]
     /// Whether the failure names a client. Ordinary replication then explains little, and would hide the rest.
-    private let isOfClient: Bool
+    private let involvesClient: Bool
     /// The machines that the failure names, and those that the violating step depends on.
     private var machines: Set<String>
 
     /// - Parameters:
     ///   - run: the run up to the failure.
     ///   - failure: the record's `failure`.
-    ///   - isAtStep: whether one step caused the failure, and not the lack of one.
+    ///   - isAtStep: whether a particular step caused the failure. False for a stall.
     ///   - limit: the most steps to choose, apart from the evidence.
     init(_ run: RecordedRun, failure: RecordValue, isAtStep: Bool, limit: Int) {
         (self.run, self.failure, self.limit) = (run, failure, limit)
@@ -37,7 +37,7 @@ struct StepSelector {
         machines = Set(failure["on"]?.list?.compactMap(\.text) ?? [])
         frequencies = Dictionary(shapes.map { ($0, 1) }, uniquingKeysWith: +)
         let groups = Dictionary(run.servers.map { ($0.name, $0.group) }) { first, _ in first }
-        (self.groups, isOfClient) = (groups, machines.contains { groups[$0] == nil })
+        (self.groups, involvesClient) = (groups, machines.contains { groups[$0] == nil })
         if machines.isEmpty { machines = Set(steps.map(\.machine)) }
         if isAtStep { findViolation() }
         if violation.isEmpty { addStall() } else { addMessageChain() }
@@ -54,7 +54,7 @@ struct StepSelector {
     /// The steps up to the violation.
     private var newestFirst: [Int] { (0..<(violation.max().map { $0 + 1 } ?? steps.count)).reversed() }
 
-    /// Whether a step only replicates entries within a group, as many others do.
+    /// Whether a step is routine log replication within a group.
     private func isRoutine(_ index: Int) -> Bool {
         let step = steps[index]
         guard let group = groups[step.machine], frequencies[shapes[index], default: 0] >= 6 else { return false }
@@ -64,7 +64,7 @@ struct StepSelector {
         return peers.allSatisfy { groups[$0] == group } && rpcs.allSatisfy { $0.hasPrefix("Append") }
     }
 
-    private func isRelevant(_ step: Int) -> Bool { !steps[step].isIdleCall && !(isOfClient && isRoutine(step)) }
+    private func isRelevant(_ step: Int) -> Bool { !steps[step].isIdleCall && !(involvesClient && isRoutine(step)) }
 
     private func isInvolved(_ step: Int) -> Bool {
         machines.contains(steps[step].machine) || steps[step].peer.map(machines.contains) == true
@@ -85,7 +85,7 @@ struct StepSelector {
     // MARK: - A violation
 
     private mutating func findViolation() {
-        // The clients' history moves simultaneous events apart by nanoseconds.
+        // The client history separates simultaneous events by nanoseconds, so allow a small margin.
         let time = UInt64(max(0, (failure["t"]?.number ?? 0) - 100))
         let last = newestFirst.prefix { steps[$0].time >= time }.filter {
             !steps[$0].isFault && steps[$0].trigger?.kind != .held || steps[$0].trigger?.kind == .start
@@ -94,9 +94,9 @@ struct StepSelector {
         let named = candidates.filter { machines.contains(steps[$0].machine) }
         if !named.isEmpty { candidates = named }
         // A client learns of a violation when its operation returns, and may begin the next one at once.
-        let returns = candidates.filter { isOfClient && steps[$0].hasReturn }
+        let returns = candidates.filter { involvesClient && steps[$0].hasReturn }
         if !returns.isEmpty { candidates = returns }
-        // The evidence can end with a call, at which instant operations on other keys return.
+        // The counterexample can end with a call. Do not blame operations on other keys that return at that instant.
         if failure["kind"] == .text("notLinearizable") {
             let keys = Subjects.quoted(in: failure["message"]?.text ?? "")
             let answers = newestFirst.filter { step in
@@ -155,7 +155,7 @@ struct StepSelector {
         let repeating = copies.values.filter { $0.count >= 3 }.sorted { rank($0) > rank($1) }
         let latest = repeating.compactMap(\.last)
         add(latest.filter { !isRoutine($0) }, atMost: 9, alike: 3)
-        add(latest.filter(isRoutine), atMost: isOfClient || since == 0 ? 2 : 4, alike: 2)
+        add(latest.filter(isRoutine), atMost: involvesClient || since == 0 ? 2 : 4, alike: 2)
         for group in repeating {
             let isExact = group.allSatisfy { exact[$0] == exact[group[0]] }
             repeats[group[group.count - 1]] = (group.count, steps[group[0]].time, isExact)
@@ -167,7 +167,7 @@ struct StepSelector {
         if since > 0 { add(during.filter { steps[$0].hasEffect && isRelevant($0) }, atMost: 4, alike: 1) }
     }
 
-    /// Adds what became of the last requests for a call that never returned.
+    /// Adds the outcomes of the last requests of a call that never returned.
     private mutating func addLastRequests(after call: Int) {
         let requests = newestFirst.prefix { $0 > call }.filter {
             steps[$0].message.map { !$0.isReply && $0.from == steps[call].machine } == true && !isRoutine($0)
@@ -176,7 +176,7 @@ struct StepSelector {
         machines.formUnion(requests.prefix(1).map { steps[$0].machine })
     }
 
-    // MARK: - What the failure names
+    // MARK: - Evidence and subjects
 
     private mutating func addEvidence() {
         let named: NamedEvidence = NamedEvidence(of: failure)
@@ -185,7 +185,7 @@ struct StepSelector {
         chosen.formUnion(evidence.union(origins))
     }
 
-    /// Whether an operation of a client that the failure names begins or ends, unseen, between two steps.
+    /// Whether a call or return of a client that the failure names is omitted between two steps.
     func omitsOperation(between first: Int, and second: Int) -> Bool {
         let clients: [String] = failure["on"]?.list?.compactMap(\.text).filter { groups[$0] == nil } ?? []
         return stride(from: first + 1, to: second, by: 1).contains {
@@ -199,16 +199,16 @@ struct StepSelector {
         let subjects = Subjects(
             of: failure, steps: (violation.isEmpty ? pendingCalls : violation).map { steps[$0] }, in: run)
         let relevant = newestFirst.reversed().filter(isRelevant)
-        // A rare subject says more than a common one.
+        // A rare subject is more informative than a common one.
         let matches = subjects.texts.map { text in relevant.filter { steps[$0].mentions(text, in: run) } }
             .filter { !$0.isEmpty }.sorted { $0.count < $1.count }.prefix(4)
         for match in matches {
             let share = max(4, 14 / matches.count)
             let operations = match.filter { steps[$0].trigger?.kind == .call || steps[$0].hasReturn }
-            let deeds = match.filter { steps[$0].hasEffect }
+            let effectiveSteps = match.filter { steps[$0].hasEffect }
             add(operations.reversed(), atMost: 2)
             // The oldest use of a common subject, such as a key, is rarely a cause.
-            let order = match.count > 40 ? deeds.reversed() : Self.fromBothEnds(deeds)
+            let order = match.count > 40 ? effectiveSteps.reversed() : Self.fromBothEnds(effectiveSteps)
             add(order + match.reversed(), atMost: share - 1, alike: matches.count > 2 ? 2 : 3)
         }
         if let index = subjects.index {
@@ -235,21 +235,21 @@ struct StepSelector {
         }
     }
 
-    /// The last, the first, the last but one, and so on.
+    /// Reorders steps by alternating between the ends: last, first, second to last, and so on.
     static func fromBothEnds(_ steps: [Int]) -> [Int] {
         steps.indices.map { steps[$0.isMultiple(of: 2) ? steps.count - 1 - $0 / 2 : $0 / 2] }
     }
 
     // MARK: - Context
 
-    /// Adds how the machines concerned came to be in their state.
+    /// Adds the recent steps that explain the state of the machines involved.
     private mutating func addRecentHistory() {
         let own = newestFirst.filter { !steps[$0].isSetUp && machines.contains(steps[$0].machine) }
         // For a wrong result, the culprit is the server that replied.
         if let step = violation.first.map({ steps[$0] }) {
             let culprit = groups[step.machine] == nil ? step.peer : step.machine
             let history = own.filter { steps[$0].machine == culprit }
-            add(history.filter { steps[$0].hasEffect && isRelevant($0) }, atMost: isOfClient ? 2 : 4)
+            add(history.filter { steps[$0].hasEffect && isRelevant($0) }, atMost: involvesClient ? 2 : 4)
             add(history.filter { steps[$0].endsCall }, atMost: 2, alike: 1)
         }
         add(own.filter { steps[$0].trigger?["at"] != nil && !steps[$0].isIdleCall }, atMost: 3, alike: 2)

@@ -1,10 +1,10 @@
-/// What a failure is about.
+/// The keys, values, slots and indexes that a failure involves.
 struct Subjects {
     /// Keys, values, and names such as a slot's.
     private(set) var texts: [String] = []
     /// A log index.
     private(set) var index: Int?
-    /// The number of a configuration. In a run that has them, a failure's index is that number.
+    /// A shard configuration's number. In a sharded run, the failure's `index` holds it instead of a log index.
     private(set) var configuration: Int?
 
     /// - Parameter steps: the violating step, or the calls that never returned.
@@ -23,9 +23,9 @@ struct Subjects {
         // Dependencies, as in "after a1 b0 c2", are not what the failure is about.
         let statement = message.replacing(/\safter(\s[a-z]\d+)+/, with: "")
         texts = names.filter(statement.containsWord).sorted()
-        // The name of an instance quotes its key.
+        // An instance's name already includes its key in quotes, so do not add that key separately.
         texts += Self.quoted(in: message).filter { text in !texts.contains { $0.contains("'\(text)'") } }
-        // A result that is the whole value of one write names that write.
+        // A short result may equal the value of a single write, and so identify that write.
         texts += steps.prefix(1).flatMap(\.effects).compactMap { $0["output"]?.text }.filter { $0.count <= 48 }
         for event in steps.prefix(2).flatMap({ $0.effects + [$0.trigger].compactMap(\.self) }) {
             guard let call = run.operation(of: event)?.call, let key = call["key"]?.text else { continue }

@@ -1,6 +1,6 @@
 import GradePolicy
 
-/// A line of the results file: what came of one (test, seed), as an object of JSON.
+/// A line of the results file: the result of one test with one seed, as a JSON object.
 package struct ResultLine: Codable, Sendable {
     /// `Target.Class/method`.
     package let test: String
@@ -16,33 +16,33 @@ package struct ResultLine: Codable, Sendable {
     package let commits: Int
     package let digest: String
     package let wallMilliseconds: Double
-    /// What was wrong; nil if it passed.
+    /// The reason why the run failed; nil if it passed.
     package let failure: Failure?
-    /// The findings that do not decide the test; nil if there are none.
+    /// The findings that do not affect the verdict; nil if there are none.
     package var warnings: [Failure]?
     /// Whether the run reached each situation that its test is about; nil if the test marks none.
     package var marks: [String: Bool]?
     /// The profile and its version, such as `standard 1`.
     package var profile: String?
-    /// Of a run that was ordered and earns its points (`RunOrder`).
+    /// The run's secret from `RunOrder`. Nil unless `labs grade` requested the run and it earns its points.
     package let proof: String?
 
-    /// What was wrong.
+    /// A failure or a warning.
     package struct Failure: Codable, Sendable {
         package let kind: String
         package let nodes: [Int]
         package let term: Int?
         package let index: Int?
-        /// Seconds.
+        /// The time of detection, in seconds.
         package let virtualTime: Double
-        /// Of the lab's paper.
+        /// The relevant section of the lab's paper.
         package let section: String?
         package let message: String
         package let question: String?
         package var severity: Severity?
-        /// The number of the requirement that was broken, and its sentence.
+        /// The number and text of the violated requirement.
         package var requirement, requirementText: String?
-        /// For a precursor of harm that does not end its test: what followed, and whether the run earns its points.
+        /// If the test continued after a precursor, such as a forgotten vote: a description of the rest of the run.
         package var afterwards: String?
         package var keepsPoints: Bool?
 
@@ -76,6 +76,6 @@ package struct ResultLine: Codable, Sendable {
     /// The failure, or else the first warning.
     package var finding: Failure? { failure ?? warnings?.first }
 
-    /// Whether lab code took the process down with this run, so that no test after it ran there.
+    /// Whether lab code crashed or blocked the process in this run, so that the process ran no further tests.
     package var endedProcess: Bool { ["crashed", "blocked"].contains(failure?.kind) }
 }

@@ -1,4 +1,4 @@
-/// How the runs of a test become points. A run in which no harm follows a precursor counts as a pass.
+/// How a test's runs are converted to points. A failed run counts as a pass if it has `keepsPoints` set.
 package enum Scoring: String, Codable, Sendable {
     /// All points if every run passed, else none.
     case allOrNothing

@@ -2,7 +2,7 @@ import GradePolicy
 import Foundation
 import Synchronization
 
-/// Runs an exam. It distributes the tests over sandboxed processes, and counts only the passes that those prove.
+/// Runs an exam's tests in sandboxed processes. A pass counts only if it comes with its proof; see `Ledger`.
 package final class Examiner: Sendable {
     package struct Rules: Sendable {
         package var program: RunProgram
@@ -14,7 +14,7 @@ package final class Examiner: Sendable {
         /// How long a process may go without a new result, and how long the whole exam may take.
         package var patience = Duration.seconds(60)
         package var limit = Duration.seconds(600)
-        /// Also decides after how many failures a test can earn nothing, and its remaining seeds are skipped.
+        /// The scoring rule. It also determines how many runs may fail before a test's remaining seeds are skipped.
         package var scoring = Scoring.allOrNothing
         package var profile: Profile = .standard
 
@@ -35,11 +35,11 @@ package final class Examiner: Sendable {
     package struct Usage: Sendable {
         package var peakMegabytes = 0
         package var processorSeconds = 0.0
-        /// Result lines that were malformed, or for a run that was not ordered.
+        /// The number of result lines that were malformed, or belonged to no requested run.
         package var unknownLines = 0
     }
 
-    /// These make the graders read their order from descriptor 3, and report to descriptor 4.
+    /// These variables make the graders read their `RunOrder` from descriptor 3, and write results to descriptor 4.
     static let orderVariables: [String: String] = ["LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4"]
 
     private let rules: Rules
@@ -101,7 +101,7 @@ package final class Examiner: Sendable {
                 record(names.map { ($0, .notRun("the time limit for the whole submission was reached")) })
                 return
             }
-            let (ledger, outcome) = try converse(names, seeds: seeds, lane: lane)
+            let (ledger, outcome) = try runProcess(names, seeds: seeds, lane: lane)
             // The process chooses the order of its tests, so only the ledger shows which ones it began.
             let begun = names.filter(ledger.tests.contains)
             // If it died without any result, the first test is blamed, so that the loop always advances.
@@ -126,7 +126,7 @@ package final class Examiner: Sendable {
                 return verdict + TestResult(test, seeds: Array(left), ledger, outcome)
             }
             (verdict, left) = (now, left.dropFirst(reached.count))
-            (ledger, outcome) = try converse([test], seeds: Array(left), lane: lane)
+            (ledger, outcome) = try runProcess([test], seeds: Array(left), lane: lane)
         }
     }
 
@@ -139,7 +139,7 @@ package final class Examiner: Sendable {
         return seeds.prefix(known.count + 1)
     }
 
-    private func converse(_ names: [String], seeds: [UInt64], lane: Int) throws -> (Ledger, Conversation.Outcome) {
+    private func runProcess(_ names: [String], seeds: [UInt64], lane: Int) throws -> (Ledger, Conversation.Outcome) {
         var ledger = Ledger(tests: names, seeds: seeds)
         let environment = rules.sandbox.environment(of: rules.program).merging(Self.orderVariables) { $1 }.merging([
             "LAB_PROFILE": rules.profile.label,

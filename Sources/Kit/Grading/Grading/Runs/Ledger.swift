@@ -3,14 +3,14 @@ import Foundation
 
 /// The results of one process, which is not trusted. The ledger draws a secret *proof* for each pair of a test and a
 /// seed, and the graders return it only if that run passed. A pass counts only if it has its proof and is the pair's
-/// only line. So does a run that keeps its points after a precursor of harm.
+/// only line. The same applies to a failed run that claims `keepsPoints`.
 package struct Ledger: Sendable {
     package enum Entry: Equatable, Sendable {
         case passed(digest: String)
         case failed(Failure)
         /// The run has several lines. One of them is forged, so none counts.
         case repeated
-        /// It claims a pass without proof.
+        /// The line claims a pass without a valid proof.
         case unproven
     }
 
@@ -22,9 +22,9 @@ package struct Ledger: Sendable {
         package let section: String?
         /// Nil in grades that were stored without one, and for a test that was not run.
         package var severity: Severity?
-        /// The number of the requirement that was broken, and its sentence.
+        /// The number and text of the violated requirement.
         package var requirement, requirementText: String?
-        /// For a precursor of harm that does not end its test: what followed, and whether the run earns its points.
+        /// If the test continued after a precursor, such as a forgotten vote: a description of the rest of the run.
         package var afterwards: String?
         package var keepsPoints: Bool?
 
@@ -32,7 +32,7 @@ package struct Ledger: Sendable {
             Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
         }
 
-        /// Whether the test itself is at fault. An error that a solution may have thrown cites a requirement.
+        /// Whether the test itself is at fault. If the solution may have thrown the error, `requirement` is set.
         package var isTestError: Bool { kind == "testError" && requirement == nil }
 
         /// Whether the process ends after this failure, and runs no further seeds.
@@ -62,7 +62,7 @@ package struct Ledger: Sendable {
     private var entries: [Pair: Entry] = [:]
     private var warnings: [Pair: [Citation]] = [:]
     private var counts: [String: Int] = [:]
-    /// How many lines were malformed, or for a run that was not ordered.
+    /// The number of lines that were malformed, or belonged to no requested run.
     package private(set) var unknown = 0
 
     /// Draws a proof for each test with each seed.
@@ -81,7 +81,7 @@ package struct Ledger: Sendable {
         return String(repeating: "0", count: 16 - digits.count) + digits
     }
 
-    /// What the process reads from descriptor 3: the seeds, and each test's proofs in the same order.
+    /// Encodes the process's input for descriptor 3: the seeds, and each test's proofs in the same order.
     package func order(tests: [String], seeds: [UInt64]) throws -> Data {
         struct Order: Encodable {
             let seeds: [UInt64]
@@ -93,7 +93,7 @@ package struct Ledger: Sendable {
 
     /// Records a result line.
     /// - Parameter data: nil for a line that was too long.
-    /// - Returns: the test, if this is the first line of a run that was ordered.
+    /// - Returns: the test's name, if this is the first line of a requested run.
     package mutating func accept(_ data: Data?) -> String? {
         guard let data, let line = try? JSONDecoder().decode(Line.self, from: data),
             let proof = proofs[Pair(test: line.test, seed: line.seed)]
@@ -103,11 +103,11 @@ package struct Ledger: Sendable {
         }
         let pair = Pair(test: line.test, seed: line.seed)
         guard entries[pair] == nil else {
-            // An assertion after the scenario takes a pass back.
+            // An assertion that fails after the scenario revokes the pass.
             if case .passed = entries[pair], let failure = line.failure, failure.kind == "assertionFailed" {
                 entries[pair] = .failed(failure.capped)
             } else if case .failed(var precursor) = entries[pair], precursor.keepsPoints != nil {
-                // Any second line takes the points back, but must not lift the cap.
+                // Any second line revokes the points. The safety failure is kept, so that the score stays capped.
                 precursor.keepsPoints = false
                 precursor.afterwards = line.failure?.capped.afterwards
                 entries[pair] = .failed(precursor)
@@ -130,7 +130,7 @@ package struct Ledger: Sendable {
     /// Nil if the run has no line.
     package func entry(_ test: String, _ seed: UInt64) -> Entry? { entries[Pair(test: test, seed: seed)] }
 
-    /// The findings of a run that did not decide its test.
+    /// The findings of a run that did not affect its verdict.
     package func warnings(_ test: String, _ seed: UInt64) -> [Citation] { warnings[Pair(test: test, seed: seed)] ?? [] }
 
     /// The tests with at least one line.
@@ -141,8 +141,8 @@ package struct Ledger: Sendable {
 }
 
 extension Ledger.Failure {
-    /// With every field truncated and the texts escaped, because submitted code can choose them. It drops
-    /// `keepsPoints`, which needs a proof.
+    /// A copy with truncated fields and escaped text, because submitted code controls them. It omits `keepsPoints`,
+    /// which needs a proof.
     fileprivate var capped: Ledger.Failure {
         Ledger.Failure(
             kind: String(kind.prefix(64)), message: message.capped, question: question?.capped,

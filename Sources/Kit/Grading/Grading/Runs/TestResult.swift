@@ -2,14 +2,14 @@ import GradePolicy
 
 /// The result of one test over all of its seeds. Records store it under the key `verdict`.
 package struct TestResult: Codable, Equatable, Sendable {
-    /// A slip that costs no points in this test.
+    /// A finding that costs no points in this test.
     package struct Warning: Codable, Equatable, Sendable {
         package let citation: Citation
         package var runs: Int
         /// The first seed that caused it. Students must not see it.
         package let seed: UInt64
 
-        /// One for each requirement, in the order in which to fix them.
+        /// Merges the warnings that cite the same requirement, and sorts them in the order in which to fix them.
         static func merged(_ warnings: [Warning]) -> [Warning] {
             Dictionary(grouping: warnings, by: \.citation).sorted { $0.key < $1.key }.map { citation, same in
                 Warning(citation: citation, runs: same.reduce(0) { $0 + $1.runs }, seed: same[0].seed)
@@ -19,7 +19,7 @@ package struct TestResult: Codable, Equatable, Sendable {
 
     /// How many seeds passed, of how many.
     package let passes, seeds: Int
-    /// How many more seeds earn points, because no harm followed their precursor. Nil if there are none.
+    /// The number of failed runs that still earn points (`keepsPoints`); nil if there are none.
     let harmless: Int?
     /// The first of the most serious failures; nil if all passed.
     package let failure: Ledger.Failure?
@@ -111,7 +111,8 @@ extension Ledger.Failure {
         other.map { citation.severity < $0.citation.severity } ?? true
     }
 
-    /// A harmless precursor comes first because it caps the lab, but it must not hide why the test lost points.
+    /// If this failure keeps its points and `other` does not, adds a description of `other`. This failure is the one
+    /// reported, because it caps the lab's score, but the student must also see why the test lost points.
     fileprivate func mentioning(_ other: Self?) -> Self {
         guard keepsPoints == true, let other, other.keepsPoints != true else { return self }
         var failure: Self = self

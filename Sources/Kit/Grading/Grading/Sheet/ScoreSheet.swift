@@ -16,13 +16,13 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     /// Why no test ran.
     package enum Obstacle: Codable, Equatable, Sendable {
-        /// Intake or the static check refused it, with a sentence for each reason.
+        /// Intake or the static check rejected the submission, for these reasons.
         case refused([String])
         /// A summary, and the compiler's errors.
         case doesNotBuild(String, errors: [String])
     }
 
-    /// Whether the points were earned by running all tests.
+    /// Whether the submission was fully graded and, if not, why.
     package enum Status: String, Sendable {
         case graded, refused, incomplete
         case buildFailed = "build failed"
@@ -34,18 +34,18 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// The number of seeds for each test.
     package let seeds: Int
     package let hiddenTests: HiddenTests
-    /// Warnings for the instructor, such as a missing layer of the sandbox, or a run that did not repeat.
+    /// Warnings for the instructor, such as a missing layer of the sandbox, or a run that was not reproducible.
     package var notes: [String]
-    /// The choices that intake made. Nil if there were none, and in older records.
+    /// Notes on how the submitted files were interpreted. Nil if there are none, and in older records.
     package var intakeNotes: [String]?
     /// The profile and its version, and the cap. Grades that were stored without them follow `strict 1`.
     private let profileVersion: String?
     package var safetyCap: Int?
-    /// The kit that graded it. Nil in older records.
+    /// The version of the kit that graded the submission. Nil in older records.
     package var kit: KitVersion?
     /// The total for each part that the course scales; nil if it scales none.
     package var scales: [String: Int]?
-    /// The students for whom it counts, with their adjustments. Nil if it counts for nobody, or is not part of a class.
+    /// The students who receive this score, with their adjustments. Nil if there are none, or outside a class.
     package var outcomes: [Outcome]?
     /// True if students see the command that replays each failed public test, and with it the seed.
     package var showsReplay: Bool?
@@ -75,7 +75,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         lines = lines.map { Line(test: $0.test, verdict: verdicts[$0.test.name] ?? $0.verdict, scoring: $0.scoring) }
     }
 
-    /// Gives the tests other points, and keeps their results.
+    /// Changes what the tests are worth, and keeps their results.
     /// - Parameter points: what a test is worth now; nil if it no longer counts.
     package mutating func rescore(_ points: (Exam.Test) -> Int?) {
         lines = lines.compactMap { line in
@@ -108,7 +108,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         }
     }
 
-    /// The points of each part and of all, after the cap.
+    /// The points for each part and in total, after the safety cap.
     package var totals: Totals {
         let items = lines.map { line in
             Totals.Item(

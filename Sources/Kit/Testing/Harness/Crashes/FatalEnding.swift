@@ -10,7 +10,7 @@ import Synchronization
 /// forked copy tries to write the full report first.
 enum FatalEnding {
     private struct Running {
-        /// The runs of the test before this one.
+        /// The results of the test's earlier runs.
         var entry: Gradebook.Entry
         let judge: Judge
         let source: SourceLine
@@ -20,11 +20,11 @@ enum FatalEnding {
     /// The signals that traps, invalid pointers and stack overflows raise.
     private static let signals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGFPE, SIGABRT]
 
-    /// Written between runs, and read by the watchdog and by copies of the process.
+    /// Written between runs, and read by the watchdog and by forked child processes.
     private static let running = Mutex<Running?>(nil)
-    /// The world of the run; used on the run's thread, and by copies of the process.
+    /// The current run's world; used on the run's thread, and by forked child processes.
     package nonisolated(unsafe) static var world: World?
-    /// The precursor of harm after which the run has gone on, if any.
+    /// The safety violation that the current run is continuing past, if any; see `Sequel`.
     nonisolated(unsafe) static var precursor: LabFailure?
     /// Used on the run's thread only.
     nonisolated(unsafe) private static var fallback: FallbackReport?
@@ -88,10 +88,10 @@ enum FatalEnding {
     // MARK: - Reports
 
     /// - Parameters:
-    ///   - machine: whose code was running; nil if that isn't known.
+    ///   - machine: the machine whose code was running; nil if unknown.
     ///   - world: the run, if it is safe to inspect.
     ///   - advice: how to find the line.
-    private static func crash(by machine: Int?, in world: World? = nil, advice: String = whereItHappened)
+    private static func crash(by machine: Int?, in world: World? = nil, advice: String = backtraceAdvice)
         -> LabFailure
     {
         let whose =
@@ -109,7 +109,7 @@ enum FatalEnding {
     }
 
     /// Only the first crash of a `swift test` prints a backtrace with symbols, and a replay is always a first crash.
-    private static let whereItHappened: String = {
+    private static let backtraceAdvice: String = {
         #if os(Linux)
             let isDisabled = ProcessInfo.processInfo.environment["SWIFT_BACKTRACE"]?.contains("enable=no") == true
             if !isDisabled, LabEnvironment.current.order == nil, forkInHandler != nil {
@@ -121,8 +121,8 @@ enum FatalEnding {
         #endif
     }()
 
-    /// `labs replay` shows a record without the backtrace, so its message holds the command.
-    private static var adviceOfARecord: String? {
+    /// `labs replay` shows a record without a backtrace, so the message includes the command that prints one.
+    private static var adviceForRecord: String? {
         guard LabEnvironment.current.traces != nil, let running = running.withLock({ $0 }) else { return nil }
         return "To see the file and the line, run: \(TestCommand.replay(running.entry.test, seed: running.seed).line)"
     }
@@ -167,7 +167,7 @@ enum FatalEnding {
             + "Test Case '\(name)' failed (0.0 seconds)\n\(rest)"
     }
 
-    /// - Parameter earlier: the failure that had ended the run, if one had.
+    /// - Parameter earlier: the failure that had already ended the run, if any.
     private static func report(_ failure: LabFailure, of world: World?, after earlier: LabFailure? = nil) {
         guard var running = running.withLock({ $0 }) else { return }
         let test = running.entry.test
@@ -178,7 +178,7 @@ enum FatalEnding {
         }
         result.warnings = world?.findings.tolerated.map(running.judge.cite) ?? []
         if failure.kind == .testError { result.citation = running.judge.cite(failure).citation }
-        // A crash must not hide a safety violation from the cap.
+        // An earlier safety violation must still cap the score after a crash.
         if let cause = (precursor ?? earlier).map(running.judge.cite)?.citation, cause.severity == .safety {
             result.citation = Citation(
                 kind: failure.kind.rawValue, severity: .safety, requirement: cause.requirement, sentence: cause.sentence
@@ -199,7 +199,7 @@ enum FatalEnding {
         if ScoreRelay.current == nil { ScoreObserver.printScore(isOver: true) } else { testRunnerWillExit() }
     }
 
-    // MARK: - A copy of the process
+    // MARK: - Forking
 
     private typealias Fork = @convention(c) () -> pid_t
     /// Swift imports neither function. `_Fork` takes no locks, so a signal handler may call it, but macOS lacks it.
@@ -211,7 +211,7 @@ enum FatalEnding {
 
     /// Runs `body` in a forked copy of the process, which has only this thread.
     /// - Returns: whether it ran to its end.
-    private static func inCopy(_ fork: Fork?, _ body: () -> Void) -> Bool {
+    private static func runForked(_ fork: Fork?, _ body: () -> Void) -> Bool {
         guard let child = fork?(), child >= 0 else { return false }
         if child == 0 {
             for number in signals { signal(number, SIG_DFL) }
@@ -234,7 +234,7 @@ enum FatalEnding {
     private static let reportBlocked: @Sendable (Int?) -> Void = { machine in
         fflush(nil)
         // The copy lacks the blocked thread, so the world cannot change while it is inspected.
-        if !inCopy(fork, { report(block(by: machine, in: world), of: world) }) {
+        if !runForked(fork, { report(block(by: machine, in: world), of: world) }) {
             report(block(by: machine, in: nil), of: nil)
         }
         successor?.takeOver()
@@ -244,7 +244,7 @@ enum FatalEnding {
 
     private static func catchSignals() {
         _ = (fork, forkInHandler)
-        // A stack of its own, because the usual one may be what overflowed.
+        // The handler needs its own stack, because the crash may be a stack overflow.
         let size = 1 << 20
         var stack = stack_t()
         stack.ss_sp = UnsafeMutableRawPointer.allocate(byteCount: size, alignment: 16)
@@ -272,7 +272,7 @@ enum FatalEnding {
         guard isArmed.exchange(false, ordering: .sequentiallyConsistent) else { return passOn(signal) }
         // Swift's own traps never interrupt the allocator, so the locks that `fork` takes are free.
         let safeFork = forkInHandler ?? (signal == SIGILL || signal == SIGTRAP ? fork : nil)
-        // A copy dies in the usual way, so that Swift prints the backtrace.
+        // Let a forked child die from the signal, so that Swift prints the backtrace.
         if successor != nil, let child = safeFork?(), child >= 0 {
             guard child > 0 else {
                 alarm(60)
@@ -280,27 +280,27 @@ enum FatalEnding {
             }
             _ = status(of: child)
         }
-        if !inCopy(safeFork, { reportCrashInFull() }) {
+        if !runForked(safeFork, { reportCrashInFull() }) {
             notice.write(to: STDOUT_FILENO)
             if let path = resultsPath.start { resultsLine.write(to: open(path, O_WRONLY | O_APPEND)) }
             if let successor { noteLine.write(to: successor.note) }
         }
-        // Without a copy, only this process's own death can print a backtrace.
+        // If forking is impossible, a backtrace is printed only if this process dies from the signal.
         if safeFork != nil || successor?.hasTests == true { successor?.takeOver() }
         passOn(signal)
     }
 
-    /// Lets the signal take its usual course once the handler returns.
+    /// Restores the signal's previous action, which runs once this handler returns.
     private static func passOn(_ signal: Int32) {
         sigaction(signal, earlierActions + Int(signal), nil)
         raise(signal)
     }
 
     private static func reportCrashInFull() {
-        // What is still buffered belongs before the report, which is written directly.
+        // Flush buffered output first, because the report bypasses the buffer.
         fflush(nil)
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
-        var failure = crash(by: machine, in: world, advice: adviceOfARecord ?? whereItHappened)
+        var failure = crash(by: machine, in: world, advice: adviceForRecord ?? backtraceAdvice)
         // After a violation has ended the run, the code may still crash while its tasks are cancelled.
         guard case .failure(let first as LabFailure)? = world?.simulator.ending else {
             return report(failure, of: world)
@@ -313,7 +313,7 @@ enum FatalEnding {
     }
 }
 
-/// What is written after a crash if the run cannot be inspected.
+/// The text to write after a crash if the run cannot be inspected.
 private struct FallbackReport {
     let notice: SeedText
     let resultsLine: SeedText

@@ -1,12 +1,12 @@
 import Foundation
 
-/// Takes a test's place when `labs play` has started the graders.
+/// Runs instead of a test when `labs play` has started the graders.
 package protocol PlayHook: Sendable {
     /// Answers requests until standard input is closed.
     static func serve(rubric: Rubric, series: (Judge) -> Series)
 }
 
-/// Nil if this process grades in the ordinary way. It is found by name, because most graders are built without it.
+/// Nil except under `labs play`. The class is looked up by name, because most graders are built without it.
 let playHost: (any PlayHook.Type)? =
     ProcessInfo.processInfo.environment["LAB_PLAYING"] == "1"
     ? NSClassFromString("Play.PlayHost") as? any PlayHook.Type : nil

@@ -5,7 +5,7 @@ extension Scenario {
     /// Runs the scenario with changed choices.
     /// - Returns: the outcome, up to the experiment's limits.
     package func run(_ experiment: Experiment) -> Outcome {
-        // A run is faster without a book of choices.
+        // A run is faster without a `ChoiceBook`.
         let isOrdinary = experiment.plan == ChoicePlan() && experiment.steps == nil && !experiment.wantsScript
         let book =
             isOrdinary
@@ -21,7 +21,7 @@ extension Scenario {
         let isCut =
             failure?.kind == .givenUp
             || experiment.steps.map { failure?.kind == .tooManySteps && steps >= $0 } == true
-        // A slip that fails the test has not ended the run, but an experiment is about the moment when it happened.
+        // A non-fatal finding can fail the test. The experiment must stop at that finding, so rerun with it as fatal.
         let slip = isCut || failure?.severity.isSlip == true ? chargedSlip(in: world) : nil
         if let slip, judge.target == nil {
             var untilSlip = self
@@ -49,7 +49,7 @@ extension Scenario {
 extension Outcome.Failure {
     init(_ failure: LabFailure) {
         let place: [Int?] = failure.nodes.map { $0 } + [failure.term, failure.index]
-        // A monitor's bound on time assumes the whole test, as the test's own expectations do.
+        // Like the test's own expectations, a monitor's time bound is valid only if the whole test runs.
         let isInvariant = failure.isOfRule && (failure.severity != .liveness || failure.isOfConduct)
         self.init(rule: failure.kind.rawValue, place: place, message: failure.message, isOfRule: isInvariant)
         (isSlip, isUnsafe) = (failure.severity.isSlip, failure.severity == .safety)

@@ -1,8 +1,8 @@
 import Foundation
 
-/// Makes XCTest's assertions count for one test. XCTest alone would print them, and leave the test its points.
+/// Makes failed XCTest assertions cost a test its points. By itself, XCTest would only print them.
 struct Assertions {
-    /// Whether the harness is at work. Between two runs, a failure is then its own report.
+    /// Whether `grade` is running. If so, an XCTest failure between two runs comes from the harness itself.
     var isGrading: Bool = false
     /// The first assertion that failed outside a scenario.
     private var outside: LabFailure?

@@ -5,7 +5,8 @@ struct FailureBudget {
     private static let mostSteps: Int = 100_000
 
     private let mostFailures: Int?
-    /// A later seed may be unsafe, which caps the lab. `labs grade` must look as far for one as `swift test` does.
+    /// Whether to keep trying seeds for a safety violation, which caps the lab's score. `labs grade` must search as far
+    /// as `swift test` does.
     private let looksForHarm: Bool
     /// Whether points are at stake. Otherwise `LAB_FAILURES` asks only for the first failures.
     private let isScoring: Bool
@@ -22,7 +23,7 @@ struct FailureBudget {
     /// Counts a run.
     /// - Returns: whether to skip the remaining seeds.
     mutating func isSpent(after result: RunResult) -> Bool {
-        // After a slip the other seeds still run, because one of them may show something worse.
+        // A non-fatal finding does not count, because another seed may reveal a more serious failure.
         guard result.wasEnded, !(isScoring && result.earnsPoints) else { return false }
         (steps, failures) = (steps + result.steps, failures + 1)
         isUnsafe = isUnsafe || result.finding?.citation.severity == .safety

@@ -6,7 +6,7 @@ struct Gradebook: Sendable {
     struct Occurrences: Codable, Sendable {
         let citation: Citation
         var runs: Int
-        /// The shortest of them, which has the fewest events to read.
+        /// The seed of the shortest such run, which has the fewest events to read.
         var seed: UInt64
         var steps: Int
     }
@@ -23,7 +23,7 @@ struct Gradebook: Sendable {
         var summary: String?
         /// How many seeds were run.
         private(set) var seeds: Int = 0
-        /// A test that has failed keeps its points if it found only precursors of harm.
+        /// Whether every run earns points. Even a failed run can; see `Sequel.keepsPoints`.
         private(set) var earnsPoints: Bool = true
         private(set) var failures: [Occurrences] = []
         private(set) var warnings: [Occurrences] = []
@@ -69,8 +69,8 @@ struct Gradebook: Sendable {
 
     /// In the order in which the tests ran.
     var entries: [Entry]
-    private var beginners: [Beginning: String] = [:]
-    /// The first test with each requirement, kind and advice.
+    private var firstTestOfUnstartedPart: [Beginning: String] = [:]
+    /// The first test that reported each combination of requirement, kind and advice.
     private var reported: [[String?]: String] = [:]
 
     /// - Parameter entries: the tests that other processes have graded.
@@ -81,13 +81,13 @@ struct Gradebook: Sendable {
     /// Records that a test failed because a part has not been started.
     /// - Returns: an earlier test that failed for the same reason, if there was one.
     mutating func firstTest(without beginning: Beginning, or test: String) -> String? {
-        if let first = beginners[beginning] { return first }
-        beginners[beginning] = test
+        if let first = firstTestOfUnstartedPart[beginning] { return first }
+        firstTestOfUnstartedPart[beginning] = test
         return nil
     }
 
     /// Records the failure that a test reports.
-    /// - Returns: an earlier test whose report broke the same requirement and gave the same advice, if there was one.
+    /// - Returns: an earlier test whose report cited the same requirement and gave the same advice, if any.
     mutating func firstTest(with finding: Finding, or test: String) -> String? {
         guard let question = finding.failure.question else { return nil }
         let key = [finding.citation.requirement, finding.failure.kind.rawValue, question]

@@ -65,8 +65,8 @@ open class LabTestCase: XCTestCase {
                 withDescription: "failed - \(report)", inFile: source.file, atLine: source.line, expected: true)
         }
 
-        /// XCTest's order is alphabetical, so the first grader that it starts runs the others in the order of the
-        /// steps.
+        /// XCTest runs tests alphabetically, so the first one that it starts runs all of them in the order of the lab's
+        /// page.
         open override func run() {
             for test in StepOrder.takeWaitingTests() { test.runOnce() }
             runOnce()
@@ -99,7 +99,7 @@ open class LabTestCase: XCTestCase {
             if let mistake { return Series(failingWith: .mistake(mistake, in: call), judge: judge) }
             let scenario = Scenario(
                 cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
-            // The runs of the strict profile never change.
+            // The strict profile has no retries, because its runs must not change.
             return Series(retries: LabEnvironment.current.profile.name != .strict) { _ in scenario }
         }
     }
@@ -157,7 +157,7 @@ open class LabTestCase: XCTestCase {
 
     /// The first seed runs twice to check determinism, unless it took more steps than this. Nondeterminism also shows
     /// in the short tests, and repeating the long ones would be slow.
-    private static let stepsOfComparison = 10_000
+    private static let maxStepsForRerun = 10_000
 
     /// Runs one test over the seeds and reports.
     /// - Parameters:
@@ -169,11 +169,11 @@ open class LabTestCase: XCTestCase {
     ) {
         let test = judge.name
         let environment = LabEnvironment.current
-        func runSeed(at place: Int) -> RunResult {
-            let seed = environment.seeds[place]
+        func runSeed(at index: Int) -> RunResult {
+            let seed = environment.seeds[index]
             var result = run(seed, environment.traces != nil)
             result = assertions.applied(to: result)
-            guard place < environment.reruns, result.steps <= Self.stepsOfComparison else { return result }
+            guard index < environment.reruns, result.steps <= Self.maxStepsForRerun else { return result }
             return result.compared(with: run(seed, false))
         }
         scenarios += 1
@@ -225,7 +225,7 @@ open class LabTestCase: XCTestCase {
         var shown: Set<Citation> = []
         for result in results {
             for citation in result.warnings.map(\.citation) where shown.insert(citation).inserted {
-                // The first run has no record, and a worker may have made it.
+                // Run the seed again, because the first run was not recorded and may have been in a worker process.
                 var again = run(result.seed, true)
                 guard let warning = again.warnings.first(where: { $0.citation == citation }) else { continue }
                 (again.failure, again.citation, again.warnings) = (warning.failure, citation, [])
@@ -236,20 +236,20 @@ open class LabTestCase: XCTestCase {
 
     /// Runs the seeds in order, until the `FailureBudget` is spent.
     /// - Parameter run: runs the seed at an index.
-    private func runSeeds(noting logbook: inout Logbook, _ run: (_ place: Int) -> RunResult) -> [RunResult] {
+    private func runSeeds(noting logbook: inout Logbook, _ run: (_ index: Int) -> RunResult) -> [RunResult] {
         let environment = LabEnvironment.current
         let test = testName
         var results: [RunResult] = []
         var failures = FailureBudget()
-        for (place, seed) in environment.seeds.enumerated() {
+        for (index, seed) in environment.seeds.enumerated() {
             logbook.runWillBegin(seed)
             // A worker does not return the events that `LAB_EVENTS` shows, so the first seed must run here.
-            let mayBeElsewhere = isShared && (place > 0 || environment.events == nil)
-            var result = (mayBeElsewhere ? Workers.current.pass(of: test, at: place) : nil) ?? run(place)
+            let mayBeElsewhere = isShared && (index > 0 || environment.events == nil)
+            var result = (mayBeElsewhere ? Workers.current.pass(of: test, at: index) : nil) ?? run(index)
             logbook.note(result)
             result.record = nil
             results.append(result)
-            if place == 0, isShared, !result.wasEnded { Workers.current.start(after: test, steps: result.steps) }
+            if index == 0, isShared, !result.wasEnded { Workers.current.start(after: test, steps: result.steps) }
             if failures.isSpent(after: result) { break }
         }
         // Workers may still be running the seeds that were skipped.

@@ -46,7 +46,7 @@ struct Logbook {
                 """)
     }
 
-    /// The run of a seed is about to begin.
+    /// Call this before each seed's run.
     mutating func runWillBegin(_ seed: UInt64) {
         progress.willRun(seed)
         FatalEnding.runWillBegin(seed, after: entry)
@@ -94,7 +94,7 @@ struct Logbook {
         CrashNote.current?.replace(with: entries)
     }
 
-    // MARK: - Pictures
+    // MARK: - Timelines
 
     /// The most timelines that are drawn for one test.
     private static let mostPictures = 10
@@ -139,7 +139,7 @@ private struct Progress {
         last = start
     }
 
-    /// The run of a seed is about to begin.
+    /// Call this before each seed's run.
     mutating func willRun(_ seed: UInt64) {
         count += 1
         let now = ContinuousClock.now

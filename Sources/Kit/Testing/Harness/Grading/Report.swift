@@ -86,7 +86,7 @@ enum Report {
     ///   - first: the one to explain.
     ///   - leftOut: how many seeds were not run, because those that failed took long.
     ///   - test: `Target.Class/method`.
-    ///   - verb: what the first line says of the test.
+    ///   - verb: follows the test's name in the first line.
     ///   - description: what the test does.
     ///   - source: where the test's scenario begins.
     ///   - causes: the events to show; nil for the last ones of the trace.
@@ -112,7 +112,7 @@ enum Report {
             facts.append((isOfPaper ? "Paper" : "See", "\(part) of \(first.paper)"))
         }
         facts += sequel(of: first)
-        // An earlier slip is often the cause.
+        // An earlier warning often reveals the cause.
         facts += first.warnings.prefix(3).map { ("Warning", "\(words(for: $0)) \($0.failure.question ?? "")") }
         facts += (first.hints + (causes?.hints ?? [])).map { ("Hint", $0) }
         if !failure.nodes.isEmpty {
@@ -160,7 +160,7 @@ enum Report {
                 LabEnvironment.current.replay == nil
             {
                 let options = "--seed \(LabEnvironment.name(ofSeed: first.seed))"
-                // Any other failure may need its whole test, so its run hardly shrinks.
+                // Offer shrinking only for safety violations. Other failures may depend on the whole test.
                 if failure.severity == .safety {
                     lines += [
                         "", "  Cut the run down to what the failure needs:",
@@ -181,7 +181,7 @@ enum Report {
         return lines + ["", "  Replay it with:", TestCommand.replay(test, seed: first.seed).line]
     }
 
-    /// A finding other than the one that the report is about.
+    /// Describes a secondary finding, such as a warning.
     static func words(for finding: Finding) -> String {
         let (failure, number) = (finding.failure, finding.citation.requirement.map { ", \($0)" } ?? "")
         let time = decimal(failure.virtualTime, 3)
@@ -197,7 +197,7 @@ enum Report {
         }
     }
 
-    /// An indented line, wrapped where the terminal ends.
+    /// Wraps an indented line to the terminal's width.
     private static func folded(_ event: String) -> [String] {
         guard let width = LineWidth.ofTerminal.map({ max($0, LineWidth.ofText) }), event.count > width else {
             return [event]

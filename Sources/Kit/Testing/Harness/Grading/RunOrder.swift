@@ -1,8 +1,8 @@
 import CRunOrder
 import Foundation
 
-/// What `labs grade` orders this process to run: the seeds, and a secret for each pair of test and seed. The harness
-/// returns a secret only if its run earns points, so a submission cannot forge a pass.
+/// The runs that `labs grade` requests from this process: the seeds, and a secret for each pair of test and seed. The
+/// harness returns a secret only if its run earns points, so a submission cannot forge a pass.
 ///
 /// The order arrives through a pipe that is emptied and closed before any code of the submission runs. Code that can
 /// read arbitrary memory could still find it; only `labs grade --isolate` prevents that.
@@ -12,7 +12,7 @@ struct RunOrder: Decodable, Sendable {
     /// The secrets of each test, one for each seed.
     private let proofs: [String: [String]]
 
-    /// The secret of a run; nil if that run was not ordered.
+    /// The secret of a run; nil if that run was not requested.
     package func proof(of test: String, seed: UInt64) -> String? {
         guard let proofs = proofs[test], let index = seeds.firstIndex(of: seed), index < proofs.count else {
             return nil
@@ -20,8 +20,8 @@ struct RunOrder: Decodable, Sendable {
         return proofs[index]
     }
 
-    /// This process's order, which can be taken once; nil if there is none.
-    /// - Throws: `LabEnvironment.Problem` if it can't be understood.
+    /// Consumes this process's `RunOrder`, which can be read only once. Returns nil if there is none.
+    /// - Throws: `LabEnvironment.Problem` if it cannot be read or decoded.
     static func take() throws -> RunOrder? {
         var length = 0
         guard let bytes = quorum_take_run_order(&length) else {

@@ -17,12 +17,12 @@ package struct RunResult: Sendable {
     package var steps: Int
     /// Real milliseconds that the run took; for information only.
     package var wallMilliseconds: Double
-    /// The seed's choices, in words.
+    /// A description of the cluster size and the faults that the seed chose.
     package let options: String
     package let names: MachineNames
     /// Observations that may explain the failure.
     package let hints: [String]
-    /// The paper whose sections failures cite.
+    /// The paper that a failure's `section` refers to.
     package let paper: String
     /// The part that the student has not started, if that is why the run failed.
     package var beginning: Beginning?
@@ -32,15 +32,15 @@ package struct RunResult: Sendable {
     package var record: [UInt8]?
     /// The solution's variables at the failure; nil if the run was not recorded.
     var variables: ServerVariables?
-    /// The file with its timeline.
+    /// The path of the run's timeline.
     package var picture: String?
     /// Whether `labs` can show the run.
     var isOfCourse: Bool = true
     /// The requirement that the failure breaks.
     var citation: Citation?
-    /// How the test went on, if the failure is a precursor that does not end it.
+    /// The outcome of the rest of the test, if it continued after `failure`.
     var sequel: Sequel?
-    /// The findings that do not decide the test.
+    /// The findings that do not affect the verdict.
     package var warnings: [Finding] = []
 
     /// Whether each `Mark` of the test was reached.
@@ -56,7 +56,7 @@ package struct RunResult: Sendable {
     /// Whether the run counts towards its test's points.
     var earnsPoints: Bool { failure == nil || sequel?.keepsPoints == true }
 
-    /// Whether a failure ended the run. A slip does not, unless the profile is strict.
+    /// Whether a failure ended the run. Minor failures (`isSlip`) do so only in the strict profile.
     var wasEnded: Bool {
         failure.map { !$0.severity.isSlip || LabEnvironment.current.profile.name == .strict } ?? false
     }
@@ -88,7 +88,7 @@ extension RunResult {
             crashPoints: world.crashPoint == nil ? world.crashPoints ?? [] : [])
     }
 
-    /// Takes over what only a recorded repetition of this run has.
+    /// Copies the record, evidence and variables from a recorded rerun of the same seed.
     mutating func addRecord(of repetition: RunResult) {
         record = repetition.record
         guard repetition.digest == digest, let same = repetition.failure, same.kind == failure?.kind else { return }

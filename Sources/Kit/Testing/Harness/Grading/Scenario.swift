@@ -6,9 +6,9 @@ package struct Scenario<Subject: Cluster>: Sendable {
     private let isUnreliable: Bool
     private let timeLimit: Duration
     private let stepLimit: Int
-    /// Decides what each finding does to the run.
+    /// Decides how each finding affects the run.
     package internal(set) var judge: Judge
-    /// Replaces the seed of every run, for a test that holds saved moves.
+    /// Overrides the seed of every run, for a test that replays moves saved by `labs play`.
     package var fixedSeed: UInt64?
     /// Which violations of safety end a run.
     package var checks: SafetyChecks = .all
@@ -21,7 +21,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
     /// - Parameters:
     ///   - isUnreliable: whether the network starts in MIT's unreliable mode.
     ///   - timeLimit: the virtual time within which the scenario must end.
-    ///   - stepLimit: catches messages that multiply. The default is over five times the reference's longest run.
+    ///   - stepLimit: stops message storms. The default is over five times the reference's longest run.
     package init(
         _ cluster: Subject.Type, _ setup: Subject.Setup, isUnreliable: Bool = false, timeLimit: Duration,
         stepLimit: Int = 1_000_000, judge: Judge = .strict, body: @escaping @Sendable (Subject) async throws -> Void
@@ -44,7 +44,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
         let world = world(seed: seed, isRecorded: isRecorded, choices: choices)
         let audit = LabEnvironment.current.audit
         if audit != nil { world.findings.bounds = [] }
-        // Only a recorded run is reported in full, and a game has its own view of the servers.
+        // Only a recorded run is reported in full, and `labs play` has its own view of the servers.
         let showsVariables: Bool = isRecorded && willStart == nil
         var finalVariables: ServerVariables?
         if showsVariables {
@@ -60,7 +60,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
             seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
         (result.citation, result.warnings) = (failure?.citation, warnings)
         if showsVariables, let failure = result.failure {
-            // A stall lasts until the end of the run, and a book of choices can be used only once.
+            // Rerun to capture the variables at an earlier failure. A stall needs no rerun, because it lasts until the
+            // end. A run with a `ChoiceBook` allows none, because a `ChoiceBook` can be used only once.
             let isOver: Bool = finalVariables == nil || failure.lastEvent != nil && failure.severity != .liveness
             result.variables =
                 isOver && choices == nil
@@ -125,7 +126,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             tolerated.append(last)
             failure = nil
         }
-        // What went wrong before a stall may be worse than the stall, and is often its cause.
+        // A safety violation before a stall is more serious than the stall, and is often its cause.
         let mayHideHarm: Bool = world.revision.looksForHarmAfterStalls && failure?.severity != .safety
         if failure == nil || mayHideHarm, let found = cluster.verdict, !checks.excludes(found),
             failure == nil || found.severity == .safety

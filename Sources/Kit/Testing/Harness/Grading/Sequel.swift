@@ -1,13 +1,13 @@
-/// What a precursor of harm costs if nothing else goes wrong.
+/// The penalty for a precursor of harm, such as a forgotten vote, if nothing else goes wrong.
 enum PrecursorCost: Sendable {
     case warning
-    /// The test fails and its lab is capped, but it keeps its points.
+    /// The test fails but keeps its points, and the lab's score is capped.
     case cap
-    /// The test also loses its points, because it is about that requirement.
+    /// The test also loses its points, because it targets the violated requirement.
     case capAndPoints
 }
 
-/// How a test went on after a precursor of harm.
+/// The outcome of the rest of a test after a precursor of harm, such as a forgotten vote.
 struct Sequel: Sendable {
     let cost: PrecursorCost
     let digest: String
@@ -29,12 +29,12 @@ struct Sequel: Sendable {
 extension Series {
     /// If a precursor has ended a seed's runs, repeats them without the invariants' checks for precursors.
     ///
-    /// Checks do not change a run, so this is the same as going on. The report and the timeline still end at the
-    /// precursor, which is nearest to the mistake.
+    /// Checks do not affect a run, so this is equivalent to continuing it. The report and the timeline still end at the
+    /// precursor, which is closest to the bug.
     func continuing(_ first: RunResult, seed: UInt64, isRecorded: Bool) -> RunResult {
         guard let precursor = first.finding, precursor.failure.kind.isPrecursor else { return first }
         let failed: any Runnable = scenario(first.seed)
-        // A test of saved moves is about whatever they lead to.
+        // A test that replays saved moves targets any violation that they cause, so it does not continue.
         guard failed.willStart == nil, let cost = failed.judge.cost(ofPrecursor: precursor.failure) else {
             return first
         }

@@ -1,7 +1,7 @@
 import Experiments
 import Simulation
 
-/// A scenario, whatever its cluster.
+/// A `Scenario` with its cluster type erased.
 package protocol Runnable: Sendable {
     var fixedSeed: UInt64? { get set }
     var checks: SafetyChecks { get set }
@@ -14,15 +14,15 @@ package protocol Runnable: Sendable {
 
 extension Scenario: Runnable {}
 
-/// The runs that grading makes for one seed of a test.
+/// The runs of a test for one seed.
 ///
-/// The first run has that seed, and each later run has a seed derived from it. A search continues until it has used its
-/// steps. A scripted test continues only if it has crash points, or has missed a `Mark`.
+/// The first run uses that seed, and later runs use seeds derived from it. A search continues until its step budget is
+/// spent. A scripted test continues only if it has crash points, or has missed a `Mark`.
 package struct Series {
     /// The most runs in which a scripted test tries to reach its marks.
     private static let attempts: Int = 5
 
-    /// The steps after which a search starts no further run; zero for a scripted test.
+    /// A search's step budget, after which it starts no further run; zero for a scripted test.
     let steps: Int
     /// Whether a missed mark causes another run.
     let retries: Bool
@@ -40,14 +40,14 @@ package struct Series {
         }
     }
 
-    /// - Returns: the run that failed, or else the first, with the marks of all. Either is listed under `seed`.
+    /// - Returns: the failed run, or else the first run with the marks of all runs. Its seed is set to `seed`.
     package func run(seed: UInt64, isRecorded: Bool = false) -> RunResult {
         var result = continuing(decisiveRun(of: seed, isRecorded: isRecorded), seed: seed, isRecorded: isRecorded)
         result.seed = seed
         return result
     }
 
-    /// An experiment concerns one run, unless it asks for the one in the series that fails.
+    /// Runs an experiment on its seed or, if `isSeries` is set, on the run that fails in that seed's series.
     package func run(_ experiment: Experiment) -> Outcome {
         var experiment = experiment
         if experiment.isSeries { experiment.seed = decisiveRun(of: experiment.seed).seed }
@@ -56,7 +56,7 @@ package struct Series {
         return outcome
     }
 
-    /// The run that fails, or else the first, under its own seed.
+    /// Returns the first failed run, or else the first run. The result keeps that run's own seed.
     package func decisiveRun(of seed: UInt64, isRecorded: Bool = false) -> RunResult {
         func run(_ seed: UInt64, isRecorded: Bool) -> RunResult {
             scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: nil)

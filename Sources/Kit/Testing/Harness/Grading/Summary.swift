@@ -68,7 +68,7 @@ struct Summary {
         return ["Warnings, which cost no points"]
             + warnings.flatMap { citation, tests in
                 let runs = counted(tests.reduce(0) { $0 + $1.runs.runs }, "run")
-                // A test that passes shows the warning's own report.
+                // Prefer a test that passed, because only its replay reports the warning in full.
                 let example = tests.first { $0.entry.failures.isEmpty } ?? tests[0]
                 return Report.wrapped(citation.line, indent: 2) + [
                     "      in \(runs) of \(counted(tests.count, "test")). Replay one with:",

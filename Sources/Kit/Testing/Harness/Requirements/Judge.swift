@@ -10,7 +10,7 @@ package struct Judge: Sendable {
     private let profile: Profile
     /// The test's position in its lab. Nil for an added test, such as a hidden one.
     let position: Int?
-    /// A kind of finding that always ends the run, so that `labs shrink` and `labs why` can examine a slip.
+    /// A kind of finding to treat as fatal, so that `labs shrink` and `labs why` can examine a non-fatal one.
     var target: LabFailure.Kind?
 
     /// - Parameter test: `Target.Class/method`.
@@ -20,11 +20,11 @@ package struct Judge: Sendable {
     }
 
     var isMITs: Bool { rubric.isMITs(test) }
-    /// Whether somebody has added the test to the lab, as with a hidden one. Games and measurements are no tests.
+    /// Whether this is an added test, such as a hidden one. False for `labs play` and for measurements.
     var isAdded: Bool { position == nil && test.method.hasPrefix("test") }
     var revision: Revision { profile.revision }
 
-    /// Decides what a finding does. maintaining.md has this function and `cost(ofPrecursor:)` as a table.
+    /// Decides the effect of a finding. A table in maintaining.md summarises this and `cost(ofPrecursor:)`.
     func ruling(on finding: LabFailure, in circumstances: Circumstances) -> Ruling {
         // MIT's tester checks progress less often, and its tests end before the recovery.
         let isBeyondMIT = profile.name == .mit && isMITs && finding.severity == .liveness && !finding.isOfConduct
@@ -34,7 +34,7 @@ package struct Judge: Sendable {
         // An adversary makes any bound on time or cost meaningless.
         if circumstances.contains(.underAdversary), finding.severity != .safety { return .ignored }
         if profile.name == .strict || finding.kind == target { return .fatal }
-        // What an added test checks for itself always fails it.
+        // An added test's own checks are always fatal.
         if position == nil { return finding.isOfRule && finding.severity.isSlip ? .warning : .fatal }
         guard finding.severity.isSlip else { return isBeyondMIT ? .warning : .fatal }
 
@@ -46,8 +46,8 @@ package struct Judge: Sendable {
         return isAboutIt && !isAdvice || profile.name == .mit && requirement.isMITs && isMITs ? .charged : .warning
     }
 
-    /// What a precursor costs if the rest of its test passes.
-    /// - Returns: nil if the test does not go on after this finding.
+    /// The penalty for a precursor, such as a forgotten vote, if the rest of the test passes.
+    /// - Returns: nil if the test does not continue after this finding.
     func cost(ofPrecursor finding: LabFailure) -> PrecursorCost? {
         guard revision.continuesAfterPrecursors, profile.name != .strict, finding.kind.isPrecursor, finding.isOfRule
         else { return nil }

@@ -11,7 +11,7 @@ struct PropertyDump {
     private static let longestValue: Int = 400
     private static let longestDump: Int = 3000
     private static let mostObjects: Int = 40
-    /// A table must be sorted, so of a larger one only the size is shown.
+    /// Larger dictionaries and sets show only their size, because showing elements requires sorting them.
     private static let largestTable: Int = 200
 
     init(of server: Any, named name: String) {

@@ -1,7 +1,7 @@
 import GradePolicy
 
-/// The stored properties of a solution's object, and of the solution's types within it. No contract asks a server for
-/// its store or its `matchIndex`, so reports and `labs play` find them by reflection.
+/// The stored properties of a solution's object, including nested ones. The labs' protocols do not expose a server's
+/// store or its `matchIndex`, so reports and `labs play` find them by reflection.
 package struct StoredProperties {
     package typealias Property = (name: String, value: Any)
 

@@ -120,8 +120,7 @@ package final class ClusterView {
     var acceptsLibraryHabits: Bool = false
     /// Whether Log Matching is checked, so that an unchanged entry proves that the earlier ones are unchanged.
     var reliesOnLogMatching: Bool = true
-    /// Whether logs may hold a leader's no-op that `inspect()` leaves out. See `HiddenEntries`.
-    var mayHideEntries: Bool = false
+    var hiddenEntries: HiddenEntries = HiddenEntries()
     /// Receives evidence that proves nothing by itself.
     var hint: (String) -> Void = { _ in }
 
@@ -252,6 +251,7 @@ package final class ClusterView {
     func noteRequest(of server: Int) {
         let state = servers[server].state
         if state.role == .leader { announcedTerms.insert(state.term) }
+        if state.role == .candidate { hiddenEntries.noteCandidate(server, servers[server]) }
     }
 
     /// A request from another server arrives.
@@ -319,6 +319,7 @@ package final class ClusterView {
             // The same step may have cut its log, and a server that lost its term in a crash is a candidate twice.
             let known = candidates[state.term]?[server] ?? (change.isRestart ? state : change.before).logEnd
             candidates[state.term, default: [:]][server] = max(known, state.logEnd)
+            if change.concernsElections, !change.isRestart { hiddenEntries.noteCandidate(server, servers[server]) }
         }
         for index in change.newlyCommitted where index == committed.count + 1 {
             let term = servers[server].logTerms[index - 1]

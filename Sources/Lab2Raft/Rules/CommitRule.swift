@@ -31,7 +31,7 @@ final class CommitRule: ChangeRule {
         guard let term = cluster.term(at: leader.commitIndex, on: change.server) else { return }
         if isStored(leader.commitIndex, term) {
             guard let rival = rival(toEntryAt: leader.commitIndex, term: term, in: cluster) else { return }
-            if cluster.mayHideEntries { return cluster.hint(HiddenEntries.hint) }
+            if cluster.hiddenEntries.excusesCommit(change, entryTerm: term, in: cluster) { return }
             throw LabFailure(
                 .committedOldTerm, nodes: [change.server, rival], term: leader.term, index: leader.commitIndex,
                 section: "5.4.2",
@@ -57,7 +57,7 @@ final class CommitRule: ChangeRule {
             question: """
                 After a successful reply, is matchIndex the prevLogIndex of that request plus the number of its \
                 entries? It must not depend on the current nextIndex or log. Does a follower reply with success only \
-                if it stores the entries?
+                if it stores the entries? Does a new leader reset every matchIndex to 0?
                 """)
     }
 
@@ -96,7 +96,7 @@ final class CommitRule: ChangeRule {
                 ? "The leader has no vote in that membership. Does it still count its own copy?"
                 : """
                 Does the leader count only voters, according to the last membership in its log, and each group \
-                separately? Does matchIndex cover only what a follower has confirmed?
+                separately? Does matchIndex cover only what a follower has confirmed? Does a new leader reset it to 0?
                 """)
     }
 }

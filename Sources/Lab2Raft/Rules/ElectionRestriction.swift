@@ -17,10 +17,7 @@ final class ElectionRestriction: ChangeRule {
         let kept = change.firstChangedIndex.map { $0 - 1 } ?? voter.lastIndex
         let keptTerm: Int = cluster.term(at: kept, on: change.server) ?? 0
         guard end < ClusterView.LogEnd(index: kept, term: keptTerm) else { return }
-        // The candidate's log may really end with the no-op of a later leader.
-        if cluster.mayHideEntries, cluster.leaders.keys.contains(where: { $0 > keptTerm && $0 < voter.term }) {
-            return cluster.hint(HiddenEntries.hint)
-        }
+        if cluster.hiddenEntries.excusesVote(change, for: candidate, lastTerm: keptTerm, in: cluster) { return }
         throw LabFailure(
             .votedForOutdated, nodes: [change.server, candidate], term: voter.term, section: "5.4.1",
             message: """

@@ -1,29 +1,81 @@
 import LabKit
 import SimulatedWorld
 
-/// Notices a solution whose `inspect()` may leave out entries, such as a no-op that it also hides from its service.
+/// Finds a leader's no-op that a server has saved, but that its `inspect()` and `logTerm(at:)` leave out.
 ///
-/// The sign is a new leader whose saved state grows while it reports no change. That is a guess, so it only excuses
-/// findings, and never causes one.
+/// Such an entry can justify a vote or a commit that looks unsafe. The disks are read only then, and the entry must be
+/// on the very servers that the vote or the commit depends on.
 struct HiddenEntries {
-    static let hint: String = """
-        a vote or a commit looked unsafe, but was not reported. A new leader saved more than its inspect() showed, so \
-        a hidden no-op may explain it. Do inspect() and logTerm(at:) count every entry of the log?
-        """
+    /// A server's log at one moment, as it was saved and as it was reported.
+    private struct Log {
+        let saved: Block
+        let reported: ClusterView.Server
 
-    /// Each server's latest state as a candidate or as a leader without entries of its term, and what it had saved.
-    private var latest: [(state: RaftState, storage: Storage)?]
+        /// The first of some terms of which the saved log has an entry.
+        func firstSavedTerm(among terms: [Int]) -> Int? {
+            guard !terms.isEmpty else { return nil }
+            let columns: [[Int]] = SavedColumns.read(saved.bytes { _ in })
+            return terms.first { term in columns.contains { $0.contains(term) && matches($0, before: term) } }
+        }
 
-    init(size: Int) {
-        latest = Array(repeating: nil, count: size)
+        /// Whether a column has the term of each reported entry, and at most one no-op for each term. That tells the
+        /// log from other lists. Later entries may be unsaved, and a snapshot may have replaced earlier ones.
+        private func matches(_ column: [Int], before end: Int) -> Bool {
+            let start: Int = reported.logTerms.prefix(max(0, reported.state.snapshotIndex)).last ?? 0
+            var surplus: [Int: Int] = [:]
+            for term in column where term > start && term < end { surplus[term, default: 0] += 1 }
+            for term in reported.logTerms where term > start && term < end { surplus[term, default: 0] -= 1 }
+            return surplus.values.allSatisfy { $0 == 0 || $0 == 1 }
+        }
     }
 
-    /// Whether the step that has just ended may have saved an entry that the server does not report.
-    mutating func maySave(_ server: Int, _ state: RaftState, on disk: SimulatedDisk) -> Bool {
-        guard state.role != .follower, state.lastTerm < state.term else { return false }
-        defer { latest[server] = (state, disk.storage) }
-        guard var before = latest[server], before.storage.raftState !== disk.storage.raftState else { return false }
-        before.state.role = .leader
-        return before.state == state && disk.size(of: \.raftState) > before.storage.raftState.bytes { _ in }.count
+    /// Raft's state on a server's disk.
+    var savedState: (_ server: Int) -> Block = { _ in Block(bytes: []) }
+    /// Receives a warning for each vote or commit that is excused.
+    var didExcuse: (LabFailure) -> Void = { _ in }
+    /// Each candidate's log by term, because the log may be overwritten before a vote request arrives.
+    private var candidates: [Int: [Int: Log]] = [:]
+
+    mutating func noteCandidate(_ server: Int, _ reported: ClusterView.Server) {
+        let log: Log = Log(saved: savedState(server), reported: reported)
+        candidates[reported.state.term, default: [:]][server] = log
+    }
+
+    /// Whether a quorum stores a no-op of the leader's term, which commits the older entry before it.
+    func excusesCommit(_ change: Change, entryTerm: Int, in cluster: ClusterView) -> Bool {
+        let leader: RaftState = change.after
+        let isOnQuorum: Bool = cluster.canCommit(for: change.server) { server in
+            cluster.term(at: leader.commitIndex, on: server) == entryTerm
+                && log(of: server, in: cluster).firstSavedTerm(among: [leader.term]) != nil
+        }
+        guard isOnQuorum else { return false }
+        let action: String = "committed index \(leader.commitIndex), an entry of the older term \(entryTerm)"
+        warn(change, action, holder: "a quorum", entryTerm: leader.term, in: cluster)
+        return true
+    }
+
+    /// Whether the candidate's log ended with a no-op of a newer term than the voter's last entry.
+    func excusesVote(_ change: Change, for candidate: Int, lastTerm: Int, in cluster: ClusterView) -> Bool {
+        let terms: [Int] = cluster.leaders.keys.filter { $0 > lastTerm && $0 < change.after.term }.sorted(by: >)
+        let log: Log = candidates[change.after.term]?[candidate] ?? log(of: candidate, in: cluster)
+        guard let term = log.firstSavedTerm(among: terms) else { return false }
+        let name: String = cluster.name(candidate)
+        warn(change, "voted for \(name), whose log looks outdated", holder: name, entryTerm: term, in: cluster)
+        return true
+    }
+
+    private func log(of server: Int, in cluster: ClusterView) -> Log {
+        Log(saved: savedState(server), reported: cluster.servers[server])
+    }
+
+    private func warn(_ change: Change, _ action: String, holder: String, entryTerm: Int, in cluster: ClusterView) {
+        didExcuse(
+            LabFailure(
+                .extraEntry, nodes: [change.server], term: change.after.term, section: "5.4",
+                message: """
+                    \(cluster.name(change.server)) \(action). That was accepted as safe only because \(holder) had \
+                    saved an entry of term \(entryTerm) that inspect() leaves out.
+                    """,
+                question: "Do inspect() and logTerm(at:) count every entry of the log, including a leader's no-op?"))
     }
 }

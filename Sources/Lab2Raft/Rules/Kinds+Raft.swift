@@ -114,8 +114,8 @@ extension LabFailure.Kind {
     /// A server voted for a candidate whose log is less up-to-date than its own (section 5.4.1).
     ///
     /// Sound because it compares the most up-to-date log that the candidate can have announced with the part of the
-    /// voter's log that the step did not change. If `inspect()` seems to leave out no-ops, a vote that one of them
-    /// could justify is only a hint.
+    /// voter's log that the step did not change. A newer no-op that the candidate had saved counts, even if
+    /// `inspect()` leaves it out.
     public static let votedForOutdated = Self(precursor: "votedForOutdated")
     /// A leader committed an entry that no majority stores (section 5.3).
     ///
@@ -127,7 +127,8 @@ extension LabFailure.Kind {
     /// 8).
     ///
     /// Sound because it names a server that lacks the entry, and whose log would win it the votes of a quorum. No such
-    /// server exists if every server stores the entry. If `inspect()` seems to leave out no-ops, it is only a hint.
+    /// server exists if every server stores the entry. A no-op of the leader's term that a quorum has saved counts,
+    /// even if `inspect()` leaves it out.
     public static let committedOldTerm = Self(precursor: "committedOldTerm")
     /// A snapshot does not match its index or term (section 7).
     ///

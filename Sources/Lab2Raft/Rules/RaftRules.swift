@@ -23,7 +23,6 @@ package final class RaftRules: LifeObserver, StepObserver {
     package private(set) var monitor: SafetyMonitor?
     package var areChecked: Bool { monitor != nil }
     private var outside: StateOutsideDisk
-    private var hiddenEntries: HiddenEntries
     /// Nil until a message seems to have left before a save.
     private var durableQuorum: DurableQuorum?
     /// Each server's disk when its latest message left.
@@ -69,7 +68,6 @@ package final class RaftRules: LifeObserver, StepObserver {
         probes = Array(repeating: nil, count: group.size)
         monitor = stage.map { SafetyMonitor(names: group.names, stage: $0, checks: group.world.checks) }
         outside = StateOutsideDisk(names: group.names)
-        hiddenEntries = HiddenEntries(size: group.size)
         trialChoices = group.world.stream(for: "trials")
         sent = Array(repeating: nil, count: group.size)
         earlierDisks = Array(repeating: nil, count: group.size)
@@ -83,6 +81,8 @@ package final class RaftRules: LifeObserver, StepObserver {
         monitor.didSlip = { [unowned self] in violate($0) }
         monitor.didSuspect = { [unowned self] in investigate($0) }
         monitor.cluster.hint = { [unowned world] in world.hint($0) }
+        monitor.cluster.hiddenEntries.savedState = { [disks] in disks[$0].storage.raftState }
+        monitor.cluster.hiddenEntries.didExcuse = { [unowned self] in world.noteExcuse(withMachineNumbers($0)) }
         monitor.cluster.acceptsLibraryHabits = world.revision.acceptsLibraryHabits
         world.enforces(TermExchange.patience, .termIgnored)
         world.enforces(TermExchange.leadersPatience, .termIgnored)
@@ -175,7 +175,6 @@ package final class RaftRules: LifeObserver, StepObserver {
         guard areChecked || record != nil, let probe = probes[server] else { return }
         let state = probe.state()
         record?.look(at: server, state, probe)
-        if hiddenEntries.maySave(server, state, on: disks[server]) { monitor?.cluster.mayHideEntries = true }
         let before = durableQuorum?.cluster.committed.count
         check { (monitor) throws(LabFailure) in
             try monitor.look(
@@ -357,11 +356,13 @@ package final class RaftRules: LifeObserver, StepObserver {
         do throws(LabFailure) { try body() } catch { violate(error) }
     }
 
+    private func violate(_ failure: LabFailure) { world.violate(withMachineNumbers(failure)) }
+
     /// The invariants identify servers by their index in the group, and reports by their machine number.
-    private func violate(_ failure: LabFailure) {
+    private func withMachineNumbers(_ failure: LabFailure) -> LabFailure {
         var failure = failure
         failure.nodes = failure.nodes.map { numbers[$0] }
-        world.violate(failure)
+        return failure
     }
 }
 

@@ -137,17 +137,6 @@ final class ElectionRulesTests: XCTestCase {
         }
     }
 
-    func testAHiddenEntryExcusesAVoteOnlyIfItsTermHadALeader() throws {
-        for hadLeader in [true, false] {
-            var story = Story()
-            story.cluster.mayHideEntries = true
-            if hadLeader { try story.elect(0, voters: [2], term: 2, log: [1]) }
-            try story.step(0, .candidate, term: 3, vote: 0, log: [1])
-            try story.step(1, term: 2, log: [1, 1])
-            XCTAssertEqual((try? story.step(1, term: 3, vote: 0, log: [1, 1])) != nil, hadLeader)
-        }
-    }
-
     func testAReleasedVoteElectsNobody() throws {
         var story = Story()
         try story.step(0, .candidate, term: 1, vote: 0)

@@ -14,4 +14,6 @@ extension Revision {
     package var waitsLongerAfterStaleRefusal: Bool { self >= .second }
     /// Whether the power fails so often in 2C's chaos that most runs have a failure between two saves of one step.
     package var cutsPowerOften: Bool { self >= .third }
+    /// Whether the search lets two rivals compete for the same voters, so that a wrong vote or commit leads to harm.
+    package var searchesWithRivals: Bool { self >= .fourth }
 }

@@ -101,6 +101,7 @@ package final class Adversary: @unchecked Sendable {
         // A run that begins with faults has an election without any leader before it.
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
+        if model.hasRivals { try await playRivals() }
         // A follower that is cut off would depose a leader that has to stay.
         if let demand, world.revision.demandsProgressOfBareQuorums, model.separatesServers, dice.chance(0.7) {
             try await healBareQuorums(demanding: demand)

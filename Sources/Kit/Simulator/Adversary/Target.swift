@@ -23,6 +23,8 @@ package struct FaultModel {
     package var repeatsClientRequests: Bool = true
     /// Whether a server also gets a request whenever it asks for votes. It suits clients that need no message.
     package var asksCandidates: Bool = false
+    /// Whether a run may end with two rivals that compete for the same voters. The members must be fixed.
+    package var hasRivals: Bool = false
 
     package init(
         _ subject: Subject, crashes: Bool = true, separatesServers: Bool = true, clocks: Clocks = .slowFollowers

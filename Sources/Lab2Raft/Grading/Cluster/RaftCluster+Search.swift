@@ -22,7 +22,8 @@ extension RaftCluster {
             let isTiny = stage > .election && random.chance(0.06)
             return Setup(servers: isTiny ? random.pick(1, 2) : random.pick(3, 3, 3, 4, 5, 5, 5, 5, 7), stage: stage)
         } attack: { cluster in
-            let model = FaultModel(.log, crashes: stage == .persistence)
+            var model = FaultModel(.log, crashes: stage == .persistence)
+            model.hasRivals = cluster.world.revision.searchesWithRivals && !hasSnapshots
             let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
             if hasSnapshots { cluster.snapshotInterval = adversary.dice.pick(1, 2, 3, 5, 10) }
             let submit = cluster.randomCommands(adversary.dice)

@@ -287,8 +287,9 @@ package final class ClusterView {
         requestKinds.didBringVote(request)
     }
 
-    /// A follower may give up its vote for a candidate that has lost. That is itself, unless it led the term. Or it is
-    /// any server but the term's leader, because a second leader would need one of that leader's voters.
+    /// A follower may give up its vote for a candidate that has lost. It may release its vote for itself unless it led
+    /// the term. Once the term has a leader, it may release a vote for any other server, because a second leader would
+    /// need one of that leader's voters.
     private func releaseVote(of server: Int, _ state: RaftState) {
         let (term, leader) = (state.term, leaders[state.term])
         guard state.role == .follower, let candidate = votes[term]?[server], candidate != state.votedFor,
@@ -329,7 +330,7 @@ package final class ClusterView {
 }
 
 extension RaftState {
-    /// Whether a server is no candidate, and yet has no vote to give in its term.
+    /// Whether a follower has voted for itself, so that it cannot vote for a candidate in its term.
     func abstains(as server: Int) -> Bool { role == .follower && votedFor == server }
 
     var logEnd: ClusterView.LogEnd { ClusterView.LogEnd(index: lastIndex, term: lastTerm) }

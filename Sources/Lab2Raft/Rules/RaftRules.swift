@@ -292,7 +292,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         } else {
             monitor?.willSend(message, from: server)
         }
-        guard isRafts(message.method, message.arguments), message.isReply || sent[server]?.isReply != true else {
+        guard belongsToRaft(message.method, message.arguments), message.isReply || sent[server]?.isReply != true else {
             return
         }
         sent[server] = message
@@ -301,7 +301,7 @@ package final class RaftRules: LifeObserver, StepObserver {
     package func handlerWillBegin(at server: Int, from caller: Int?, _ method: any Method.Type, arguments: [UInt8]) {
         guard areChecked else { return }
         if caller == nil { clientsRequests.insert(ObjectIdentifier(method)) }
-        if isRafts(method, arguments) { begun = (server, world.simulator.steps) }
+        if belongsToRaft(method, arguments) { begun = (server, world.simulator.steps) }
         guard let caller, caller != server else { return }
         let request = Request(sender: caller, method: method, arguments: arguments) {
             (method as? any LabelledMethod.Type)?.terms(in: arguments) ?? []
@@ -327,7 +327,7 @@ package final class RaftRules: LifeObserver, StepObserver {
 
     /// Whether a request or its reply may reveal Raft's persistent state. A client's request does not, and neither does
     /// one without a term if other requests have one.
-    private func isRafts(_ method: any Method.Type, _ arguments: [UInt8]) -> Bool {
+    private func belongsToRaft(_ method: any Method.Type, _ arguments: [UInt8]) -> Bool {
         carriesTerm(method, arguments)
             || !clientsRequests.contains(ObjectIdentifier(method)) && !kinds.contains(where: \.carriesTerm)
     }

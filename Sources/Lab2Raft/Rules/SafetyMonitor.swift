@@ -72,7 +72,7 @@ package final class SafetyMonitor {
             + StateOutsideDisk.sources + HighestCommitIndex.sources
     }
 
-    /// Each rule once.
+    /// All invariants, without duplicates.
     var rules: [any Rule] {
         var seen: Set<ObjectIdentifier> = []
         let lists: [[any Rule]] = [
@@ -97,7 +97,7 @@ package final class SafetyMonitor {
         let vote = keptVotes.correct(&state, of: server, isRestart: isRestart, sender: request?.sender, in: cluster)
         if keepsVotes { electionTimeout.seesVotes = false }
         let commit = highestCommitIndex.correct(&state, of: server, isRestart: isRestart, in: cluster)
-        try askRules(about: server, state, isRestart: isRestart, time: time, handling: request, logTerm: logTerm)
+        try checkInvariants(about: server, state, isRestart: isRestart, time: time, handling: request, logTerm: logTerm)
         if let vote { try raise(vote.naming(request, to: server, isRestart: false, in: cluster)) }
         if let commit { try raise(commit.naming(request, to: server, isRestart: false, in: cluster)) }
     }
@@ -108,7 +108,7 @@ package final class SafetyMonitor {
         didSlip(failure)
     }
 
-    private func askRules(
+    private func checkInvariants(
         about server: Int, _ state: RaftState, isRestart: Bool, time: VirtualTime, handling request: Request?,
         logTerm: (Int) -> Int?
     ) throws(LabFailure) {

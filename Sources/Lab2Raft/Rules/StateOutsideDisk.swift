@@ -35,7 +35,7 @@ struct StateOutsideDisk {
         onEmptyDisk[server] = InitialState(storage: Storage(), raft: raft, service: service, isEmpty: true)
     }
 
-    /// A server was created on a copy of its disk.
+    /// Records the state with which a server started on a copy of its disk.
     mutating func remember(_ server: Int, _ storage: Storage, _ raft: RaftState) {
         onOlderDisk[server] = InitialState(storage: storage, raft: raft, service: nil, isEmpty: false)
     }

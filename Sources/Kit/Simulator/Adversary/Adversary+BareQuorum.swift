@@ -59,7 +59,7 @@ extension Adversary {
         let receives = dice.chance(0.7)
         say("\(world.names[laggard]) cannot \(receives ? "send to" : "communicate with") the other servers")
         messages.isBlocked = { sender, receiver, _ in sender == laggard || !receives && receiver == laggard }
-        // The leader's own snapshot would make it start afresh with this server.
+        // A snapshot on the leader would replace its outdated `nextIndex` for this server.
         target.holdSnapshots?(true)
         defer { target.holdSnapshots?(false) }
         for _ in 0..<dice.pick(1, 1, 2, 4) { try await complete(.write, at: leader) }
@@ -72,7 +72,7 @@ extension Adversary {
         return dice.chance(0.8) ? [laggard, leader] : [laggard]
     }
 
-    /// Draws a quorum that can spare no server, with the given servers if possible. Nil if the group has none.
+    /// Draws a minimal quorum, with the given servers if possible. Nil if the group has none.
     private func bareQuorum(of group: Target, with needed: [Int]) -> [Int]? {
         let subsets = group.servers.reduce([[Int]()]) { subsets, server in subsets + subsets.map { $0 + [server] } }
         let quorums = subsets.filter(group.isQuorum)

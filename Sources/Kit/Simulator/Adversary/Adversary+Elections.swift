@@ -9,16 +9,16 @@ extension Adversary {
         let former = target.leaders.first
         let excluded = target.servers.count > 2 && dice.chance(0.4) ? [former].compactMap(\.self) : []
         let possible = target.servers.filter { $0 != former && target.runs($0) }
-        let (known, hopeful) = (
+        let (known, electable) = (
             possible.filter(recent.suffix(4).contains), possible.filter { canWin($0, without: excluded) }
         )
         // Voters must also refuse a candidate that cannot win.
         guard
-            let candidate = chosen ?? dice.pick(from: dice.pick(hopeful, hopeful, hopeful, known, possible))
+            let candidate = chosen ?? dice.pick(from: dice.pick(electable, electable, electable, known, possible))
                 ?? possible.first
         else { return }
         if let former, dice.chance(0.4) {
-            // Others have its last entries, and it does not learn that before it is deposed.
+            // The followers store the leader's last entries, but it is deposed before it finds out.
             connect(former, to: dice.some(of: target.others(than: former), dice.pick(1, 0.5)), from: [])
             work(former)
             try await waitBriefly()
@@ -42,7 +42,7 @@ extension Adversary {
         connect(loser, to: voters, from: dice.some(of: voters, 0.5))
         try await startElection(at: loser)
         try await wait(.milliseconds(30))
-        crashNowAndThen()
+        maybeRestartServer()
         // A voter that is asked again must remember its vote.
         try await elect(winner, excluding: dice.chance(0.6) ? [loser] + voters : [loser], asksAll: dice.chance(0.5))
         if target.leads(winner), dice.chance(0.85) {
@@ -115,7 +115,7 @@ extension Adversary {
             administer(dice.chance(0.7) ? leader : anyServer())
             try await waitBriefly()
         }
-        // The leader may count replies of different times together.
+        // The leader may wrongly add up replies from different rounds.
         if dice.chance(0.2) {
             for _ in 0..<dice.number(in: 1...3) {
                 let follower = dice.sample(1, of: others)
@@ -150,7 +150,7 @@ extension Adversary {
     func replace(_ leader: Int, with side: [Int] = []) async throws {
         let (target, term) = (target, target.term(of: leader))
         let isReplaced = { target.leaders.first.map(target.term) ?? 0 > term }
-        crashNowAndThen()
+        maybeRestartServer()
         if !isReplaced() { try await wait(.milliseconds(1500), until: isReplaced) }
         // The new leader is slow to take over while clients already ask it, or the old one.
         if dice.chance(0.25), let successor = target.leaders.first, successor != leader {
@@ -189,7 +189,7 @@ extension Adversary {
         connect(candidate, to: needed + more, from: needed + dice.some(of: more, dice.pick(1, 1, 0.5)))
         try await startElection(at: candidate)
         releaseLate(dice.pick(0, 0.5, 1)) { $0.message.receiver == candidate }
-        crashNowAndThen()
+        maybeRestartServer()
         let hasWon = { target.leaders.first == candidate }
         if !hasWon() { try await wait(.milliseconds(50), until: hasWon) }
         guard canWin, !hasWon() else { return }

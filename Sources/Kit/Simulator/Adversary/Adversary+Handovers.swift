@@ -49,7 +49,7 @@ extension Adversary {
         let others: [Int] = target.others(than: leader)
         connect(leader, to: others, from: [])
         for _ in 0..<dice.number(in: 1...3) {
-            if let client = lead(.write, to: leader, avoiding: []) { setPatient(true, client) }
+            if let client = steer(.write, to: leader, avoiding: []) { setPatient(true, client) }
         }
         try await waitForRoundTrips(target.servers.count + 3)
         guard let successor = dice.pick(from: others.filter { canWin($0, without: [leader]) }) else { return }
@@ -75,10 +75,10 @@ extension Adversary {
             number, { sender, receiver, isReply in isReply && receiver == leader && target.contains(sender) }
         )
         // The first read may make the leader append an entry of its term.
-        lead(.read, to: leader, avoiding: others)
+        steer(.read, to: leader, avoiding: others)
         try await waitForRoundTrips(others.count / 2 + 2)
         messages.meeting = MessageFaults.Meeting(server: leader)
-        for _ in 0..<4 { lead(.read, to: leader, avoiding: others) }
+        for _ in 0..<4 { steer(.read, to: leader, avoiding: others) }
         try await waitForRoundTrips(others.count / 2 + 1)
         messages.capture = nil
         releaseLate(1) { $0.move == number }
@@ -100,7 +100,7 @@ extension Adversary {
         messages.copying = (number, leader)
         // Only some clients read at a follower.
         for follower in (others + others).prefix(4) {
-            lead(.read, to: follower, avoiding: target.others(than: follower))
+            steer(.read, to: follower, avoiding: target.others(than: follower))
         }
         try await waitForRoundTrips(others.count + 3)
         (messages.capture, messages.copying) = (nil, nil)
@@ -108,10 +108,10 @@ extension Adversary {
         messages.isBlocked = { sender, receiver, _ in (sender == leader) != (receiver == leader) }
         try await wait(.milliseconds(1500)) { target.leaders.first != leader }
         guard let successor = target.leaders.first, successor != leader else { return }
-        if let writer = lead(.write, to: successor, avoiding: [leader]) {
+        if let writer = steer(.write, to: successor, avoiding: [leader]) {
             for _ in 0..<others.count + 5 where busyClients.contains(writer) { try await waitForRoundTrips(1) }
         }
-        for _ in 0..<3 { lead(.read, to: leader, avoiding: others) }
+        for _ in 0..<3 { steer(.read, to: leader, avoiding: others) }
         try await waitForRoundTrips(others.count + 1)
         for areReplies in [false, true] {
             releaseLate(1) { $0.move == number && $0.message.isReply == areReplies }
@@ -130,7 +130,7 @@ extension Adversary {
     /// Makes a request whose client cannot reach some servers for a moment, and loses no reply.
     /// - Returns: the client's machine; nil if no client was free, or the lab has none.
     @discardableResult
-    private func lead(_ kind: Request, to server: Int, avoiding avoided: [Int]) -> Int? {
+    private func steer(_ kind: Request, to server: Int, avoiding avoided: [Int]) -> Int? {
         latestClient = nil
         work(server, kind)
         guard let client = latestClient else { return nil }

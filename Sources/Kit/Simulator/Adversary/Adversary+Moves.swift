@@ -46,7 +46,7 @@ extension Adversary {
         return dice.chance(0.3) ? dice.pick(from: leaders) ?? leaders[0] : leaders[0]
     }
 
-    /// Any server of the group, with a bias for those that earlier moves were about.
+    /// Any server of the group, with a bias towards those that earlier moves attacked.
     func anyServer() -> Int {
         let known = recent.suffix(3).filter(target.contains)
         return dice.pick(from: !known.isEmpty && dice.chance(0.4) ? Array(known) : target.servers) ?? target.servers[0]
@@ -61,7 +61,7 @@ extension Adversary {
         for client in busyClients where dice.chance(0.8) { wake(client) }
     }
 
-    /// Blocks the messages within the group, except those to and from one server that are named.
+    /// Blocks all messages within the group, except those from one server to `receivers` and from `senders` to it.
     func connect(_ server: Int, to receivers: [Int], from senders: [Int]) {
         let target = target
         say("\(world.names[server]) reaches \(names(receivers)) and receives from \(names(senders))")
@@ -83,7 +83,7 @@ extension Adversary {
             if dice.chance(0.15) { administer?(server) }
             releaseLate(dice.pick(0, 0, 0.5, 1)) { $0.message.receiver == server }
             try await waitAWhile()
-            crashNowAndThen()
+            maybeRestartServer()
         }
     }
 
@@ -91,7 +91,7 @@ extension Adversary {
     func separate(_ side: [Int]) {
         let target = target
         let (losesOutgoing, losesIncoming) = dice.chance(0.25) ? dice.pick((true, false), (false, true)) : (true, true)
-        // A server on both sides, or another group, can carry news across.
+        // A server on both sides, or another group, can relay information across the partition.
         let bridges = dice.chance(0.08) ? [anyServer()] : []
         let reachesOtherGroups = dice.chance(0.6)
         say(
@@ -135,7 +135,7 @@ extension Adversary {
         try await waitBriefly()
     }
 
-    func crashNowAndThen() {
+    func maybeRestartServer() {
         if dice.chance(swarm.crashing) { target.restart(anyServer()) }
     }
 

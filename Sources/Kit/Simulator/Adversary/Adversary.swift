@@ -12,9 +12,9 @@ package final class Adversary: @unchecked Sendable {
 
     /// No move starts after this time or this many steps, which leaves enough of both for recovery.
     private static let limit: (time: Double, steps: Int) = (45, 100_000)
-    /// The most times that an arrival leads to a command. Nothing waits for a log's commands, so without a limit the
-    /// messages of each could lead to more than one new one.
-    private static let mostLoad: Int = 1000
+    /// The maximum number of commands that arriving messages trigger. No client waits for Raft's commands, so without a
+    /// limit they could multiply.
+    private static let maximumLoad: Int = 1000
 
     /// The kind of request that the adversary wants from a client. A read is of what was written last.
     package enum Request: Sendable { case any, read, write }
@@ -37,7 +37,7 @@ package final class Adversary: @unchecked Sendable {
     private(set) var administer: ((_ server: Int) -> Void)?
     /// The group that the current move attacks.
     var target: Target
-    /// The servers that earlier moves were about, which later moves return to.
+    /// The servers that earlier moves attacked, which later moves prefer.
     var recent: [Int] = []
     /// The servers whose clocks have nearly stopped.
     var slowed: [Int] = []
@@ -83,7 +83,7 @@ package final class Adversary: @unchecked Sendable {
     /// - Parameters:
     ///   - demand: what a bare quorum must achieve in some runs, before the last servers return.
     ///   - work: makes a client's request, preferably at the server with this machine number.
-    ///   - administer: makes a request of the lab's own at that server.
+    ///   - administer: makes an administrative request at that server, such as a change of membership.
     package func run(
         demanding demand: Demand? = nil, work: @escaping (_ server: Int, Request) -> Void,
         administer: ((_ server: Int) -> Void)? = nil
@@ -98,7 +98,7 @@ package final class Adversary: @unchecked Sendable {
             messages.interrupts = { _ in false }
             (messages.capture, messages.copying, messages.meeting) = (nil, nil, nil)
         }
-        // A run that begins with faults has an election without any leader before it.
+        // The other runs inject faults into the very first election.
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
         if model.hasRivals { try await playRivals() }
@@ -172,7 +172,7 @@ package final class Adversary: @unchecked Sendable {
         if isWaking { return true }
         if !message.isReply { throttle(message.sender) }
         if model.asksCandidates, !message.isReply { askIfCandidate(message.sender) }
-        if busyClients.count < 2, model.subject != .log || load < Self.mostLoad, dice.chance(swarm.load) {
+        if busyClients.count < 2, model.subject != .log || load < Self.maximumLoad, dice.chance(swarm.load) {
             load += 1
             world.spawn { self.work(self.likelyServer()) }
         }

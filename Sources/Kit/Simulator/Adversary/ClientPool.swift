@@ -83,7 +83,7 @@ extension Adversary {
         isOver ? nil : dice.pick(from: Array(target.leaders.dropFirst())) ?? anyServer()
     }
 
-    /// Leads a client to a server: alone, with the servers on its side of a partition, or with random others.
+    /// Steers a client to a server. It can reach only that server, that side of a partition, or a random subset.
     fileprivate func client(_ client: Int, willAsk server: Int?) {
         busyClients.append(client)
         (latestClient, attempts[client], messages.detours[client]) = (client, 0, nil)

@@ -19,12 +19,12 @@ package struct Dice: Sendable {
         options.isEmpty ? nil : options[world.random(below: options.count)]
     }
 
-    /// Each option with the same probability.
+    /// Includes each option independently, with this probability.
     package func some<Option>(of options: [Option], _ probability: Double) -> [Option] {
         options.filter { _ in chance(probability) }
     }
 
-    /// So many different options, or all if there are fewer.
+    /// Draws `count` different options, or all if there are fewer.
     package func sample<Option>(_ count: Int, of options: [Option]) -> [Option] {
         var rest = options
         return (0..<max(0, min(count, options.count))).map { _ in rest.remove(at: world.random(below: rest.count)) }

@@ -9,7 +9,7 @@ final class MessageFaults: ArrivalGate {
     /// A message that will arrive late, if at all.
     struct Late {
         let message: Message
-        /// If not, the original was delivered or lost, and a copy of the request arrives.
+        /// Whether the original is held. Otherwise it was delivered or lost, and a copy of the request arrives.
         let isHeld: Bool
         /// The number of the move that captured it; nil if it was kept at random.
         let move: Int?
@@ -40,7 +40,7 @@ final class MessageFaults: ArrivalGate {
     var capture: (move: Int, matches: Links)?
     /// The server whose requests from other servers a move will repeat later, and the move's number.
     var copying: (move: Int, server: Int)?
-    /// By the client's machine.
+    /// The detours by the client's machine number.
     var detours: [Int: Detour] = [:]
     var meeting: Meeting?
     /// Called before each arrival. It returns true if the adversary wants to act first.

@@ -17,7 +17,7 @@ struct Swarm {
     let releasing: Double
     /// The probability that a client becomes active when a message arrives.
     let load: Double
-    /// The probability that a client's request is followed by one of the lab's own.
+    /// The probability that a client's request is followed by an administrative one.
     let administering: Double
     /// The probability that a client loses its replies for a while.
     let losingReplies: Double
@@ -101,7 +101,7 @@ enum Move: String, CaseIterable {
     case release
     /// Holds what a server sends for one request, and delivers it after other moves.
     case delay
-    /// Makes a request of the lab's own, such as a change of membership.
+    /// Makes an administrative request, such as a change of membership.
     case administer
     /// Pauses a client between its request and its retry, for some moves, many writes or half a minute.
     case suspend

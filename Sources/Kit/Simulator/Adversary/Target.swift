@@ -14,14 +14,14 @@ package struct FaultModel {
 
     let subject: Subject
     let crashes: Bool
-    /// If not, messages between servers are held only for a moment, so that the first leader stays.
+    /// Whether servers may be partitioned. Otherwise their messages are held only briefly, so the first leader stays.
     let separatesServers: Bool
     let clocks: Clocks
     /// Whether a client needs replies from several servers, so that it is seldom led to just one.
     package var clientsBroadcast: Bool = false
     /// Whether a client's request can arrive twice. It must not if a clerk may trust the reply to its first attempt.
     package var repeatsClientRequests: Bool = true
-    /// Whether a server also gets a request whenever it asks for votes. It suits clients that need no message.
+    /// Whether a server also gets a request whenever it asks for votes. It suits clients that call it directly.
     package var asksCandidates: Bool = false
     /// Whether a run may end with two rivals that compete for the same voters. The members must be fixed.
     package var hasRivals: Bool = false

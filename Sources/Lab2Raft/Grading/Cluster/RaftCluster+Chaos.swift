@@ -25,12 +25,12 @@ extension RaftCluster {
     public func run(_ chaos: Chaos, for duration: Duration) async throws {
         let end = world.now + duration
         while world.now < end {
-            wreakHavoc(chaos)
+            injectRandomFault(chaos)
             try await sleep(for: .milliseconds(random(below: 500)))
         }
     }
 
-    private func wreakHavoc(_ chaos: Chaos) {
+    private func injectRandomFault(_ chaos: Chaos) {
         let (server, other) = (random(below: size), random(below: size))
         switch random(below: 12) {
         case 0, 1: disconnect(server)

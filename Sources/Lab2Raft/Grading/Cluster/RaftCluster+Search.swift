@@ -54,7 +54,7 @@ extension RaftCluster {
         }
     }
 
-    /// The one of some servers that leads the newest term that they know.
+    /// The server among these that leads their newest term, if any.
     private func newestTermsLeader(among servers: [Int]) -> Int? {
         let term = servers.map { rules.lastSeen($0).term }.max()
         return servers.first { rules.lastSeen($0).role == .leader && rules.lastSeen($0).term == term }

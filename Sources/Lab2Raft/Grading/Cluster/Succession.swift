@@ -3,23 +3,23 @@ import LabKit
 import LabRPC
 import Simulation
 
-/// One leader after the other, each for a few round trips: the seed says who stands next, who hears it, whose answers
-/// it hears, and what of all that comes some terms later.
+/// Leader churn: a series of leaders that each last a few round trips. The seed chooses the next candidate, which of
+/// its requests and replies arrive, and which of them arrive some terms later.
 ///
-/// Chaos leaves it to timers who leads, and seldom interrupts a leader between two messages. But Figure 8, and most of
-/// what goes wrong in a service when leaders change, takes several leaders in a row that each get a part of their work
-/// done. A succession has dozens of them. It demands nothing by itself: the rules watch, as always.
+/// Random faults let timers choose the leader, and seldom interrupt it between two messages. But Figure 8, like most
+/// bugs in a service's handling of leader changes, needs several leaders in a row that each do part of their work. This
+/// class only produces such schedules; the invariants do the checking.
 ///
 /// Choosing leaders and partitions round by round is from Bano et al., "Twins: BFT systems made robust" (OPODIS 2021).
 package final class Succession: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// Who can talk to the server that stands or leads; the others are cut off, also from each other.
-    private struct Audience {
-        let speaker: Int
-        let hearing: [Int]
-        /// Those of the hearing whose answers arrive.
-        let heard: [Int]
+    /// The links of a candidate or leader. All other links are cut.
+    private struct Links {
+        let hub: Int
+        let receivers: [Int]
+        /// The receivers whose replies arrive.
+        let responders: [Int]
     }
 
     private let world: World
@@ -28,13 +28,13 @@ package final class Succession: @unchecked Sendable {
     private let rules: RaftRules
     private let restart: ((Int) -> Void)?
     private let network: LockStep
-    /// A former leader who is kept out of all that its successor does.
-    private var outcast: Int?
+    /// A former leader that is cut off from the next one.
+    private var excludedLeader: Int?
 
     /// Takes over the messages among the servers of a group, until `run` is over.
     /// - Parameters:
     ///   - group: the servers.
-    ///   - rules: who watches them.
+    ///   - rules: the invariants, which know each server's state.
     ///   - crashes: whether servers restart now and then.
     package init<Replica>(of group: ReplicaGroup<Replica>, watchedBy rules: RaftRules, crashes: Bool) {
         (world, numbers, names) = (group.world, group.numbers, group.names)
@@ -45,22 +45,22 @@ package final class Succession: @unchecked Sendable {
 
     /// Holds elections, and lets each winner lead for a moment.
     /// - Parameters:
-    ///   - elections: how many.
-    ///   - lingering: how often a leader stays for a heartbeat or two, from 0 to 1; else it is for less time than a
-    ///     commit and the news of it take. A service that works by timers needs more of that.
-    ///   - work: gives the cluster something to do. It is called a few times for each leader, and told who that is.
+    ///   - elections: the number of elections.
+    ///   - lingering: the probability that a leader lasts for a heartbeat or two. Otherwise it is deposed before it can
+    ///     announce a commit. A service that relies on timers needs a higher value.
+    ///   - work: submits requests. It is called a few times for each leader, with that leader's ID.
     package func run(elections: Int, lingering: Double = 0.2, work: (_ leader: Int) -> Void) async throws {
         defer { network.end() }
         var leader: Int?
         for _ in 0..<elections {
             restartSome()
             network.review { _ in chance(0.2) ? .lost : .held }
-            outcast = size > 2 && chance(0.3) ? leader : nil
-            if chance(0.2) { try await standInVain(chooseHeir(after: leader)) }
-            let heir = chooseHeir(after: leader)
-            guard try await elect(heir) else { continue }
-            leader = heir
-            try await reign(of: heir, lingering: lingering, work: work)
+            excludedLeader = size > 2 && chance(0.3) ? leader : nil
+            if chance(0.2) { try await loseElection(chooseCandidate(after: leader)) }
+            let candidate = chooseCandidate(after: leader)
+            guard try await elect(candidate) else { continue }
+            leader = candidate
+            try await runTerm(of: candidate, lingering: lingering, work: work)
         }
     }
 
@@ -72,11 +72,11 @@ package final class Succession: @unchecked Sendable {
         for server in servers where chance(share) && !world.leavesOut("faults") { restart(server) }
     }
 
-    /// Mostly one who can win, but not always: voters must refuse the others.
-    private func chooseHeir(after leader: Int?) -> Int {
+    /// Usually chooses a server that can win, but not always, because voters must also reject outdated candidates.
+    private func chooseCandidate(after leader: Int?) -> Int {
         let others = servers.filter { $0 != leader }
-        let (hopeful, hopeless) = (others.filter(canWin), others.filter { !canWin($0) })
-        let choice = hopeful.isEmpty || !hopeless.isEmpty && chance(0.3) ? hopeless : hopeful
+        let (electable, outdated) = (others.filter(canWin), others.filter { !canWin($0) })
+        let choice = electable.isEmpty || !outdated.isEmpty && chance(0.3) ? outdated : electable
         return choice.isEmpty ? 0 : choice[world.random(below: choice.count)]
     }
 
@@ -84,45 +84,45 @@ package final class Succession: @unchecked Sendable {
 
     /// The others whose logs allow them to vote for a server (section 5.4.1).
     private func supporters(of server: Int) -> [Int] {
-        let its = state(of: server)
+        let own = state(of: server)
         return servers.filter {
-            $0 != server && $0 != outcast
-                && (state(of: $0).lastTerm, state(of: $0).lastIndex) <= (its.lastTerm, its.lastIndex)
+            $0 != server && $0 != excludedLeader
+                && (state(of: $0).lastTerm, state(of: $0).lastIndex) <= (own.lastTerm, own.lastIndex)
         }
     }
 
     /// - Returns: whether it has won. Its first messages as a leader have not arrived yet.
-    private func elect(_ heir: Int) async throws -> Bool {
-        let canWin = canWin(heir)
-        // Who can't win asks all, so that each has to refuse.
+    private func elect(_ candidate: Int) async throws -> Bool {
+        let canWin = canWin(candidate)
+        // A candidate that cannot win asks every server, so that each has to reject it.
         let needed =
-            canWin ? Array(supporters(of: heir).shuffled(using: &world.random).prefix(size / 2)) : Array(servers)
-        let audience = announce(drawAudience(of: heir, including: needed), "is to stand for election")
+            canWin ? Array(supporters(of: candidate).shuffled(using: &world.random).prefix(size / 2)) : Array(servers)
+        let links = announce(drawLinks(of: candidate, including: needed), "is to stand for election")
         let newest = servers.filter { state(of: $0).role == .leader }.map { state(of: $0).term }.max() ?? 0
-        let leads = { (its: RaftState) in its.role == .leader && its.term >= newest }
-        // It may have to hear of the newest term first, and to stand twice.
-        let hasWon = try await withOthersWaiting(for: heir) {
-            try await campaign(before: audience, for: .milliseconds(canWin ? 1600 : 900), until: leads)
+        let leads = { (own: RaftState) in own.role == .leader && own.term >= newest }
+        // It may need one election to learn the newest term, and a second to win.
+        let hasWon = try await withOthersWaiting(for: candidate) {
+            try await campaign(over: links, for: .milliseconds(canWin ? 1600 : 900), until: leads)
         }
         if hasWon || !canWin { return hasWon }
-        // With PreVote, voters may want to have heard of no leader for a while, by their own clocks.
-        return try await campaign(before: audience, for: .milliseconds(1200), until: leads)
+        // With PreVote, voters may wait until their own clocks show that no leader has been in touch.
+        return try await campaign(over: links, for: .milliseconds(1200), until: leads)
     }
 
-    /// A candidate asks one other for its vote, and doesn't hear the answer in time. So the next one may win the same
-    /// term, with a voter that has voted for another.
-    private func standInVain(_ candidate: Int) async throws {
+    /// A candidate asks one server for its vote, and the reply does not arrive in time. The next candidate may then win
+    /// the same term, although that server has already voted.
+    private func loseElection(_ candidate: Int) async throws {
         guard let voter = servers.filter({ $0 != candidate }).randomElement(using: &world.random) else { return }
-        let audience = announce(Audience(speaker: candidate, hearing: [voter], heard: []), "is to stand in vain")
+        let links = announce(Links(hub: candidate, receivers: [voter], responders: []), "is to stand in vain")
         let term = state(of: candidate).term
         _ = try await withOthersWaiting(for: candidate) {
-            try await campaign(before: audience, for: .milliseconds(800)) { $0.term > term }
+            try await campaign(over: links, for: .milliseconds(800)) { $0.term > term }
         }
-        try await network.pass { fate(of: $0, audience) }
+        try await network.pass { fate(of: $0, links) }
     }
 
-    /// Lets a server's election timer run out first: the others' clocks nearly stand still. Whoever takes itself for a
-    /// leader keeps its clock, so that nothing lasts longer there than elsewhere that it may rely on.
+    /// Nearly stops the other servers' clocks, so that the candidate times out first. A leader's clock keeps its speed,
+    /// because its lease must not outlast the followers' timeouts.
     private func withOthersWaiting(for candidate: Int, _ body: () async throws -> Bool) async throws -> Bool {
         let waiting = servers.filter { $0 != candidate && state(of: $0).role != .leader }
         for server in waiting { world.setClockRate(0.02, of: numbers[server]) }
@@ -130,94 +130,94 @@ package final class Succession: @unchecked Sendable {
         return try await body()
     }
 
-    private func campaign(before audience: Audience, for duration: Duration, until isOver: (RaftState) -> Bool)
+    private func campaign(over links: Links, for duration: Duration, until isOver: (RaftState) -> Bool)
         async throws -> Bool
     {
-        let (heir, end) = (audience.speaker, world.now + duration)
+        let (candidate, end) = (links.hub, world.now + duration)
         while world.now < end {
-            if state(of: heir).role == .candidate { letLateOnesArrive(at: heir) }
+            if state(of: candidate).role == .candidate { releaseLateMessages(at: candidate) }
             try await network.pass { message in
-                // Another leader's requests would put off its election.
+                // A leader's requests would reset the candidate's timer.
                 let (sender, receiver) = ends(of: message)
-                let isRivals = !message.isReply && receiver == heir && state(of: sender).role == .leader
-                return isRivals ? .lost : fate(of: message, audience)
+                let isFromLeader = !message.isReply && receiver == candidate && state(of: sender).role == .leader
+                return isFromLeader ? .lost : fate(of: message, links)
             }
-            if isOver(state(of: heir)) { return true }
+            if isOver(state(of: candidate)) { return true }
         }
         return false
     }
 
     // MARK: - Leading
 
-    private func reign(of leader: Int, lingering: Double, work: (Int) -> Void) async throws {
+    private func runTerm(of leader: Int, lingering: Double, work: (Int) -> Void) async throws {
         for _ in 0...world.random(below: 3) {
             let rounds = chance(lingering) ? 12 + world.random(below: 15) : 1 + world.random(below: 7)
-            try await lead(drawAudience(of: leader, including: []), rounds: rounds, work: work)
+            try await lead(drawLinks(of: leader, including: []), rounds: rounds, work: work)
         }
         for deposed in servers where deposed != leader && state(of: deposed).role == .leader {
-            if deposed == outcast || chance(0.3) { try await mislead(deposed, work: work) }
+            if deposed == excludedLeader || chance(0.3) { try await misleadStaleLeader(deposed, work: work) }
         }
         let all = servers.filter { $0 != leader }
-        // What waits at the outcast meets the entries of its successor.
-        if outcast != nil, chance(0.5) {
-            try await lead(Audience(speaker: leader, hearing: all, heard: all), rounds: 12, work: work)
+        // Reconnect the former leader, so that the new entries overwrite those that its clients wait for.
+        if excludedLeader != nil, chance(0.5) {
+            try await lead(Links(hub: leader, receivers: all, responders: all), rounds: 12, work: work)
         }
-        // Others have its last entries, and it doesn't hear that before it is deposed.
-        if chance(0.3) { try await lead(Audience(speaker: leader, hearing: all, heard: []), rounds: 3, work: work) }
+        // The followers store the leader's last entries, but it is deposed before it finds out.
+        if chance(0.3) { try await lead(Links(hub: leader, receivers: all, responders: []), rounds: 3, work: work) }
     }
 
-    private func lead(_ audience: Audience, rounds: Int, work: (Int) -> Void) async throws {
-        let leader = announce(audience, "leads").speaker
+    private func lead(_ links: Links, rounds: Int, work: (Int) -> Void) async throws {
+        let leader = announce(links, "leads").hub
         for round in 0..<rounds {
             if chance(round == 0 ? 0.7 : 0.15) { work(leader) }
-            letLateOnesArrive(at: leader)
-            try await network.pass { fate(of: $0, audience) }
+            releaseLateMessages(at: leader)
+            try await network.pass { fate(of: $0, links) }
         }
     }
 
-    /// A leader that doesn't know of its successor has work, and then all the answers that it had missed.
-    private func mislead(_ deposed: Int, work: (Int) -> Void) async throws {
-        let audience = announce(Audience(speaker: deposed, hearing: [], heard: []), "takes itself for the leader")
+    /// A stale leader gets new requests, and then all the replies that it had missed.
+    private func misleadStaleLeader(_ deposed: Int, work: (Int) -> Void) async throws {
+        let links = announce(Links(hub: deposed, receivers: [], responders: []), "takes itself for the leader")
         for round in 0..<5 {
             if round == 2 { network.review { $0.isReply && ends(of: $0).receiver == deposed ? .delivered : .held } }
             if chance(0.4) { work(deposed) }
-            try await network.pass { fate(of: $0, audience) }
+            try await network.pass { fate(of: $0, links) }
         }
     }
 
     // MARK: - Messages
 
-    private func drawAudience(of speaker: Int, including needed: [Int]) -> Audience {
-        let (reach, echo) = ([0, 0.5, 1, 1][world.random(below: 4)], chance(0.3) ? 0.5 : 1)
-        let hearing = servers.filter { $0 != speaker && $0 != outcast && (needed.contains($0) || chance(reach)) }
-        return Audience(
-            speaker: speaker, hearing: hearing, heard: hearing.filter { needed.contains($0) || chance(echo) })
+    private func drawLinks(of hub: Int, including needed: [Int]) -> Links {
+        let (reach, replyRate) = ([0, 0.5, 1, 1][world.random(below: 4)], chance(0.3) ? 0.5 : 1)
+        let receivers = servers.filter { $0 != hub && $0 != excludedLeader && (needed.contains($0) || chance(reach)) }
+        return Links(
+            hub: hub, receivers: receivers, responders: receivers.filter { needed.contains($0) || chance(replyRate) })
     }
 
-    /// Says it among the events, where a report shows it.
-    private func announce(_ audience: Audience, _ deed: String) -> Audience {
+    /// Adds the links to the events that a report shows.
+    private func announce(_ links: Links, _ action: String) -> Links {
         let list = { (servers: [Int]) in
             servers.isEmpty ? "nobody" : servers.map { self.names[$0] }.joined(separator: ", ")
         }
         let text =
-            "\(names[audience.speaker]) \(deed), reaches \(list(audience.hearing)), hears \(list(audience.heard))"
+            "\(names[links.hub]) \(action), reaches \(list(links.receivers)), hears \(list(links.responders))"
         world.simulator.trace.record(.linksChanged, subject: MachineNames.tester, text: text)
-        return audience
+        return links
     }
 
-    private func fate(of message: Message, _ audience: Audience) -> MessageFate {
+    private func fate(of message: Message, _ links: Links) -> MessageFate {
         let (sender, receiver) = ends(of: message)
         if sender == receiver { return .delivered }
-        guard sender == audience.speaker || receiver == audience.speaker else { return .lost }
-        if audience.hearing.contains(receiver) || audience.heard.contains(sender) { return .delivered }
+        guard sender == links.hub || receiver == links.hub else { return .lost }
+        if links.receivers.contains(receiver) || links.responders.contains(sender) { return .delivered }
         return chance(message.isReply ? 0.6 : 0.15) ? .held : .lost
     }
 
-    /// What is late does most harm when it comes to who stands or leads, or seems to come from there.
-    private func letLateOnesArrive(at speaker: Int) {
+    /// Late messages do the most harm if they are to or from the current candidate or leader.
+    private func releaseLateMessages(at hub: Int) {
         network.review { message in
             let (sender, receiver) = ends(of: message)
-            return chance(sender == speaker || receiver == speaker ? 0.1 : 0.01) ? .delivered : .held
+            return chance(sender == hub || receiver == hub ? 0.1 : 0.01) ? .delivered : .held
         }
     }
 
@@ -246,7 +246,7 @@ extension RaftCluster {
         var number = 0
         defer { for server in 0..<size { setServicePause(nil, of: server) } }
         try await succession(crashes: crashes).run(elections: elections) { leader in
-            // So entries still wait for a service when its server's role or log changes.
+            // A slow service leaves entries unapplied when its server's role or log changes.
             setServicePause(chance(0.2) ? .milliseconds(random(below: 150)) : nil, of: random(below: size))
             for _ in 0...(chance(0.2) ? random(below: 6) : 0) {
                 number += 1
@@ -261,6 +261,6 @@ extension RaftCluster {
         try await runLeaderChurn(elections: elections, crashes: crashes)
     }
 
-    /// Leader churn among these servers, for a caller that has other work for them than commands.
+    /// Leader churn among these servers, for a caller with its own workload.
     package func succession(crashes: Bool) -> Succession { Succession(of: group, watchedBy: rules, crashes: crashes) }
 }

@@ -4,7 +4,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// Elections and commits need the disks of a quorum, and of nobody else.
+/// Elections and commits must be durable on a quorum, but not on every server.
 final class DurableQuorumTests: XCTestCase {
     /// S0 leads term 1 with all votes, and has committed an entry that all have in memory.
     /// - Parameter saved: the servers whose disks hold that; the others' disks are empty.
@@ -21,13 +21,13 @@ final class DurableQuorumTests: XCTestCase {
         }
     }
 
-    func testAQuorumIsEnough() throws {
+    func testAcceptStateSavedOnQuorum() throws {
         var votes = try check(saved: [1, 2], commit: 0)
         try votes.didSendRequest(0)
         try check(saved: [1, 2]).checkEntries(committedBy: 0)
     }
 
-    func testVotesThatAreNotSaved() throws {
+    func testRejectElectionWithUnsavedVotes() throws {
         var votes = try check(saved: [0], commit: 0)
         assertViolates(
             .notDurable, nodes: [1, 2, 0], term: 1, section: "Figure 2",
@@ -35,7 +35,7 @@ final class DurableQuorumTests: XCTestCase {
         ) { try votes.didSendRequest(0) }
     }
 
-    func testEntriesThatAreNotSaved() throws {
+    func testRejectCommitOfUnsavedEntries() throws {
         assertViolates(
             .notDurable, nodes: [0, 2], term: 1, index: 1, section: "Figure 2",
             says: ["S0 committed the entries up to index 1", "only S1 would restart", "a majority of 3 is 2"]

@@ -5,9 +5,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The rules about terms, votes and leaders: each with a story that keeps it and one that breaks it.
+/// The invariants on terms, votes and leaders.
 final class ElectionRulesTests: XCTestCase {
-    func testAnOrdinaryElection() throws {
+    func testAcceptOrdinaryElections() throws {
         var story = Story()
         try story.elect(0, voters: [1, 2], term: 1)
         // A candidate that loses votes for the winner of the next term.
@@ -20,10 +20,10 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(2, .leader, term: 3, vote: 2)
     }
 
-    func testTwoLeaders() throws {
+    func testRejectSecondLeaderWithoutQuorum() throws {
         var story = Story(servers: 5)
         try story.elect(0, voters: [1, 2], term: 1)
-        // Three votes that the rule about single votes doesn't see: S1 and S2 look as if they had voted for S0 alone.
+        // No server votes twice, so S3 has only two of the five votes.
         try story.step(3, .candidate, term: 1, vote: 3)
         try story.step(4, term: 1, vote: 3)
         assertViolates(
@@ -32,8 +32,8 @@ final class ElectionRulesTests: XCTestCase {
         ) { try story.step(3, .leader, term: 1, vote: 3) }
     }
 
-    func testElectionSafetyItself() throws {
-        // Whatever made them leaders: the property is checked by itself.
+    func testRejectTwoLeadersInOneTerm() throws {
+        // Call the invariant directly, because the checks of the votes would fail first.
         let view = ClusterView(names: ["S0", "S1", "S2"])
         let safety = ElectionSafety()
         for server in [0, 2] {
@@ -51,7 +51,7 @@ final class ElectionRulesTests: XCTestCase {
         }
     }
 
-    func testALeaderThatVotedForNobody() throws {
+    func testRejectLeaderWithoutVotes() throws {
         var story = Story()
         try story.step(1, term: 0)
         assertViolates(
@@ -60,7 +60,7 @@ final class ElectionRulesTests: XCTestCase {
         ) { try story.step(1, .leader, term: 1) }
     }
 
-    func testTwoVotes() throws {
+    func testRejectSecondVoteInOneTerm() throws {
         var story = Story()
         try story.step(2, term: 4, vote: 0)
         assertViolates(
@@ -69,7 +69,7 @@ final class ElectionRulesTests: XCTestCase {
         ) { try story.step(2, term: 4, vote: 1) }
     }
 
-    func testAVoteThatIsForgotten() throws {
+    func testRejectVoteClearedWithinTerm() throws {
         var story = Story()
         try story.step(2, .candidate, term: 4, vote: 2)
         assertViolates(
@@ -91,7 +91,7 @@ final class ElectionRulesTests: XCTestCase {
         }
     }
 
-    func testVotesThatMayStillElectAreKept() throws {
+    func testRejectReleaseOfVoteThatCanStillCount() throws {
         // The leader's own vote, and one for it.
         for server in [0, 1] {
             var story = Story()
@@ -147,7 +147,7 @@ final class ElectionRulesTests: XCTestCase {
         }
     }
 
-    func testTwoVotesWithARestartBetween() throws {
+    func testRejectSecondVoteAfterRestart() throws {
         var story = Story()
         try story.step(2, term: 4, vote: 0)
         story.reply(2)
@@ -157,16 +157,16 @@ final class ElectionRulesTests: XCTestCase {
         }
     }
 
-    /// Who hears from the leader of its term may write it down as the one it voted for: that elects nobody, so neither
-    /// the leader's shorter log nor a crash matters.
-    func testALeaderThatIsWrittenDownIsNoVote() throws {
+    /// A follower may set `votedFor` to the leader of its term. That elects nobody, so it does not matter if the
+    /// leader's log is shorter, or if a crash loses the value.
+    func testAcceptVotedForSetToElectedLeader() throws {
         var story = Story()
         try story.step(2, term: 1, log: [1, 1])
         try story.elect(0, voters: [1], term: 2, log: [1])
         try story.step(2, term: 2, vote: 0, log: [1, 1])
         story.reply(2)
         try story.trial(2, term: 2, log: [1, 1])
-        // In place of a vote that the loser got, too; the vote itself is on disk or the note is.
+        // The leader's ID may also replace a vote for the loser, but one of the two must be on disk.
         try story.step(1, term: 3, vote: 1, log: [1])
         story.reply(1)
         try story.step(2, .candidate, term: 3, vote: 2, log: [1, 1])
@@ -180,7 +180,7 @@ final class ElectionRulesTests: XCTestCase {
         ) { try story.trial(1, term: 3, log: [1]) }
     }
 
-    func testATermThatShrinks() throws {
+    func testRejectDecreasingTerm() throws {
         var story = Story()
         try story.step(1, term: 5)
         assertViolates(
@@ -189,7 +189,7 @@ final class ElectionRulesTests: XCTestCase {
         ) { try story.step(1, term: 3) }
     }
 
-    func testAVoteForAnOlderLog() throws {
+    func testRejectVoteForOlderLastTerm() throws {
         var story = Story()
         try story.step(0, .candidate, term: 3, vote: 0, log: [1, 1, 1])
         try story.step(1, term: 2, log: [1, 2])
@@ -204,7 +204,7 @@ final class ElectionRulesTests: XCTestCase {
         ) { try story.step(1, term: 3, vote: 0, log: [1, 2]) }
     }
 
-    func testAVoteForAShorterLog() throws {
+    func testRejectVoteForShorterLog() throws {
         var story = Story()
         try story.step(0, .candidate, term: 3, vote: 0, log: [1])
         try story.step(1, term: 2, log: [1, 1])
@@ -213,7 +213,7 @@ final class ElectionRulesTests: XCTestCase {
         }
     }
 
-    func testVotesForLogsThatAreAsGood() throws {
+    func testAcceptVoteForUpToDateLog() throws {
         for own in [[], [1], [1, 1]] {
             var story = Story()
             try story.step(0, .candidate, term: 3, vote: 0, log: [1, 1])

@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// Who may send what leaders send; the kinds of requests are told apart by what comes of them.
+/// Only leaders may send heartbeats. Request types are classified by their effects.
 final class FalseLeaderTests: XCTestCase {
-    /// S0 leads term 1, and has sent S1 and S2 so many heartbeats.
+    /// S0 leads term 1, and has sent heartbeats to S1 and S2.
     private func story(heartbeats: Int = 5) throws -> Story {
         var story = Story()
         try story.elect(0, voters: [1, 2], term: 1)
@@ -20,7 +20,7 @@ final class FalseLeaderTests: XCTestCase {
         return story
     }
 
-    func testTheLeaderOfATermMaySendInIt() throws {
+    func testAcceptHeartbeatFromLeaderOfTerm() throws {
         var story = try story()
         try story.step(1, .candidate, term: 2, vote: 1)
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
@@ -28,7 +28,7 @@ final class FalseLeaderTests: XCTestCase {
         try story.step(2, term: 2, vote: 1, handling: .heartbeat(from: 1, term: 2))
     }
 
-    func testANewerTermFromAFalseLeader() throws {
+    func testRejectHeartbeatFromNonLeaderInNewerTerm() throws {
         var story = try story()
         try story.step(1, .candidate, term: 2, vote: 1)
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
@@ -41,7 +41,7 @@ final class FalseLeaderTests: XCTestCase {
         ) { try story.step(2, term: 2, handling: .heartbeat(from: 0, term: 2)) }
     }
 
-    func testACandidateThatBelievesAFalseLeader() throws {
+    func testRejectHeartbeatFromNonLeaderToCandidate() throws {
         var story = try story()
         try story.step(1, .candidate, term: 2, vote: 1)
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
@@ -51,8 +51,8 @@ final class FalseLeaderTests: XCTestCase {
         ) { try story.step(1, term: 2, vote: 1, handling: .heartbeat(from: 0, term: 2)) }
     }
 
-    /// A request of an older term that deposes a leader is right; the leader is wrong, and another rule says so.
-    func testALateRequestIsNotFalse() throws {
+    /// If a stale request deposes a leader, the receiver is at fault, and another invariant reports it.
+    func testBlameReceiverForObeyingStaleRequest() throws {
         var story = try story()
         try story.elect(1, voters: [2], term: 2)
         story.answer(from: 2, term: 2, to: 1)
@@ -70,8 +70,8 @@ final class FalseLeaderTests: XCTestCase {
         XCTAssertEqual(hints, [])
     }
 
-    /// Its other fields may say that it is no heartbeat.
-    func testAnotherUseOfTheSameTypeIsOnlyAHint() throws {
+    /// The request's other fields may mark it as something other than a heartbeat.
+    func testDifferentRequestOfHeartbeatTypeIsOnlyAHint() throws {
         var (story, hints) = (try story(), [String]())
         story.takeHints { hints.append($0) }
         try story.step(1, .candidate, term: 2, vote: 1)
@@ -82,15 +82,15 @@ final class FalseLeaderTests: XCTestCase {
         XCTAssertEqual(hints.map { $0.contains("S0 sent AppendEntries in term 2") }, [true])
     }
 
-    func testKindsThatAreNotKnownYetAreNotJudged() throws {
+    func testIgnoreUnclassifiedRequestTypes() throws {
         var story = try story(heartbeats: 4)
         try story.step(1, .candidate, term: 2, vote: 1)
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))
         try story.step(2, term: 2, handling: .heartbeat(from: 0, term: 2))
     }
 
-    /// One kind of request for everything is never a leader's alone.
-    func testKindsThatBringVotesAreNotLeaders() throws {
+    /// A solution may use a single request type for votes and heartbeats.
+    func testIgnoreRequestTypesThatWinVotes() throws {
         var story = Story()
         for server in 0...2 { try story.step(server, term: 0) }
         try story.step(0, .candidate, term: 1, vote: 0)
@@ -101,8 +101,8 @@ final class FalseLeaderTests: XCTestCase {
         try story.step(1, term: 2, handling: .heartbeat(from: 2, term: 2))
     }
 
-    /// Where answers are messages of their own, everybody sends some, and a leader as well.
-    func testKindsThatFollowersSendAreNotLeaders() throws {
+    /// If replies are sent as separate requests, both followers and leaders send them.
+    func testIgnoreRequestTypesThatFollowersSend() throws {
         var story = Story()
         try story.elect(0, voters: [1, 2], term: 1)
         for _ in 0..<5 { try story.step(0, .leader, term: 1, vote: 0, handling: .answer(from: 1, term: 1)) }

@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The table of rules in the hand-out says what the rules themselves say.
+/// The hand-out's table of invariants agrees with the sources that the invariants declare.
 final class HandoutTableTests: XCTestCase {
-    /// A row of the table, or a source: where the paper has it, what the specification calls it, what it finds.
+    /// An invariant's section in the paper, its name in the specification, and its kinds of failure.
     private struct Row: Hashable, CustomStringConvertible {
         let paper: String
         let specification: String
@@ -31,7 +31,7 @@ final class HandoutTableTests: XCTestCase {
         }
     }
 
-    func testEachRuleHasItsRow() throws {
+    func testHandoutListsEveryInvariant() throws {
         let rows = try table()
         let sources = SafetyMonitor.sources.map {
             Row(paper: $0.paper, specification: $0.specification, kinds: Set($0.kinds.map(\.rawValue)))
@@ -41,8 +41,7 @@ final class HandoutTableTests: XCTestCase {
         for row in rows where !sources.contains(row) { XCTFail("no rule for the hand-out's row \(row)") }
     }
 
-    /// A kind of failure names the rule that was broken.
-    func testKindsAreFoundByOneRule() {
+    func testEachFailureKindBelongsToOneInvariant() {
         let kinds = SafetyMonitor.sources.flatMap(\.kinds).map(\.rawValue)
         XCTAssertEqual(kinds.count, Set(kinds).count, "two rules find the same kind of failure: \(kinds.sorted())")
     }

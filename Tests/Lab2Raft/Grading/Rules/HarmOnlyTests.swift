@@ -43,7 +43,7 @@ final class HarmOnlyTests: XCTestCase {
         assertFinds(.commitMismatch) { try story.step(2, term: 3, log: [1, 3], commit: 2) }
     }
 
-    func testEveryWayToReportAPrecursor() {
+    func testHarmOnlyIgnoresReportedAndThrownPrecursors() {
         let (precursor, harm) = (LabFailure(.votedTwice, message: ""), LabFailure(.twoLeaders, message: ""))
         let ways: [@Sendable (World) throws -> Void] = [
             { $0.fail(precursor) }, { $0.violate(precursor) }, { try $0.report(precursor) },

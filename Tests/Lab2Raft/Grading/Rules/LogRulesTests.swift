@@ -6,7 +6,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The rules about logs and what is committed: each with a story that keeps it and one that breaks it.
+/// The invariants on logs and commits.
 final class LogRulesTests: XCTestCase {
     /// S0 leads term 1 with two entries on S1 and commits them.
     private func committedPair(servers: Int = 3) throws -> Story {
@@ -18,21 +18,21 @@ final class LogRulesTests: XCTestCase {
         return story
     }
 
-    func testAnOrdinaryLife() throws {
+    func testAcceptOrdinaryReplication() throws {
         var story = try committedPair()
         try story.step(1, term: 1, vote: 0, log: [1, 1], commit: 2)
         try story.step(1, .candidate, term: 2, vote: 1, log: [1, 1], commit: 2)
         try story.step(2, term: 2, vote: 1)
         try story.step(1, .leader, term: 2, vote: 1, log: [1, 1], commit: 2)
         try story.step(1, .leader, term: 2, vote: 1, log: [1, 1, 2], commit: 2)
-        // The old leader still appends in its term, and gives it up.
+        // The stale leader appends an entry, which is later overwritten.
         try story.step(0, .leader, term: 1, vote: 0, log: [1, 1, 1], commit: 2)
         try story.step(0, term: 2, log: [1, 1, 2], commit: 2)
         try story.step(1, .leader, term: 2, vote: 1, log: [1, 1, 2], commit: 3)
         try story.step(0, term: 2, log: [1, 1, 2], commit: 3)
     }
 
-    func testALeaderThatRemovesItsOwnEntries() throws {
+    func testRejectLeaderTruncatingItsLog() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         try story.step(0, .leader, term: 1, vote: 0, log: [1, 1, 1])
@@ -42,7 +42,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1]) }
     }
 
-    func testALeaderThatAppendsAnEntryOfAnotherTerm() throws {
+    func testRejectLeaderAppendingEntryOfAnotherTerm() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 3, log: [1])
         assertViolates(
@@ -51,12 +51,12 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(0, .leader, term: 3, vote: 0, log: [1, 2]) }
     }
 
-    func testLogsThatMeetAgain() throws {
+    func testRejectLogsThatDifferBeforeCommonEntry() throws {
         var story = Story()
         try story.step(1, term: 3)
         try story.elect(0, voters: [2], term: 3, log: [1, 2])
         try story.step(0, .leader, term: 3, vote: 0, log: [1, 2, 3])
-        // The leader goes on to another term, so that its log is no longer what others are held against.
+        // The leader moves to a newer term, so that other logs are no longer compared with its own.
         try story.step(0, term: 4, log: [1, 2, 3])
         assertViolates(
             .logMismatch, nodes: [0, 1], term: 3, index: 3, section: "5.3",
@@ -67,7 +67,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(1, term: 3, log: [1, 1, 3]) }
     }
 
-    func testALogWhoseTermsShrink() throws {
+    func testRejectDecreasingTermsInLog() throws {
         var story = Story()
         assertViolates(
             .termWentBack, nodes: [2], term: 3, index: 2, section: "5.3",
@@ -75,7 +75,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(2, term: 3, log: [2, 1]) }
     }
 
-    func testAnEntryNewerThanItsServer() throws {
+    func testRejectEntryNewerThanCurrentTerm() throws {
         var story = Story()
         assertViolates(
             .termWentBack, nodes: [2], term: 1, index: 1, section: "5.3", says: ["exceed the server's own term"]
@@ -84,7 +84,7 @@ final class LogRulesTests: XCTestCase {
         }
     }
 
-    func testALeaderWithoutACommittedEntry() throws {
+    func testRejectLeaderMissingCommittedEntry() throws {
         var story = try committedPair()
         try story.step(2, .candidate, term: 2, vote: 2)
         // S1 has lost its log, so that its vote breaks no other rule.
@@ -99,26 +99,26 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(2, .leader, term: 2, vote: 2) }
     }
 
-    func testACommitThatALaterLeaderLacks() throws {
+    func testRejectCommitThatLaterLeaderLacks() throws {
         var story = Story(servers: 5)
         try story.elect(0, voters: [1, 2], term: 1)
         try story.step(0, .leader, term: 1, vote: 0, log: [1])
         try story.elect(3, voters: [4, 2], term: 2)
         try story.step(1, term: 1, vote: 0, log: [1])
-        // However it came to the entry.
+        // How the server got the entry does not matter here.
         try story.step(4, term: 2, vote: 3, log: [1], isRestart: true)
         assertViolates(.incompleteLeader, nodes: [3], term: 2, index: 1, section: "5.4", says: ["S3 leads term 2"]) {
             try story.step(0, .leader, term: 1, vote: 0, log: [1], commit: 1)
         }
     }
 
-    func testAFollowerThatCommitsAnotherEntry() throws {
+    func testRejectConflictingCommitOnFollower() throws {
         var story = try committedPair()
         try story.step(2, term: 1, log: [1])
         try story.step(2, .candidate, term: 2, vote: 2, log: [1])
         try story.step(1, .follower, term: 2, log: [1, 1])
         try story.step(2, .candidate, term: 3, vote: 2, log: [1])
-        // However it came to the entry.
+        // How the server got the entry does not matter here.
         try story.step(2, term: 3, vote: 2, log: [1, 3], isRestart: true)
         assertViolates(
             .commitMismatch, nodes: [0, 2], term: 3, index: 2, section: "5.3",
@@ -129,7 +129,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(2, term: 3, vote: 2, log: [1, 3], commit: 2) }
     }
 
-    func testACommitIndexThatShrinks() throws {
+    func testReportDecreasingCommitIndex() throws {
         var story = try committedPair()
         assertViolates(
             .commitIndexDecreased, nodes: [0], term: 1, index: 1, section: "5.3",
@@ -137,7 +137,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1, 1], commit: 1) }
     }
 
-    func testACommitIndexBeyondTheLog() throws {
+    func testRejectCommitIndexBeyondLog() throws {
         var story = Story()
         try story.step(1, term: 1, log: [1])
         assertViolates(
@@ -146,7 +146,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(1, term: 1, log: [1], commit: 4) }
     }
 
-    func testACommitIndexBeyondTheLogAfterARestart() throws {
+    func testRejectCommitIndexBeyondLogAfterRestart() throws {
         var story = Story()
         try story.step(1, term: 1, log: [1])
         assertViolates(
@@ -155,7 +155,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(1, term: 1, log: [1], commit: 4, isRestart: true) }
     }
 
-    func testACommittedEntryThatIsRemoved() throws {
+    func testRejectRemovalOfCommittedEntry() throws {
         var story = try committedPair()
         try story.step(1, term: 1, vote: 0, log: [1, 1], commit: 2)
         assertViolates(
@@ -164,7 +164,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(1, term: 1, vote: 0, log: [1], commit: 2) }
     }
 
-    func testACommitWithoutAMajority() throws {
+    func testRejectCommitWithoutMajority() throws {
         var story = Story(servers: 5)
         try story.elect(0, voters: [1, 2], term: 1)
         try story.step(0, .leader, term: 1, vote: 0, log: [1])
@@ -175,7 +175,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1], commit: 1) }
     }
 
-    func testAnOlderTermThatIsCommittedByCounting() throws {
+    func testRejectOldTermCommitByCountingReplicas() throws {
         var story = Story()
         try story.step(2, term: 3, log: [3])
         try story.elect(0, voters: [1], term: 4, log: [2])
@@ -185,7 +185,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(0, .leader, term: 4, vote: 0, log: [2], commit: 1) }
     }
 
-    func testAnOlderTermThatNoRivalCanOverwrite() throws {
+    func testAcceptOldTermCommitThatCannotBeOverwritten() throws {
         for third in [[2], [], [1, 1]] {
             var story = Story()
             try story.step(2, term: 3, log: third)
@@ -194,17 +194,17 @@ final class LogRulesTests: XCTestCase {
         }
     }
 
-    func testAnOlderTermThatIsCommittedWithANewEntry() throws {
+    func testAcceptOldTermCommitWithCurrentTermEntry() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 4, log: [2])
         try story.step(0, .leader, term: 4, vote: 0, log: [2, 4])
         try story.step(1, term: 4, vote: 0, log: [2, 4])
-        // One step at a time, as some loops do.
+        // Some solutions advance the commit index one entry at a time.
         try story.step(0, .leader, term: 4, vote: 0, log: [2, 4], commit: 1)
         try story.step(0, .leader, term: 4, vote: 0, log: [2, 4], commit: 2)
     }
 
-    func testAnEntryAppliedBeforeItIsCommitted() throws {
+    func testRejectApplyBeforeCommit() throws {
         var story = try committedPair()
         try story.submit("a", to: 0, index: 2, term: 1)
         try story.apply("a", on: 1, index: 2, term: 1)
@@ -214,7 +214,7 @@ final class LogRulesTests: XCTestCase {
         ) { try story.step(1, term: 1, vote: 0, log: [1, 1], commit: 1) }
     }
 
-    func testWhatWasAppliedBeforeACrashNeedNotBeCommittedAfterIt() throws {
+    func testAcceptCommitIndexBelowAppliedAfterRestart() throws {
         var story = try committedPair()
         try story.submit("a", to: 0, index: 2, term: 1)
         try story.apply("a", on: 0, index: 2, term: 1)
@@ -222,7 +222,7 @@ final class LogRulesTests: XCTestCase {
         try story.step(0, term: 1, vote: 0, log: [1, 1])
     }
 
-    func testAnImpossibleLog() throws {
+    func testReportInvalidLastIndexAsMisuse() throws {
         let story = SafetyMonitor(size: 1, stage: .persistence)
         let state = RaftState(role: .follower, term: 1, votedFor: nil, lastIndex: -2, lastTerm: 0, commitIndex: 0)
         XCTAssertThrowsError(try story.look(at: 0, state, time: .zero) { _ in nil }) { error in

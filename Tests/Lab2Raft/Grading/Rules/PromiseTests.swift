@@ -6,18 +6,18 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// What servers have told others must hold: what `start` promised, and what a crash must not take back.
+/// Applied entries must match the results of `start`, and acknowledged state must survive a crash.
 final class PromiseTests: XCTestCase {
     // MARK: - Commands
 
-    func testPromisesThatAreKept() throws {
+    func testAcceptEntriesThatMatchStart() throws {
         var story = Story(stage: .replication)
         try story.submit("a", to: 0, index: 1, term: 1)
         try story.submit("b", to: 2, index: 1, term: 2)
         try story.apply("b", on: 1, index: 1, term: 2)
     }
 
-    func testAnIndexThatIsPromisedTwice() throws {
+    func testRejectStartReturningIndexTwice() throws {
         var story = Story()
         try story.submit("a", to: 0, index: 1, term: 1)
         assertViolates(
@@ -28,7 +28,7 @@ final class PromiseTests: XCTestCase {
         ) { try story.submit("b", to: 0, index: 1, term: 1) }
     }
 
-    func testACommandAtAnotherPlace() throws {
+    func testRejectCommandAppliedAtWrongIndex() throws {
         var story = Story()
         try story.submit("a", to: 0, index: 2, term: 1)
         assertViolates(
@@ -39,7 +39,7 @@ final class PromiseTests: XCTestCase {
         ) { try story.apply("a", on: 0, index: 1, term: 1) }
     }
 
-    func testACommandInAnotherTerm() throws {
+    func testRejectCommandAppliedWithWrongTerm() throws {
         var story = Story()
         try story.submit("a", to: 0, index: 1, term: 1)
         assertViolates(
@@ -48,7 +48,7 @@ final class PromiseTests: XCTestCase {
         ) { try story.apply("a", on: 2, index: 1, term: 3) }
     }
 
-    func testACommandThatNobodyAskedFor() throws {
+    func testReportUnsubmittedCommandAsExtraEntry() throws {
         var story = Story()
         assertViolates(
             .extraEntry, nodes: [0], term: 1, index: 1, section: "5.3",
@@ -56,7 +56,7 @@ final class PromiseTests: XCTestCase {
         ) { try story.apply("x", on: 0, index: 1, term: 1) }
     }
 
-    func testAnotherCommandAtThePlace() throws {
+    func testRejectWrongCommandAtPromisedIndex() throws {
         var story = Story()
         try story.submit("a", to: 0, index: 1, term: 1)
         assertViolates(
@@ -67,7 +67,7 @@ final class PromiseTests: XCTestCase {
 
     // MARK: - Crashes
 
-    func testATermThatIsNotOnDisk() throws {
+    func testReportUnsavedTerm() throws {
         var story = Story()
         try story.step(1, term: 4)
         try story.trial(1, term: 3)
@@ -86,7 +86,7 @@ final class PromiseTests: XCTestCase {
         ) { try story.step(1, term: 0, isRestart: true) }
     }
 
-    func testAVoteThatIsNotOnDisk() throws {
+    func testReportUnsavedVote() throws {
         var story = Story()
         try story.step(2, term: 4, vote: 1)
         story.reply(2)
@@ -102,8 +102,8 @@ final class PromiseTests: XCTestCase {
         }
     }
 
-    /// It was on its way to the disk, and the answer waited for that.
-    func testAVoteOfWhichNobodyHeard() throws {
+    /// The reply was still waiting for the save.
+    func testAcceptLossOfUnsentVote() throws {
         var story = Story()
         try story.step(0, .candidate, term: 4, vote: 0)
         try story.step(1, .candidate, term: 4, vote: 1)
@@ -113,7 +113,7 @@ final class PromiseTests: XCTestCase {
         try story.step(2, term: 4, vote: 1)
     }
 
-    func testEntriesThatAreNotOnDisk() throws {
+    func testReportUnsavedEntries() throws {
         var story = Story()
         try story.step(1, term: 2, log: [1, 1, 2])
         story.reply(1)
@@ -127,11 +127,11 @@ final class PromiseTests: XCTestCase {
         }
     }
 
-    /// Whoever waits for the disk may have gone on since the request came: its answer tells nothing of that.
-    func testAnAnswerThatWaitedForTheDisk() throws {
+    /// A server's state may change while a reply waits for the disk. The reply does not reveal those changes.
+    func testDeferredReplyRequiresOnlyEarlierStateOnDisk() throws {
         var story = Story()
         try story.step(1, term: 2, log: [1, 1])
-        story.putOffAnswer(1, since: 7)
+        story.deferReply(1, since: 7)
         try story.step(1, term: 3, log: [1, 1])
         story.reply(1, handledSince: 7)
         try story.trial(1, term: 2, log: [1, 1])
@@ -144,7 +144,7 @@ final class PromiseTests: XCTestCase {
         }
     }
 
-    func testEntriesThatAnotherLeaderTookBack() throws {
+    func testOverwrittenEntriesNeedNotBeDurable() throws {
         var story = Story()
         try story.step(1, term: 2, log: [1, 1, 2])
         story.reply(1)
@@ -161,7 +161,7 @@ final class PromiseTests: XCTestCase {
         try story.trial(0, term: 1, vote: 0)
     }
 
-    func testBefore2CNothingIsFollowedAcrossACrash() {
+    func testDurabilityIsNotCheckedBefore2C() {
         XCTAssertFalse(SafetyMonitor(size: 3, stage: .replication).followsCrashes)
         XCTAssertTrue(SafetyMonitor(size: 3, stage: .persistence).followsCrashes)
     }

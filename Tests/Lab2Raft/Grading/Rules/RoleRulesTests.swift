@@ -6,11 +6,11 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The rules about roles, time-outs and who may change a log: each with a story that keeps it and one that breaks it.
+/// The invariants on roles, timeouts and the origin of entries.
 final class RoleRulesTests: XCTestCase {
     // MARK: - Roles
 
-    func testALeaderThatNoLongerHearsAMajorityMayStepDown() throws {
+    func testAcceptStepDownWithoutQuorum() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         story.answer(from: 1, term: 1, to: 0)
@@ -19,7 +19,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(0, .follower, term: 1, vote: 0)
     }
 
-    func testALeaderThatHearsAMajorityStepsDown() throws {
+    func testReportStepDownWhileQuorumReplies() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         try story.step(2, term: 1)
@@ -38,7 +38,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(0, .follower, term: 1, vote: 0)
     }
 
-    func testALeaderBecomesACandidateOfItsTerm() throws {
+    func testReportLeaderBecomingCandidateInSameTerm() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         assertViolates(
@@ -46,19 +46,19 @@ final class RoleRulesTests: XCTestCase {
         ) { try story.step(0, .candidate, term: 1, vote: 0) }
     }
 
-    func testACandidateThatLosesOrWaitsLongEnough() throws {
+    func testCandidateMayStepDownAfterDefeatOrTimeout() throws {
         var story = Story(servers: 5)
         try story.step(0, .candidate, term: 1, vote: 0)
         try story.elect(1, voters: [2, 3], term: 1)
         try story.step(0, .follower, term: 1, vote: 0)
-        // Nobody wins term 2; the candidate gives up when its time is over.
+        // Nobody wins term 2, and the candidate gives up after its timeout.
         try story.step(2, .candidate, term: 2, vote: 2)
         try story.step(3, term: 2, vote: 2)
         try story.step(4, term: 2)
         try story.step(2, .follower, term: 2, vote: 2)
     }
 
-    func testACandidateThatGivesUp() throws {
+    func testReportCandidateSteppingDownEarly() throws {
         var story = Story()
         try story.step(0, .candidate, term: 1, vote: 0)
         story.pace = .milliseconds(20)
@@ -70,7 +70,7 @@ final class RoleRulesTests: XCTestCase {
 
     // MARK: - Votes and time-outs
 
-    func testAVoteNobodyAskedFor() throws {
+    func testReportVoteForNonCandidate() throws {
         var story = Story()
         try story.step(0, .candidate, term: 1, vote: 0)
         try story.step(1, .candidate, term: 2, vote: 1)
@@ -81,7 +81,7 @@ final class RoleRulesTests: XCTestCase {
         ) { try story.step(2, term: 2, vote: 0) }
     }
 
-    func testElectionsThatComeTooSoon() throws {
+    func testReportElectionBeforeTimeout() throws {
         var story = Story()
         story.pace = .milliseconds(60)
         for server in 0..<3 { try story.step(server, term: 0) }
@@ -89,7 +89,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(2, term: 0)
         try story.step(0, .candidate, term: 1, vote: 0)
         try story.step(1, term: 1, vote: 0)
-        // A time-out after its start, but not after its vote.
+        // A timeout has elapsed since the server started, but not since it voted.
         assertViolates(
             .electionTooSoon, nodes: [1], term: 2, section: "5.2",
             says: ["S1 started an election for term 2 only 60 ms after it granted its vote", "Is the timer reset"]
@@ -107,7 +107,7 @@ final class RoleRulesTests: XCTestCase {
         }
     }
 
-    func testAnElectionFromBeforeACrashGoesOn() throws {
+    func testReportElectionResumedAfterRestart() throws {
         var story = Story()
         try story.step(0, .candidate, term: 1, vote: 0)
         try story.step(0, term: 1, vote: 0, isRestart: true)
@@ -131,7 +131,7 @@ final class RoleRulesTests: XCTestCase {
         ) { try story.step(1, term: 1, vote: 0, log: [1, 1]) }
     }
 
-    func testACandidateAddsAnEntry() throws {
+    func testRejectCandidateAppendingEntry() throws {
         var story = Story()
         try story.step(0, .candidate, term: 1, vote: 0)
         assertViolates(
@@ -140,7 +140,7 @@ final class RoleRulesTests: XCTestCase {
         ) { try story.step(0, .candidate, term: 1, vote: 0, log: [1]) }
     }
 
-    func testEntriesOfAnOlderTermAreStoredTooLate() throws {
+    func testRejectEntriesFromStaleLeader() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         try story.step(0, .leader, term: 1, vote: 0, log: [1])
@@ -159,7 +159,7 @@ final class RoleRulesTests: XCTestCase {
         try story.step(1, term: 1, vote: 0, log: [1, 1])
     }
 
-    func testALateRequestRemovesWhatTheLeaderHas() throws {
+    func testRejectTruncationWithoutConflict() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         try story.step(0, .leader, term: 1, vote: 0, log: [1, 1, 1])
@@ -170,7 +170,7 @@ final class RoleRulesTests: XCTestCase {
         ) { try story.step(1, term: 1, vote: 0, log: [1]) }
     }
 
-    func testTwoLooksAtTheEndOfALog() throws {
+    func testReportInconsistentLastTermAsMisuse() throws {
         let monitor = SafetyMonitor(size: 3, stage: .replication)
         let state = RaftState(role: .follower, term: 2, votedFor: nil, lastIndex: 1, lastTerm: 2, commitIndex: 0)
         XCTAssertThrowsError(try monitor.look(at: 1, state, time: .second) { _ in 1 }) { error in

@@ -3,11 +3,10 @@ import XCTest
 @testable import Lab2RaftGrading
 @testable import Lab2RaftRules
 
-/// The monitor's lists are written by hand.
+/// The monitor lists the observers of each event explicitly, so it could omit one.
 final class SafetyMonitorTests: XCTestCase {
-    func testEachRuleIsToldOfWhatItAsksFor() {
+    func testEachInvariantReceivesTheEventsItObserves() {
         let monitor = SafetyMonitor(names: ["S0", "S1", "S2"], stage: .persistence)
-        /// The names of rules, of which some may be left out.
         func names(_ rules: [any Rule], where isWanted: (any Rule) -> Bool = { _ in true }) -> Set<String> {
             Set(rules.filter(isWanted).map { "\(type(of: $0))" })
         }

@@ -19,7 +19,7 @@ final class SlipTests: XCTestCase {
         }
     }
 
-    func testAVoteThatWasNotClearedIsNoVote() throws {
+    func testLeftoverVotedForDoesNotCountAsVote() throws {
         var (story, slips) = (Story(), [LabFailure]())
         story.tolerateSlips { slips.append($0) }
         try story.elect(0, voters: [1, 2], term: 1)

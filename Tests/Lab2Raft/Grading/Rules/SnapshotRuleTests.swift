@@ -7,7 +7,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// The rules about snapshots, as the cluster's states and as the service sees them.
+/// The invariants on snapshots, both in the servers' state and as the service receives them.
 final class SnapshotRuleTests: XCTestCase {
     private func look(
         _ monitor: SafetyMonitor, term: Int = 1, log: [Int], commit: Int, snapshot: Int,
@@ -21,14 +21,14 @@ final class SnapshotRuleTests: XCTestCase {
         }
     }
 
-    func testASnapshotOfWhatIsCommitted() throws {
+    func testAcceptSnapshotOfCommittedEntries() throws {
         let monitor = SafetyMonitor(size: 3, stage: .persistence)
         try look(monitor, log: [1, 1, 1], commit: 2, snapshot: 0)
         try look(monitor, log: [1, 1, 1], commit: 2, snapshot: 2, time: .second + .seconds(1))
         XCTAssertEqual(monitor.cluster.term(at: 1, on: 0), 1, "what a snapshot has replaced is still known")
     }
 
-    func testASnapshotOfWhatIsNot() throws {
+    func testRejectSnapshotOfUncommittedEntries() throws {
         let monitor = SafetyMonitor(size: 3, stage: .persistence)
         try look(monitor, log: [1, 1, 1], commit: 1, snapshot: 0)
         assertViolates(
@@ -40,7 +40,7 @@ final class SnapshotRuleTests: XCTestCase {
         ) { try look(monitor, log: [1, 1, 1], commit: 1, snapshot: 2, time: .second + .seconds(1)) }
     }
 
-    func testASnapshotThatGoesBack() throws {
+    func testRejectDecreasingSnapshotIndex() throws {
         let monitor = SafetyMonitor(size: 3, stage: .persistence)
         try look(monitor, log: [1, 1, 1], commit: 3, snapshot: 0)
         try look(monitor, log: [1, 1, 1], commit: 3, snapshot: 3, time: .second + .seconds(1))
@@ -50,7 +50,7 @@ final class SnapshotRuleTests: XCTestCase {
         ) { try look(monitor, log: [1, 1, 1], commit: 3, snapshot: 2, time: .second + .seconds(2)) }
     }
 
-    func testASnapshotWithAnotherTerm() throws {
+    func testRejectSnapshotWithWrongTerm() throws {
         let monitor = SafetyMonitor(size: 3, stage: .persistence)
         try look(monitor, term: 2, log: [1, 1], commit: 2, snapshot: 0)
         assertViolates(
@@ -82,7 +82,7 @@ final class SnapshotRuleTests: XCTestCase {
         }
     }
 
-    func testASnapshotStandsForAllCommandsUpToIt() throws {
+    func testSnapshotCountsAsApplyingItsCommands() throws {
         var log = try appliedLog()
         try log.apply(.snapshot(index: 2, term: 1, bytes: log.state(at: 2)), on: 1)
         XCTAssertEqual(log.count(at: 1), 2)
@@ -90,7 +90,7 @@ final class SnapshotRuleTests: XCTestCase {
         try log.apply(.command(index: 3, term: 1, bytes: Array("c".utf8)), on: 1)
     }
 
-    func testSnapshotsThatAreWrong() throws {
+    func testRejectApplyOfInvalidSnapshots() throws {
         let log = try appliedLog()
         assertRefused(
             .applyOrder, says: "its state goes back in time", log,

@@ -8,7 +8,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// A story of a cluster, told step by step to a monitor: what each server looks like after each of its steps.
+/// A scripted history of a cluster, which passes each server's state to a monitor after every step.
 struct Story {
     private let monitor: SafetyMonitor
     private var time = VirtualTime.zero
@@ -21,8 +21,8 @@ struct Story {
         monitor = SafetyMonitor(names: (0..<servers).map { "S\($0)" }, stage: stage, checks: checks)
     }
 
-    /// A server takes a step and looks like this: its term, vote, log (the terms of its entries) and commit index. What
-    /// it looks like first, it was told by its disk: a story may begin in the middle.
+    /// Reports a server's state after a step; `log` has the terms of its entries. A server's first step counts as a
+    /// restart, so that a story can begin in any state.
     mutating func step(
         _ server: Int, _ role: Role = .follower, term: Int, vote: Int? = nil, log: [Int] = [], commit: Int = 0,
         isRestart: Bool = false, handling request: Request? = nil
@@ -42,13 +42,11 @@ struct Story {
         try step(server, .leader, term: term, vote: server, log: log)
     }
 
-    /// From now on slips are handed to a closure, and the story goes on.
+    /// From now on, slips are passed to a closure instead of being thrown.
     func tolerateSlips(_ take: @escaping (LabFailure) -> Void) { monitor.didSlip = take }
 
-    /// From now on hints are handed to a closure.
     func takeHints(_ take: @escaping (String) -> Void) { monitor.cluster.hint = take }
 
-    /// What the rules know of the cluster.
     var cluster: ClusterView { monitor.cluster }
 
     /// A server sends a request.
@@ -56,24 +54,22 @@ struct Story {
         monitor.willSend(LeavingMessage(request.method, arguments: request.arguments), from: request.sender)
     }
 
-    /// A server was started.
     mutating func start(_ server: Int) { monitor.serverDidStart(server, time: time) }
 
-    /// A server answers a request, at once or one that it had put off.
+    /// A server replies to a request, either at once or after `deferReply`.
     mutating func reply(_ server: Int, handledSince step: Int = 0) {
         monitor.didAnswer(server, time: time)
         monitor.didSend(LeavingMessage(Question.self, arguments: [], handledSince: step), from: server)
     }
 
-    /// A server will answer later.
-    mutating func putOffAnswer(_ server: Int, since step: Int) { monitor.didDeferReply(server, since: step) }
+    mutating func deferReply(_ server: Int, since step: Int) { monitor.didDeferReply(server, since: step) }
 
-    /// An answer of a server that was in `term` arrives at another.
+    /// A reply arrives from a server that was in `term`.
     mutating func answer(from other: Int, term: Int, to server: Int, askedAgo: Duration = .zero) {
         monitor.replyDidArrive(at: server, from: other, term: term, asked: .zero + (time - .zero - askedAgo))
     }
 
-    /// What a restart right now would find on a server's disk.
+    /// Reports the state that a server would restore if it restarted now.
     func trial(_ server: Int, term: Int, vote: Int? = nil, log: [Int] = []) throws {
         try monitor.checkTrial(of: server, Self.state(.follower, term, vote, log, 0)) {
             log.indices.contains($0 - 1) ? log[$0 - 1] : nil
@@ -101,7 +97,7 @@ private enum Question: LabRPC.Method {
     static func describe(reply: [UInt8]) -> String { "" }
 }
 
-/// The end of a story violates a rule, in exactly this way.
+/// Asserts that the last steps of a story throw exactly this failure.
 func assertViolates(
     _ kind: LabFailure.Kind, nodes: [Int], term: Int?, index: Int? = nil, section: String, says words: [String],
     file: StaticString = #filePath, line: UInt = #line, _ end: () throws -> Void
@@ -122,7 +118,7 @@ func assertViolates(
 }
 
 extension SafetyMonitor {
-    /// For servers that are called as in Lab 2.
+    /// Names the servers S0, S1 and so on.
     convenience init(size: Int, stage: Stage) { self.init(names: (0..<size).map { "S\($0)" }, stage: stage) }
 }
 

@@ -6,9 +6,9 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// A leader may tell another server to stand for election at once.
+/// Leadership transfer: a leader may tell another server to start an election at once.
 final class SuccessorTests: XCTestCase {
-    /// S0 leads term 1 and has sent S2 heartbeats, when S1 starts again.
+    /// S0 leads term 1 and has sent heartbeats to S2. S1 has just restarted.
     private func story() throws -> Story {
         var story = Story()
         story.pace = .milliseconds(30)
@@ -18,20 +18,18 @@ final class SuccessorTests: XCTestCase {
         return story
     }
 
-    func testASuccessorNeedNotWait() throws {
+    func testAcceptImmediateElectionOnTimeoutNow() throws {
         var story = try story()
         try story.step(1, .candidate, term: 2, vote: 1, handling: .of(TimeoutNow.self))
     }
 
-    /// It may take its time, too, but not for ever.
-    func testASuccessorThatWaits() throws {
+    func testAcceptElectionShortlyAfterTimeoutNow() throws {
         var story = try story()
         try story.step(1, term: 1, vote: 0, handling: .of(TimeoutNow.self))
         try story.step(1, .candidate, term: 2, vote: 1)
     }
 
-    /// What leaders send all the time doesn't tell anybody to.
-    func testAHeartbeatMakesNoSuccessor() throws {
+    func testReportElectionRightAfterHeartbeat() throws {
         var story = try story()
         try story.step(1, term: 1, vote: 0, handling: .of(Heartbeat.self))
         story.reply(1)
@@ -41,16 +39,16 @@ final class SuccessorTests: XCTestCase {
         ) { try story.step(1, .candidate, term: 2, vote: 1) }
     }
 
-    /// What waits in a queue was not heard yet.
-    func testAHeartbeatThatWaits() throws {
+    /// A heartbeat without a reply may still be in the server's queue.
+    func testQueuedHeartbeatNeedNotResetTimer() throws {
         var story = try story()
         for _ in 0..<4 { try story.step(2, term: 1, vote: 0, handling: .of(Heartbeat.self)) }
         try story.step(1, term: 1, vote: 0, handling: .of(Heartbeat.self))
         try story.step(1, .candidate, term: 2, vote: 1)
     }
 
-    /// A leader may ask again and again whether it still leads, and not by heartbeats. Nobody need wait for that.
-    func testAQuestionIsNoHeartbeat() throws {
+    /// A leader may confirm its leadership with requests that are not heartbeats.
+    func testLeadershipCheckNeedNotResetTimer() throws {
         var story = try story()
         try story.step(0, .leader, term: 1, vote: 0, log: [1])
         try story.step(2, term: 1, vote: 0, log: [1], handling: .of(Heartbeat.self))
@@ -62,7 +60,7 @@ final class SuccessorTests: XCTestCase {
 }
 
 extension Request {
-    /// One that S0 sends in term 1.
+    /// A request that S0 sends in term 1.
     fileprivate static func of(_ method: any LabRPC.Method.Type) -> Self { Self(sender: 0, method: method) { [1] } }
 }
 

@@ -6,7 +6,7 @@ import XCTest
 @testable import SimulatedWorld
 
 final class TermExchangeTests: XCTestCase {
-    func testANewerTermInAnAnswerMustBeAdopted() throws {
+    func testReportIgnoredNewerTermInReply() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         try story.step(2, term: 3)
@@ -29,8 +29,8 @@ final class TermExchangeTests: XCTestCase {
         for _ in 0..<5 { try story.step(0, .leader, term: 1, vote: 0) }
     }
 
-    /// What comes while it stands still it finds when it goes on.
-    func testAServerThatStoodStill() throws {
+    /// A paused server handles a reply only when it resumes.
+    func testPausedServerMayAdoptTermLate() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         try story.step(2, term: 3)
@@ -49,14 +49,14 @@ final class TermExchangeTests: XCTestCase {
         for _ in 0..<5 { try story.step(0, .leader, term: 1, vote: 0) }
     }
 
-    func testOneThatIsAdopted() throws {
+    func testAcceptNewerTermAdoptedFromReply() throws {
         var story = Story()
         try story.step(2, term: 3)
         story.answer(from: 2, term: 3, to: 0)
         for _ in 0..<3 { try story.step(0, term: 3) }
     }
 
-    func testACrashForgetsAnAnswer() throws {
+    func testRestartedServerNeedNotAdoptTermOfEarlierReply() throws {
         var story = Story()
         story.answer(from: 2, term: 3, to: 0)
         try story.step(0, term: 0, isRestart: true)

@@ -5,7 +5,7 @@ import XCTest
 
 /// One step may handle several messages, and the rules see only its result.
 final class UnseenStateTests: XCTestCase {
-    func testAVoteAndANewerTerm() throws {
+    func testUnseenVoteCountsOnlyIfRequested() throws {
         for isAsked in [true, false] {
             var story = Story()
             for server in 0...2 { try story.step(server, term: 0) }
@@ -22,7 +22,7 @@ final class UnseenStateTests: XCTestCase {
         }
     }
 
-    func testEntriesAndANewerTerm() throws {
+    func testEntriesAreCheckedWhenTermChangesInSameStep() throws {
         var story = Story()
         try story.elect(0, voters: [1, 2], term: 1)
         try story.step(0, .leader, term: 1, vote: 0, log: [1])
@@ -33,7 +33,7 @@ final class UnseenStateTests: XCTestCase {
         try story.step(0, term: 2, log: [1, 1])
     }
 
-    func testALeaderThatIsElectedAndDeposed() throws {
+    func testAcceptLeaderElectedAndDeposedInOneStep() throws {
         var story = Story()
         try story.step(0, .candidate, term: 1, vote: 0)
         try story.step(1, term: 1, vote: 0)
@@ -42,7 +42,7 @@ final class UnseenStateTests: XCTestCase {
         try story.step(1, term: 1, vote: 0, log: [1])
     }
 
-    func testAVoteForTheLoserAndEntriesOfTheWinner() throws {
+    func testAcceptVoteForLoserAndWinnersEntriesInOneStep() throws {
         var story = Story(servers: 5)
         try story.step(4, term: 0)
         try story.step(3, .candidate, term: 1, vote: 3)
@@ -52,7 +52,7 @@ final class UnseenStateTests: XCTestCase {
     }
 
     /// S0 is the only voter when it commits index 1. The membership at index 2 also needs S1.
-    func testTwoMemberships() throws {
+    func testCommitMayUseMembershipReplacedInSameStep() throws {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         story.cluster.electorate = Voters([0, 1])

@@ -19,7 +19,7 @@ public enum Habit: String, CaseIterable, Sendable {
     case noResetAfterVote = "no-reset-after-vote"
     /// A candidate counts votes that it was given in an earlier election.
     case countsOldVotes = "counts-old-votes"
-    /// A candidate whose time is up becomes a follower, and waits for another timeout before it stands again.
+    /// A candidate that times out becomes a follower, and waits for another timeout before its next election.
     case waitsTwiceAfterDefeat = "waits-twice-after-defeat"
     /// Looks for a majority only when a vote arrives, so a cluster of one never elects a leader.
     case neverElectsAlone = "never-elects-alone"

@@ -52,6 +52,7 @@ final class HiddenEntriesTests: XCTestCase {
     private func vote(whenAsking: [Int], whenGranted: [Int]) -> [LabFailure.Kind?] {
         findings { story in
             try story.elect(0, voters: [2], term: 2, log: [1])
+            try story.step(2, .candidate, term: 3, vote: 2, log: [1])
             disks[0] = whenAsking
             try story.step(0, .candidate, term: 4, vote: 0, log: [1])
             disks[0] = whenGranted

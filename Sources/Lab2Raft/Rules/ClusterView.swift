@@ -120,8 +120,7 @@ package final class ClusterView {
     var acceptsLibraryHabits: Bool = false
     /// Whether Log Matching is checked, so that an unchanged entry proves that the earlier ones are unchanged.
     var reliesOnLogMatching: Bool = true
-    /// Whether logs may hold a leader's no-op that `inspect()` leaves out. See `HiddenEntries`.
-    var mayHideEntries: Bool = false
+    var hiddenEntries: HiddenEntries = HiddenEntries()
     /// Receives evidence that proves nothing by itself.
     var hint: (String) -> Void = { _ in }
 
@@ -252,6 +251,7 @@ package final class ClusterView {
     func noteRequest(of server: Int) {
         let state = servers[server].state
         if state.role == .leader { announcedTerms.insert(state.term) }
+        if state.role == .candidate { hiddenEntries.noteCandidate(server, servers[server]) }
     }
 
     /// A request from another server arrives.
@@ -287,8 +287,9 @@ package final class ClusterView {
         requestKinds.didBringVote(request)
     }
 
-    /// A follower may give up its vote for a candidate that has lost. That is itself, unless it led the term. Or it is
-    /// any server but the term's leader, because a second leader would need one of that leader's voters.
+    /// A follower may give up its vote for a candidate that has lost. It may release its vote for itself unless it led
+    /// the term. Once the term has a leader, it may release a vote for any other server, because a second leader would
+    /// need one of that leader's voters.
     private func releaseVote(of server: Int, _ state: RaftState) {
         let (term, leader) = (state.term, leaders[state.term])
         guard state.role == .follower, let candidate = votes[term]?[server], candidate != state.votedFor,
@@ -319,6 +320,7 @@ package final class ClusterView {
             // The same step may have cut its log, and a server that lost its term in a crash is a candidate twice.
             let known = candidates[state.term]?[server] ?? (change.isRestart ? state : change.before).logEnd
             candidates[state.term, default: [:]][server] = max(known, state.logEnd)
+            if change.concernsElections, !change.isRestart { hiddenEntries.noteCandidate(server, servers[server]) }
         }
         for index in change.newlyCommitted where index == committed.count + 1 {
             let term = servers[server].logTerms[index - 1]
@@ -328,7 +330,7 @@ package final class ClusterView {
 }
 
 extension RaftState {
-    /// Whether a server is no candidate, and yet has no vote to give in its term.
+    /// Whether a follower has voted for itself, so that it cannot vote for a candidate in its term.
     func abstains(as server: Int) -> Bool { role == .follower && votedFor == server }
 
     var logEnd: ClusterView.LogEnd { ClusterView.LogEnd(index: lastIndex, term: lastTerm) }

@@ -46,6 +46,8 @@ package struct Findings {
     package fileprivate(set) var tolerated: [LabFailure] = []
     /// Nil unless `labs requirements` compares the bounds with the requirements.
     package var bounds: Set<Bound>?
+    /// The first excuse of each kind that a safety check has accepted.
+    package fileprivate(set) var excuses: [LabFailure] = []
 }
 
 /// Ends a scenario that cannot continue after a non-fatal finding. The recovery check still runs.
@@ -95,6 +97,15 @@ extension World {
             note("\(failure.kind.rawValue) (\(failure.severity.rawValue)); the run goes on", by: MachineNames.tester)
         }
         return true
+    }
+
+    /// Reports why a safety check accepted what looked unsafe. It is a warning in every profile, and is not traced.
+    package func noteExcuse(_ excuse: LabFailure) {
+        guard !findings.excuses.contains(where: { $0.kind == excuse.kind }) else { return }
+        var excuse = excuse
+        excuse.isOfRule = true
+        excuse.lastEvent = now
+        findings.excuses.append(dated(excuse))
     }
 
     // MARK: - Bounds

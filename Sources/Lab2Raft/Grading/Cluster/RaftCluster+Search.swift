@@ -22,7 +22,8 @@ extension RaftCluster {
             let isTiny = stage > .election && random.chance(0.06)
             return Setup(servers: isTiny ? random.pick(1, 2) : random.pick(3, 3, 3, 4, 5, 5, 5, 5, 7), stage: stage)
         } attack: { cluster in
-            let model = FaultModel(.log, crashes: stage == .persistence)
+            var model = FaultModel(.log, crashes: stage == .persistence)
+            model.hasRivals = cluster.world.revision.searchesWithRivals && !hasSnapshots
             let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
             if hasSnapshots { cluster.snapshotInterval = adversary.dice.pick(1, 2, 3, 5, 10) }
             let submit = cluster.randomCommands(adversary.dice)
@@ -53,7 +54,7 @@ extension RaftCluster {
         }
     }
 
-    /// The one of some servers that leads the newest term that they know.
+    /// The server among these that leads their newest term, if any.
     private func newestTermsLeader(among servers: [Int]) -> Int? {
         let term = servers.map { rules.lastSeen($0).term }.max()
         return servers.first { rules.lastSeen($0).role == .leader && rules.lastSeen($0).term == term }

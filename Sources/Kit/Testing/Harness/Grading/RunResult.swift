@@ -42,6 +42,8 @@ package struct RunResult: Sendable {
     var sequel: Sequel?
     /// The findings that do not affect the verdict.
     package var warnings: [Finding] = []
+    /// The first warning that says why a safety check accepted something that looked unsafe.
+    var excuse: Finding?
 
     /// Whether each `Mark` of the test was reached.
     package var marks: [String: Bool] = [:]
@@ -102,6 +104,18 @@ extension RunResult {
         commits += other.commits
         virtualSeconds += other.virtualSeconds
         wallMilliseconds += other.wallMilliseconds
+    }
+
+    /// Warns of an excuse in a later run of the same series, unless an earlier run had one.
+    mutating func addExcuse(of later: RunResult) {
+        guard excuse == nil, let found = later.excuse else { return }
+        let message: String = "with seed \(LabEnvironment.name(ofSeed: later.seed)), which this test also ran: "
+        var failure: LabFailure = LabFailure(
+            found.failure.kind, message: message + found.failure.message, question: found.failure.question)
+        // This run's events are unrelated to it.
+        failure.lastEvent = VirtualTime(nanoseconds: 0)
+        excuse = found
+        warnings.append(Finding(failure, found.citation))
     }
 
     /// Compares this run with a second one of the same seed. If they differ, the run cannot be replayed or graded.

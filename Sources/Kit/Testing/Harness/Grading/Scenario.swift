@@ -59,6 +59,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
         var result = RunResult(
             seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
         (result.citation, result.warnings) = (failure?.citation, warnings)
+        result.excuse = world.findings.excuses.first.map(judge.cite)
         if showsVariables, let failure = result.failure {
             // Rerun to capture the variables at an earlier failure. A stall needs no rerun, because it lasts until the
             // end. A run with a `ChoiceBook` allows none, because a `ChoiceBook` can be used only once.
@@ -140,6 +141,6 @@ package struct Scenario<Subject: Cluster>: Sendable {
             tolerated = tolerated.map(source)
         }
         let verdict = judge.verdict(ending: failure, tolerated: tolerated)
-        return (cluster, verdict.failure, verdict.warnings)
+        return (cluster, verdict.failure, verdict.warnings + world.findings.excuses.map(judge.cite))
     }
 }

@@ -81,6 +81,7 @@ package struct Series {
             let next = run(seeds.next(), isRecorded: false)
             if next.failure != nil { return isRecorded ? run(next.seed, isRecorded: true) : next }
             count += 1
+            result.addExcuse(of: next)
             result.marks.merge(next.marks) { $0 || $1 }
             if steps > 0 { result.addCosts(of: next) }
         }

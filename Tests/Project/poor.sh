@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # poor.sh [NAME...]: what labs compare says of Rafts that are right, but poor. Each is a patch to the reference, whose first lines
-# say what is poor and which sentence it deserves: that one, and no other. All of Tests/Project/PoorRafts, if none is named.
+# say what is poor and which causes it deserves: those, and no others. 'Link:' names a function of the reference that a
+# failure must point to. All of Tests/Project/PoorRafts, if none is named.
 set -u
 cd "$(dirname "$0")/../.."
 export SWIFT_DETERMINISTIC_HASHING=1
@@ -13,7 +14,6 @@ solution=.build/zoo/solution
 failed=0
 for name; do
     patch=$patches/${name%.patch}.patch
-    sentence=$(sed -n 's/^Reason: //p' "$patch")
     rm -rf .build/poor
     mkdir -p .build/poor "$solution/Lab2Raft"
     cp -R Sources/Lab2Raft/Reference .build/poor/Lab2Raft
@@ -30,11 +30,14 @@ for name; do
     }
     "$project_labs" compare Lab2A --seeds 3 --graders "$zoo_scratch"/debug/QuorumPackageTests.xctest \
         --with "$project_graders" >.build/poor/compare.log
-    if [ "$(grep -c '^    Read section' .build/poor/compare.log)" -eq 1 ] && grep -qF -- "$sentence" .build/poor/compare.log; then
-        echo "ok: ${name%.patch}: $sentence"
+    missing=$(sed -nE 's/^(Reason|Link): //p' "$patch" | while read -r text; do
+        grep -qF -- "$text" .build/poor/compare.log || echo "$text"
+    done)
+    if [ -z "$missing" ] && [ "$(grep -c '^    Read section' .build/poor/compare.log)" -eq "$(grep -c '^Reason: ' "$patch")" ]; then
+        echo "ok: ${name%.patch}"
     else
         failed=1
-        echo "FAILED: ${name%.patch}: it did not say '$sentence', or said more"
+        echo "FAILED: ${name%.patch}: it gave other causes, or did not say: $missing"
         cat .build/poor/compare.log
     fi
 done

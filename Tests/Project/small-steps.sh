@@ -98,7 +98,7 @@ step_zoo() { share_build; Tests/Project/zoo.sh; }
 step_search() { share_build; Tests/Project/search.sh; }
 step_steps() { share_build; Tests/Project/steps.sh; }
 step_isolated() { share_build; Tests/Project/isolated.sh; }
-step_poor() { share_build; sampled poor.sh heartbeats-only; }
+step_poor() { share_build; sampled poor.sh heartbeats-only wasteful; }
 step_marks() { share_build; forget_extended_raft; sampled marks.sh --sample; }
 step_calibration() { share_build; widened calibration.sh; }
 

@@ -62,7 +62,9 @@ package struct SourceFile {
             let depth = code[first].indentation
             let end =
                 code[first + 1..<range.upperBound].firstIndex { line in
-                    line.indentation < depth || line.indentation == depth && !"}){]".utf8.contains(line.code[0])
+                    line.indentation < depth
+                        || line.indentation == depth && !"}){]".utf8.contains(line.code[0])
+                            && !line.code.starts(with: "where".utf8)
                 } ?? range.upperBound
             if let (name, isType) = Self.declared(by: lines[code[first].index]) {
                 declarations[owner + name, default: []].append(first..<end)
@@ -73,7 +75,7 @@ package struct SourceFile {
     }
 
     private static func declared(by line: String) -> (name: Substring, isType: Bool)? {
-        func name(_ word: Substring) -> Substring { word.prefix { $0.isLetter || $0.isNumber || "_.".contains($0) } }
+        func name(_ word: Substring) -> Substring { word.prefix { $0.isLetter || $0.isNumber || "_.[]".contains($0) } }
         let words = line.split(separator: " ").drop { $0.first == "@" || modifiers.contains(name($0)) }
         guard let keyword = words.first else { return nil }
         if unnamed.contains(name(keyword)) { return (name(keyword), false) }

@@ -22,6 +22,11 @@ package struct SourceTree {
         return tree
     }
 
+    package func functions(of lab: String) -> [SourceFunction] {
+        files.filter { $0.key.hasPrefix("\(lab)/") }.sorted { $0.key < $1.key }
+            .flatMap { SourceFunction.all(in: $0.value, at: $0.key) }
+    }
+
     package func hasSameText(as other: SourceTree) -> Bool {
         files.mapValues(\.lines) == other.files.mapValues(\.lines)
     }
@@ -72,14 +77,8 @@ package struct SourceTree {
             case .write(let path): result[path] = SourceFile(lines: edit.new + [""])
             case .delete(let path):
                 guard result.removeValue(forKey: path) != nil else { throw stale(edit, "there is no file \(path)") }
-            case .file(let path):
-                let place = try locate(edit, in: files[path].map { [(path, $0.code.indices)] } ?? [], named: path)
-                changes[path, default: []].append((place.lines, edit))
-            case .declaration(let lab, let name):
-                let scopes = files.filter { $0.key.hasPrefix("\(lab)/") }
-                    .flatMap { path, file in (file.declarations[name] ?? []).map { (path, $0) } }
-                let place = try locate(edit, in: scopes, named: name)
-                changes[place.path, default: []].append((place.lines, edit))
+            case .file, .declaration:
+                if let place = try place(of: edit) { changes[place.path, default: []].append((place.lines, edit)) }
             }
         }
         for (path, changes) in changes.sorted(by: { $0.key < $1.key }) {
@@ -93,6 +92,19 @@ package struct SourceTree {
             result[path] = SourceFile(lines: lines)
         }
         files = result
+    }
+
+    /// The lines that an edit replaces; nil if it writes or deletes a file.
+    package func place(of edit: Edit) throws -> (path: String, lines: Range<Int>)? {
+        switch edit.target {
+        case .write, .delete: return nil
+        case .file(let path):
+            return try locate(edit, in: files[path].map { [(path, $0.code.indices)] } ?? [], named: path)
+        case .declaration(let lab, let name):
+            let scopes = files.filter { $0.key.hasPrefix("\(lab)/") }
+                .flatMap { path, file in (file.declarations[name] ?? []).map { (path, $0) } }
+            return try locate(edit, in: scopes, named: name)
+        }
     }
 
     private func locate(_ edit: Edit, in scopes: [(String, Range<Int>)], named name: String) throws -> (

@@ -30,9 +30,11 @@ final class StudentProcessTests: ProcessTestCase {
     }
 
     func testReplayNamesTheVariableThatLeavesATestUnbuilt() throws {
-        try expect(
-            [labs, "replay", "NoSuchThing", "--graders", graders], 2, "LAB_ONLY=Lab2", environment: ["LAB_ONLY": "Lab2"]
-        )
+        try write("#!/bin/sh\necho Lab2ATests.ElectionTests/testReElection\n", to: "lab2")
+        try expect(["chmod", "+x", "lab2"], 0)
+        let replay = ["LAB_ONLY=Lab2", labs, "replay", "--graders", "lab2"]
+        try expect(replay + ["testSnapshotSize"], 2, "with LAB_ONLY=Lab2. Set that variable to Lab3B.")
+        try expect(replay + ["testReElecton"], 2, "no test testReElecton. Did you mean 'testReElection'?")
     }
 
     func testPackLeavesOutOnlyTheLabsThatACourseLacks() throws {
@@ -107,12 +109,29 @@ final class StudentProcessTests: ProcessTestCase {
                     "a command is committed"
                 ),
                 (["testReElection", "--seed", "2", "--html", "both.html"] + same, 0, "both.html"),
+                (["testReElection", "--seed", "2"] + same, 0, "do not diverge"),
+                (["Lab3A", "--show", "2A.2"] + same, 0, "func answer(_ request: RequestVote)"),
+                (["Lab2", "--show", "2A.99"] + same, 2, "no requirement 2A.99"),
+                (["Lab2", "--show", "Kit.1"] + same, 1, "no function"),
                 (["Raft", "--graders", graders], 2, "Lab2"),
                 (["Lab2A", "--with", "nowhere", "--graders", graders], 2, "no folder nowhere"),
             ])
         try expect(file: "a.html", contains: "</svg>")
         try expect(file: "a.json", contains: #""isWorse" : false"#)
         try expect(file: "both.html", contains: "</html>")
+    }
+
+    func testLinksAreCheckedAndNeedTheReference() throws {
+        for lab in ["Lab2Raft", "Lab3KVRaft", "Lab4ShardMaster", "Lab4ShardKV"] {
+            XCTAssertNoThrow(try read("\(repository)/Tests/\(lab)/Bugs/links.txt"), "it turns on the check of \(lab)")
+        }
+        try copyKit()
+        try expect(["rm", "-r", "kit/Tests/Lab2Raft/Bugs"], 0)
+        try write("2A.1 Raft.gone\n2A.99 Raft.run\n", to: "kit/Tests/Lab2Raft/Bugs/links.txt")
+        let output = try expect([labs, "requirements", "Lab2", "--links", "--kit", "kit", "--graders", graders], 1)
+        for text in ["names Raft.gone", "names 2A.99", "2A.2 has no link"] { XCTAssert(output.contains(text), text) }
+        try expect(["sh", "-c", "rm -r kit/Sources/*/Reference"], 0)
+        try expect([labs, "compare", "Lab2", "--show", "2A.2", "--kit", "kit", "--with", graders], 2, "releases omit")
     }
 
     func testWhyNeedsAFailedRun() throws {

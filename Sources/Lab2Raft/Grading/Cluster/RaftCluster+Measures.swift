@@ -18,6 +18,7 @@ extension RaftCluster: MeasuredCluster {
         try await measureSingleCommands(meter, leader)
         try await measureTraffic(meter, leader)
         try await measureCrowd(meter, leader)
+        try await measureIdling(meter)
         try await measureCatchUp(meter, leader)
         for _ in 0..<3 {
             let old = leader
@@ -29,6 +30,7 @@ extension RaftCluster: MeasuredCluster {
             // It hears of the new term, and all is quiet again.
             try await sleep(for: .seconds(1))
         }
+        try await measureRepair(meter)
         try await measureRecovery(meter)
     }
 
@@ -109,6 +111,38 @@ extension RaftCluster: MeasuredCluster {
         }
         guard isDone else { throw given(up: "S\(late) did not catch up within a minute") }
         meter.note(world.now - start, as: Raft5.catchUp)
+    }
+
+    private func measureIdling(_ meter: Meter) async throws {
+        // A slow Raft may still be replicating the last commands.
+        try await sleep(for: .seconds(1))
+        let saves = group.disks.reduce(0) { $0 + $1.saves }
+        let calls = world.network.traffic.calls
+        try await sleep(for: .seconds(1))
+        meter.note(Double(group.disks.reduce(0) { $0 + $1.saves } - saves), as: Raft5.idleSaves)
+        meter.note(Double(world.network.traffic.calls - calls), as: Raft5.idleRequests)
+    }
+
+    /// A deposed leader returns with entries that were never committed.
+    private func measureRepair(_ meter: Meter) async throws {
+        let stale = try await electLeader(among: connectedServers) { _ in }
+        disconnect(stale)
+        for number in 0..<Raft5.conflictLength { _ = submit("lost \(number)", to: stale) }
+        let second = try await electLeader(among: connectedServers) { _ in }
+        try await commit(Raft5.conflictLength, at: second)
+        // Only a third leader's nextIndex starts after the conflict.
+        disconnect(second)
+        try await commit(at: electLeader(among: connectedServers) { _ in })
+        let term = inspect(stale)?.lastTerm ?? 0
+        let before = world.network.traffic.requestsReceived[stale]
+        connect(stale)
+        let isDone = try await world.wait(within: .seconds(60), lookingEvery: .milliseconds(1)) {
+            (inspect(stale)?.lastTerm ?? 0) > term
+        }
+        guard isDone else { throw given(up: "S\(stale)'s conflicting entries were not replaced within a minute") }
+        meter.note(Double(world.network.traffic.requestsReceived[stale] - before), as: Raft5.repair)
+        connect(second)
+        try await sleep(for: .seconds(1))
     }
 
     /// The power fails everywhere.

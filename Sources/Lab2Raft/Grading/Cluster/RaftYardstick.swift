@@ -12,6 +12,11 @@ enum Raft5 {
     static let crowdRequests = "requests for these 100"
     static let catchUp = "a server gets 100 commands that it missed"
     static let recovery = "all restart, until a command is committed"
+    static let idleSaves: String = "saves in an idle second"
+    static let idleRequests: String = "requests in an idle second"
+    static let repair: String = "round trips to repair \(conflictLength) conflicting entries"
+
+    static let conflictLength: Int = 50
 
     private static let core = "Sources/Lab2Raft/Reference/RaftCore.swift"
 
@@ -22,7 +27,8 @@ enum Raft5 {
             .init(elect, "ms", grain: 150), .init(elect2, "ms", grain: 150),
             .init(commit, "ms", grain: 5, hasTail: true), .init(requests, "", grain: 2), .init(bytes, "B", grain: 200),
             .init(saved, "kB", grain: 5), .init(crowd, "ms", grain: 20), .init(crowdRequests, "", grain: 20),
-            .init(catchUp, "ms", grain: 100), .init(recovery, "ms", grain: 200),
+            .init(idleRequests, "", grain: 20), .init(idleSaves, "", grain: 2),
+            .init(catchUp, "ms", grain: 100), .init(repair, "", grain: 8), .init(recovery, "ms", grain: 200),
             .init(Measured.memory, "MB", grain: 20),
         ],
         reasons: reasons)
@@ -56,6 +62,19 @@ enum Raft5 {
             "The first election fails or starts late: draw the timeouts from a wide range, so that candidates rarely "
                 + "collide.",
             section: "5.2", file: "Sources/Lab2Raft/Reference/Timing.swift"),
+        .init(
+            [idleRequests], and: [requests],
+            "An idle leader sends too many heartbeats: ten a second to each follower are enough.",
+            section: "5.2", file: "Sources/Lab2Raft/Reference/Timing.swift"),
+        .init(
+            [idleSaves], and: [saved],
+            "Servers save while nothing changes: after a heartbeat, save only if it changed the term or the log.",
+            section: "5.1", file: "Sources/Lab2Raft/Reference/DurableCore.swift"),
+        .init(
+            [repair], and: [catchUp],
+            "A conflict is repaired one entry at a time: let the follower report where the conflicting term begins, "
+                + "and move nextIndex there.",
+            section: "5.3", file: core),
         .init(
             [requests],
             "A command causes too many requests: send one to each follower, and no separate one to announce that it is "

@@ -74,6 +74,7 @@ extension Command {
         options: [
             .graders,
             Option("--write", "Bring the pages' tables up to date. They follow the course file."),
+            Option("--links", "Only list and check the requirements' links to the reference."),
             Option("--audit FILE", "Take the bounds from a run with LAB_AUDIT=FILE, instead of running the tests."),
             Option("--publish PROFILE", "Record the tests and points of a version that is still open."),
         ])

@@ -95,13 +95,14 @@ extension Command {
         name: "compare", tool: .student, summary: "Compare your solution with another one",
         forms: ["LAB", "TEST --seed S"],
         details: """
-            Runs the same tests and seeds with two solutions, and shows their points, times, messages and bytes side \
-            by side. Where yours takes more than 1.5 times as much and the difference matters, it suggests a cause. \
-            With --seed, it draws both runs of one test in one timeline.
+            Shows two solutions' points and costs, and where the reference meets each requirement that yours \
+            violates. Without --graders, it also tries a failing service on the reference's lower labs. With --seed, \
+            it draws both runs of one test in one timeline.
             """,
         options: [
             Option("--with DIR", "Compare with this solution (default: the reference, which a student release lacks)."),
             Option("--seeds N", "Run this many seeds (default 10)."),
+            Option("--show REQUIREMENT", "Only print the reference's code for a requirement, such as 2B.5."),
             Option("--seed S", "Compare the two runs of this seed."),
             Option("--html OUT", "Write a page (with --seed, the default is compare.html)."),
             .json,

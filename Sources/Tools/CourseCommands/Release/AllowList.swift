@@ -29,7 +29,8 @@ struct AllowList {
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
-        "building", "commands", "concepts", "debugging", "determinism", "histories", "installing", "playing", "puzzles",
+        "building", "commands", "comparing", "concepts", "debugging", "determinism", "histories", "installing",
+        "playing", "puzzles",
         "serving",
     ]
     /// What an installed kit also holds, because instructors grade with it.

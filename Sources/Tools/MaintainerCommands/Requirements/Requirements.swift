@@ -8,6 +8,7 @@ func requirements(_ arguments: inout Arguments) throws {
     }
     let auditFile = try arguments.option("--audit")
     let isWriting = arguments.flag("--write")
+    let listsLinks = arguments.flag("--links")
     let published = try arguments.profile("--publish").flatMap { Profile($0) }
     let lab = arguments.next()
     try arguments.finish()
@@ -26,6 +27,7 @@ func requirements(_ arguments: inout Arguments) throws {
         throw CommandError(
             "\(test) has only the kit's requirements: give its cluster a rubric (Sources/Docs/maintaining.md).")
     }
+    if listsLinks { return try fail(with: rubrics.flatMap { try checkLinks(of: $0, isListing: true) }) }
     let audit = try auditFile.map(bounds(in:)) ?? bounds(of: grader)
     if let published { try PublishedProfile(published, survey).write() }
     var problems = lab == nil ? Profile.all.flatMap { PublishedProfile($0, survey).problems } : []
@@ -35,6 +37,7 @@ func requirements(_ arguments: inout Arguments) throws {
         let check = RubricCheck(rubric: rubric, tests: tests, audit: audit, all: rubrics)
         let page = RequirementsPage(rubric: rubric, survey: tests, declared: declared, course: .current)
         problems += check.problems.map { "\(rubric.lab): \($0)" }
+        problems += try checkLinks(of: rubric, isListing: false)
         problems += try page.check(Kit.path("Sources/\(rubric.lab)/HANDOUT.md"), isWriting: isWriting)
         print(
             "\(rubric.lab): \(counted(rubric.requirements.count, "requirement")), \(counted(tests.count, "test")); "
@@ -44,6 +47,19 @@ func requirements(_ arguments: inout Arguments) throws {
         let page = RequirementsPage(rubric: kit, survey: [], declared: [], course: .current)
         problems += try page.check(Kit.path("HANDOUT.md"), isWriting: isWriting)
     }
+    try fail(with: problems)
+}
+
+/// - Returns: what is wrong with a lab's links to the reference.
+private func checkLinks(of rubric: Rubric, isListing: Bool) throws -> [String] {
+    guard let reference = try ReferenceLinks(rubric) else { return [] }
+    for requirement in rubric.requirements where isListing {
+        print(([requirement.number] + reference.links(for: requirement).map(\.function)).joined(separator: " "))
+    }
+    return reference.problems
+}
+
+private func fail(with problems: [String]) throws {
     guard problems.isEmpty else { throw CommandError(problems.joined(separator: "\nerror: ")) }
 }
 

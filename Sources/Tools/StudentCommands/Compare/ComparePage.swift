@@ -2,7 +2,7 @@ import GradePolicy
 import Experiments
 import Foundation
 
-/// The comparison as an HTML page: two bars for each metric, and the likely causes of the differences.
+/// The comparison as an HTML page: the violated requirements, two bars for each metric, and the likely causes.
 struct ComparePage {
     private static let (width, labels, bar) = (890.0, 360.0, 13.0)
 
@@ -29,11 +29,16 @@ struct ComparePage {
             td:first-child, th:first-child { text-align: left; padding-left: 0 } tr { border-bottom: 1px solid \
             var(--quiet) }
             b.yours { color: var(--yours) } b.other { color: var(--other) }
+            h3 { font-size: 1em; margin: 1.6em 0 0.5em } summary { cursor: pointer }
+            dl { display: grid; grid-template-columns: 6em minmax(0, 1fr); gap: 0.3em; margin: 0 } dt { opacity: 0.7 }
+            dd { margin: 0; white-space: pre-line; overflow-wrap: anywhere }
+            pre { overflow-x: auto; padding: 0.8em; background: #8882; font-size: 12px }
             </style></head><body>
             <h1>\(Self.escaped(title))</h1>
             <p><b class="yours">■ yours</b> &nbsp; <b class="other">■ \(Self.escaped(report.with))</b> &nbsp;
             \(counted(report.seeds, "seed")) for each test. Lower is better, except for points.</p>
             \(points)
+            \(violations)
             \(report.comparisons.map(section).joined(separator: "\n"))
             <p>\(Self.escaped(CompareReport.footnote))</p>
             </body></html>
@@ -51,16 +56,31 @@ struct ComparePage {
             let other = others[part.name].map { "\($0.earned) of \($0.points)" } ?? "-"
             return "<tr><td>\(part.name)</td><td>\(part.earned) of \(part.points)</td><td>\(other)</td></tr>"
         }
-        let failures = report.onlyYoursFail.map { test in
-            "<li>\(Self.escaped(String(test.name.split(separator: "/").last ?? ""))): "
-                + "\(Self.escaped(test.rule ?? ""))</li>"
-        }
         return """
             <h2>Points (profile \(report.yours.profile))</h2>
             \(report.yours.caps.map { "<p>\(Self.escaped($0))</p>" }.joined())
             <table><tr><th>Part</th><th>yours</th><th>\(Self.escaped(report.with))</th></tr>
             \(rows.joined(separator: "\n"))</table>
-            \(failures.isEmpty ? "" : "<p>Tests that only your solution fails:</p><ul>\(failures.joined())</ul>")
+            """
+    }
+
+    private var violations: String {
+        guard !report.violations.isEmpty else { return "" }
+        return "<h2>Violated requirements, the most serious first</h2>"
+            + (report.hasLayers ? "<p>\(Layers.caveat)</p>" : "")
+            + report.violations.map(Self.section(for:)).joined(separator: "\n")
+    }
+
+    static func section(for violation: ViolatedRequirement) -> String {
+        let rows = violation.paragraphs.map { "<dt>\($0.label)</dt><dd>\(escaped($0.text))</dd>" }
+        let links = violation.links.map { link in
+            let code = escaped(link.code.joined(separator: "\n"))
+            return "<details><summary>\(escaped(link.title))</summary><pre>\(code)</pre></details>"
+        }
+        return """
+            <h3>\(escaped(violation.citation.line))</h3>
+            <dl>\(rows.joined())<dt>Replay</dt><dd><code>\(escaped(violation.replay))</code></dd>
+            \(links.isEmpty ? "" : "<dt>Reference</dt><dd>\(links.joined())</dd>")</dl>
             """
     }
 

@@ -3,7 +3,7 @@ import Experiments
 import Foundation
 import RunRecord
 
-/// The report of `labs compare`: points, metrics, and likely causes of the differences.
+/// The report of `labs compare`: points, violated requirements, metrics, and likely causes of the differences.
 struct CompareReport: Encodable {
     /// Which lab or part.
     let lab: String
@@ -12,15 +12,24 @@ struct CompareReport: Encodable {
     /// How many seeds each test ran with.
     let seeds: Int
     let yours, other: Score
+    let violations: [ViolatedRequirement]
     let comparisons: [Comparison]
 
-    init(options: CompareOptions, scores: (Score, Score), comparisons: [Comparison]) {
-        (lab, with, seeds) = (options.name, options.otherName, options.seeds)
-        (yours, other, self.comparisons) = (scores.0, scores.1, comparisons)
+    init(options: CompareOptions, scores: (Score, Score), violations: [ViolatedRequirement], comparisons: [Comparison])
+    {
+        lab = options.name
+        with = options.otherName
+        seeds = options.seeds
+        yours = scores.0
+        other = scores.1
+        self.violations = violations
+        self.comparisons = comparisons
     }
 
+    var hasLayers: Bool { violations.contains { !$0.layers.isEmpty } }
+
     /// Tests that fail with the learner's solution only.
-    var onlyYoursFail: [Score.Test] {
+    private var onlyYoursFail: [Score.Test] {
         let passed = Set(other.tests.filter { $0.failures == 0 }.map(\.name))
         return yours.tests.filter { $0.failures > 0 && passed.contains($0.name) }
     }
@@ -46,12 +55,12 @@ struct CompareReport: Encodable {
             lines.append(row("  \(part.name)", earned, points, isWorse: part.earned < others[part.name]?.earned ?? 0))
         }
         lines += yours.caps.map { "    \($0)" }
-        for test in onlyYoursFail.prefix(8) {
-            let method = test.name.split(separator: "/").last ?? ""
-            let seed = String(test.seed ?? 0, radix: 16)
-            lines.append("    \(method) fails: \(test.rule ?? ""), first with seed 0x\(seed)")
+        if !violations.isEmpty { lines += ["", "Violated requirements, the most serious first"] }
+        lines += violations.flatMap { [""] + $0.lines }
+        if hasLayers { lines += [""] + ColumnText.wrapped(Layers.caveat, to: 100) }
+        if let first = violations.first(where: { !$0.links.isEmpty }) {
+            lines += ["", "To see the reference's code: labs compare \(lab) --show \(first.citation.subject)"]
         }
-        if onlyYoursFail.count > 8 { lines.append("    and \(onlyYoursFail.count - 8) more") }
         for comparison in comparisons { lines += ["", comparison.subject] + text(of: comparison) }
         return (lines + [""] + ColumnText.wrapped(Self.footnote, to: 100)).joined(separator: "\n")
     }

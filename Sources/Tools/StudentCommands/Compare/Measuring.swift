@@ -1,6 +1,7 @@
 import Experiments
 import Foundation
 import GradePolicy
+import RunRecord
 
 /// The points that a solution has, test by test.
 struct Score: Encodable {
@@ -29,13 +30,7 @@ struct Score: Encodable {
     let caps: [String]
     let profile: String = Profile.chosen.label
 
-    /// Runs all tests of a lab.
-    init(of bundle: String, _ options: CompareOptions, _ note: ProgressNote, _ what: String) throws {
-        note.say("running \(what)")
-        let grader = Grader(bundle: bundle, lab: options.name)
-        let environment = ["LAB_SEEDS": "\(options.seeds)", "LAB_FAILURES": "1", "LAB_SEED": "", "LAB_REPLAY": ""]
-        let runs = try grader.startAll(environment: environment)
-        let results = try grader.finish(runs, environment: environment).results
+    init(_ results: [ResultLine], seeds: Int) {
         let byTest = Dictionary(grouping: results, by: \.test)
         tests = byTest.keys.sorted().map { name in
             let runs = byTest[name] ?? []
@@ -44,9 +39,21 @@ struct Score: Encodable {
                 name: name, points: runs.first?.points ?? 0, seeds: runs.count,
                 failures: runs.filter { !$0.passed }.count, rule: failed?.failure?.kind, seed: failed?.seed)
         }
-        let totals = Totals(results, seeds: options.seeds)
+        let totals = Totals(results, seeds: seeds)
         parts = totals.parts.map { Part(name: $0.name, earned: $0.earned, points: $0.worth) }
         caps = totals.caps
+    }
+}
+
+extension Grader {
+    /// Runs each test until a seed fails.
+    /// - Parameter chosen: nil for all tests of the lab.
+    func results(of chosen: [String]? = nil, seeds: Int) throws -> [ResultLine] {
+        let environment = ["LAB_SEEDS": "\(seeds)", "LAB_FAILURES": "1", "LAB_SEED": "", "LAB_REPLAY": ""]
+        let runs = try start(chosen ?? tests(), processes: 3, environment: environment)
+        let outcome = try finish(runs, environment: environment)
+        for death in outcome.deaths { note("note: \(death).") }
+        return outcome.results
     }
 }
 

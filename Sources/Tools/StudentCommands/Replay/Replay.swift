@@ -66,7 +66,7 @@ private func screenful(of text: ColumnText, _ filter: RecordFilter, until time: 
     return ["This run is long, so only its last events\(end) are shown. --all shows everything."] + lines
 }
 
-private func seconds(_ nanoseconds: UInt64) -> String { String(format: "%.6f s", Double(nanoseconds) / 1e9) }
+func seconds(_ nanoseconds: UInt64) -> String { String(format: "%.6f s", Double(nanoseconds) / 1e9) }
 
 private func headline(of run: RecordedRun, _ options: ReplayOptions) -> String {
     let test = run.header["test"]?.text ?? "a run"

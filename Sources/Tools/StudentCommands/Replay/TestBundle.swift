@@ -78,7 +78,7 @@ enum TestBundle {
         } else if let method = name.split(separator: "/").last, method.hasPrefix("test"),
             !Kit.swiftSources(in: Kit.path("Tests")).contains(where: { $0.localizedCaseInsensitiveContains(method) })
         {
-            throw CommandError("there is no test \(name). Name one test, such as testReElection.", status: 2)
+            throw noTest(name)
         }
     }
 
@@ -155,16 +155,29 @@ enum TestBundle {
         // The 6.5840 track reuses the names of other labs' tests. The course says which are meant.
         let preferred = found.filter { LabName.isOnTrack($0) == Course.current.hasTrack }
         if !preferred.isEmpty { found = preferred }
-        guard !found.isEmpty || only.isEmpty else {
-            throw CommandError(
-                "there is no test \(name) with LAB_ONLY=\(only). Set that variable to the test's lab.", status: 2)
-        }
+        guard !found.isEmpty else { throw noTest(name, among: tests) }
         guard found.count == 1 else {
-            let what =
-                found.isEmpty
-                ? "there is no test \(name)" : "\(name) may be one of \(found.prefix(8).joined(separator: ", "))"
-            throw CommandError("\(what). Name one test, such as testReElection.", status: 2)
+            let names = found.prefix(8).joined(separator: ", ")
+            throw CommandError("\(name) may be one of \(names). Name one test, such as testReElection.", status: 2)
         }
         return found[0]
+    }
+
+    /// Blames `LAB_ONLY` only if the test exists and is not among those that were built.
+    private static func noTest(_ name: String, among built: [String] = []) -> CommandError {
+        let method = String(TestName(name).method)
+        let declared = TestCatalogue(kit: Kit.root).tests()
+        let unbuilt = declared.first { test in
+            [method, "test" + method].contains(test.method)
+                && (!name.contains(".") || TestName(name).coursePart == test.part)
+                && !built.contains { TestName($0).coursePart == test.part && TestName($0).method == test.method }
+        }
+        if let unbuilt, !only.isEmpty {
+            return CommandError(
+                "there is no test \(name) with LAB_ONLY=\(only). Set that variable to \(unbuilt.part).", status: 2)
+        }
+        let suggestion = declared.map(\.method).filter { $0 != name }.suggestion(for: method)
+        let remedy = suggestion.isEmpty ? " Name one test, such as testReElection." : suggestion
+        return CommandError("there is no test \(name).\(remedy)", status: 2)
     }
 }

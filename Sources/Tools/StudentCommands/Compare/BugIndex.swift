@@ -1,0 +1,71 @@
+import Foundation
+import GradePolicy
+import Weaving
+
+/// Ranks the functions of a reference for a requirement, by the known bugs that change them.
+///
+/// Only a run shows which requirement a bug violates, and running them all takes hours. So a bug counts by how much its
+/// description resembles the requirement, and by whether one of the requirement's tests is expected to catch it.
+struct BugIndex {
+    private struct Bug {
+        let words: Set<String>
+        let test: TestName
+        let functions: [SourceFunction]
+    }
+
+    /// What the right test adds to the resemblance, which is between 0 and 1. A bug that scores less is ignored.
+    private static let testScore: Double = 0.2
+
+    private let bugs: [Bug]
+    /// The squared inverse document frequency of each word.
+    private let weights: [String: Double]
+
+    /// - Parameters:
+    ///   - texts: the bugs' `.edit` files.
+    ///   - functions: those of the reference.
+    init(texts: [String], reference: SourceTree, functions: [SourceFunction]) {
+        let bugs = texts.compactMap { text -> Bug? in
+            let fields = PatchHeader.fields(["Bug", "Rule", "Expect"], in: text)
+            // `labs zoo --check` reports the edits that do not apply.
+            let places = ((try? Edit.all(in: text)) ?? []).compactMap { try? reference.place(of: $0) }
+            let changed = functions.filter { function in
+                places.contains { $0.path == function.path && $0.lines.overlaps(function.lines) }
+            }
+            guard let test = fields["Expect"], !changed.isEmpty else { return nil }
+            let words = Self.words(in: "\(fields["Bug"] ?? "") \(fields["Rule"] ?? "")")
+            return Bug(words: words, test: TestName(test), functions: changed)
+        }
+        self.bugs = bugs
+        weights = Dictionary(grouping: bugs.flatMap(\.words), by: \.self)
+            .mapValues { pow(log(Double(bugs.count) / Double($0.count)), 2) }
+    }
+
+    /// At most three functions, the best first.
+    func functions(for requirement: Requirement) -> [SourceFunction] {
+        let words = Self.words(in: requirement.sentence)
+        let total = weight(of: words)
+        var scores: [SourceFunction: Double] = [:]
+        for bug in bugs {
+            let shared = weight(of: words.intersection(bug.words))
+            let cosine = shared > 0 ? shared / (total * weight(of: bug.words)).squareRoot() : 0
+            let score = cosine + (requirement.tests.contains(where: bug.test.matches) ? Self.testScore : 0)
+            guard score >= Self.testScore else { continue }
+            // The cube lets one close match outweigh many loose ones.
+            for function in bug.functions {
+                scores[function, default: 0] += pow(score, 3) / Double(bug.functions.count)
+            }
+        }
+        let least = (scores.values.max() ?? 0) / 3
+        return scores.filter { $0.value >= least }
+            .sorted { ($1.value, $0.key.path, $0.key.name) < ($0.value, $1.key.path, $1.key.name) }.prefix(3).map(\.key)
+    }
+
+    /// Sorted, because a floating-point sum depends on the order.
+    private func weight(of words: Set<String>) -> Double { words.sorted().reduce(0) { $0 + weights[$1, default: 0] } }
+
+    /// The stems of the longer words.
+    private static func words(in text: String) -> Set<String> {
+        let words = text.lowercased().split { !$0.isLetter }.filter { $0.count > 3 }
+        return Set(words.map { String($0.dropLast($0.last == "s" ? 1 : 0).prefix(5)) })
+    }
+}

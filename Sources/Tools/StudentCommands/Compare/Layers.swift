@@ -1,0 +1,95 @@
+import Foundation
+import GradePolicy
+import RunRecord
+
+/// Finds out which lab a failure probably comes from. It replaces the learner's lower labs with the reference's, from
+/// the bottom up, for as long as the failure remains.
+struct Layers {
+    /// Builds a solution, given as a folder for each lab, and runs some tests.
+    /// - Throws: `CommandError` with status 3 if it does not build.
+    typealias Run = (_ name: String, _ folders: [String: String], _ tests: [String]) throws -> [ResultLine]
+
+    static let caveat: String =
+        "A layer is evidence, not proof: other code below your service changes the timing, which can hide a bug."
+
+    /// The folder of the learner's solution.
+    let solution: String
+    let run: Run
+
+    /// The labs below a lab that the reference can stand in for, the lowest first. There are none if the lab's own work
+    /// is in those labs.
+    static func below(_ lab: CourseLab) throws -> [CourseLab] {
+        guard FileManager.default.fileExists(atPath: lab.reference) else { return [] }
+        let references = try CourseLab.references(for: [lab.number])
+        let lower = CourseLab.closure(of: [lab], in: try CourseLab.all()).dropFirst()
+        return lower.allSatisfy { references[$0.name] == $0.reference } ? lower.reversed() : []
+    }
+
+    func explain(_ violations: inout [ViolatedRequirement]) throws {
+        let owners = TestCatalogue(kit: Kit.root).folders
+        for lab in try CourseLab.all() {
+            func isOwn(_ test: String) -> Bool { owners[TestName(test).coursePart] == lab.name }
+            // A requirement that fails in two labs is tried in that of its example.
+            let tests = violations.map { isOwn($0.test) ? $0.failedTests.filter(isOwn) : [] }
+            if !tests.joined().isEmpty { try explain(&violations, with: tests, of: lab) }
+        }
+    }
+
+    /// - Parameter tests: for each violation, the tests to try.
+    private func explain(_ violations: inout [ViolatedRequirement], with tests: [[String]], of lab: CourseLab) throws {
+        let lower = try Self.below(lab)
+        var folders = Dictionary(uniqueKeysWithValues: (lower + [lab]).map { ($0.name, folder(of: $0)) })
+        var open = tests.indices.filter { !tests[$0].isEmpty }
+        for layer in lower where !open.isEmpty {
+            let name = layer.name == "Lab2Raft" ? "Raft" : layer.name
+            guard !FileManager.default.contentsEqual(atPath: folder(of: layer), andPath: layer.reference) else {
+                for index in open { violations[index].layers.append("Your \(name) is the reference's.") }
+                continue
+            }
+            folders[layer.name] = layer.reference
+            do {
+                let results = try run("\(lab.name)-on-\(layer.name)", folders, Set(open.flatMap { tests[$0] }).sorted())
+                for index in open {
+                    let verdict = Self.verdict(on: name, for: violations[index].citation, tests[index], results)
+                    violations[index].layers.append(verdict.sentence)
+                    if !verdict.remains { open.removeAll { $0 == index } }
+                }
+            } catch let error as CommandError where error.status == 3 {
+                let cause =
+                    error.message.firstMatch(of: /[^\/\n]+\.swift:\d+:\d+: error: .*/).map { " (\($0.0))" } ?? ""
+                let sentence =
+                    "Your code does not build on the reference's \(name), so it probably needs your own additions to "
+                    + "\(name)\(cause)."
+                // The code that needs them may be the next to be replaced.
+                for index in open { violations[index].layers.append(sentence) }
+            }
+        }
+    }
+
+    /// As in a build, the skeleton replaces a lab that the solution lacks.
+    private func folder(of lab: CourseLab) -> String {
+        let own = "\(solution)/\(lab.name)"
+        return FileManager.default.fileExists(atPath: own) ? own : Kit.path("Labs/\(lab.name)")
+    }
+
+    private static func verdict(
+        on layer: String, for citation: Citation, _ tests: [String], _ results: [ResultLine]
+    ) -> (sentence: String, remains: Bool) {
+        let runs = results.filter { tests.contains($0.test) }
+        let same = Set(runs.filter { $0.failure?.citation.subject == citation.subject }.map(\.test))
+        let theirs = "the reference's \(layer)"
+        if !same.isEmpty {
+            let share = "\(same.count) of \(counted(tests.count, "test"))"
+            return ("It also fails on \(theirs) (\(share)), so look above \(layer) first.", true)
+        }
+        if let other = runs.compactMap(\.failure?.citation).min() {
+            let sentence =
+                "On \(theirs), these tests violate \(other.subject) instead. There may be two bugs, or your code may "
+                + "rely on something that only your \(layer) does."
+            return (sentence, false)
+        }
+        guard Set(runs.map(\.test)) == Set(tests) else { return ("Some tests gave no result on \(theirs).", false) }
+        let passes = counted(runs.count, "run")
+        return ("It fails only on yours: \(passes) passed on \(theirs), so look at your \(layer) first.", false)
+    }
+}

@@ -1,0 +1,99 @@
+import Foundation
+import GradePolicy
+import Weaving
+
+/// Where the reference meets the requirements of one lab. The known bugs decide, unless `Bugs/links.txt` corrects them.
+/// A release has neither.
+package struct ReferenceLinks {
+    /// A function of the reference.
+    package struct Link: Encodable {
+        package let function: String
+        let file: String
+        let line: Int
+        let code: [String]
+
+        /// The code is shown only on request.
+        private enum CodingKeys: CodingKey { case function, file, line }
+
+        var title: String { "\(function), \(file):\(line)" }
+    }
+
+    private let rubric: Rubric
+    private let folders: [String: String]
+    /// The lab's own come first, because several labs have a `Clerk`.
+    private let functions: [SourceFunction]
+    private let bugs: BugIndex
+    private let correctionsFile: String
+    /// The names of functions, by requirement; nil if the lab has no such file.
+    private let corrections: [String: [String]]?
+
+    /// - Returns: nil if the lab's reference is not here.
+    package init?(_ rubric: Rubric) throws {
+        let all = try CourseLab.all()
+        guard let lab = all.first(where: { $0.name == rubric.lab }),
+            FileManager.default.fileExists(atPath: lab.reference)
+        else { return nil }
+        let folders = try CourseLab.references(for: [lab.number])
+        var reference = SourceTree()
+        var functions: [SourceFunction] = []
+        for name in CourseLab.closure(of: [lab], in: all).map(\.name) {
+            guard let folder = folders[name] else { continue }
+            try reference.replace(name, with: folder)
+            functions += reference.functions(of: name)
+        }
+        let zoo = "\(lab.tests)/Bugs"
+        let texts = try ((try? FileManager.default.contentsOfDirectory(atPath: zoo)) ?? []).sorted()
+            .filter { $0.hasSuffix(".edit") }.map { try String(contentsOfFile: "\(zoo)/\($0)", encoding: .utf8) }
+        self.rubric = rubric
+        self.folders = folders
+        self.functions = functions
+        bugs = BugIndex(texts: texts, reference: reference, functions: functions)
+        correctionsFile = "\(zoo)/links.txt"
+        corrections = (try? String(contentsOfFile: correctionsFile, encoding: .utf8)).map(Self.corrections)
+    }
+
+    private static func corrections(in text: String) -> [String: [String]] {
+        let rows = text.split(whereSeparator: \.isNewline)
+            .map { $0.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init) }
+        return Dictionary(rows.filter { !$0.isEmpty }.map { ($0[0], Array($0.dropFirst())) }, uniquingKeysWith: +)
+    }
+
+    /// The links of some requirements, by number. A number that the graders do not know is left out.
+    static func links(for numbers: [String], knownTo grader: Grader) throws -> [String: [Link]] {
+        guard !numbers.isEmpty else { return [:] }
+        var rubrics = try grader.survey().compactMap(\.rubric)
+        var links: [String: [Link]] = [:]
+        while let rubric = rubrics.popLast() {
+            rubrics += rubric.buildsOn
+            let wanted = rubric.requirements.filter { numbers.contains($0.number) && links[$0.number] == nil }
+            let reference = wanted.isEmpty ? nil : try ReferenceLinks(rubric)
+            for requirement in wanted { links[requirement.number] = reference?.links(for: requirement) ?? [] }
+        }
+        return links
+    }
+
+    /// The best comes first.
+    package func links(for requirement: Requirement) -> [Link] {
+        (corrections?[requirement.number]?.compactMap(function) ?? bugs.functions(for: requirement)).map { function in
+            let lab = String(function.path.prefix { $0 != "/" })
+            return Link(
+                function: function.name, file: folders[lab, default: lab] + function.path.dropFirst(lab.count),
+                line: function.lines.lowerBound + 1, code: function.text)
+        }
+    }
+
+    /// A lab with corrections must have a link for every requirement, and no correction may be stale.
+    package var problems: [String] {
+        guard let corrections else { return [] }
+        let unknown = Set(corrections.keys).subtracting(rubric.requirements.map(\.number)).sorted()
+            .map { "\(correctionsFile) names \($0), which is not a requirement of this lab." }
+        let stale = Set(corrections.values.joined()).filter { function(named: $0) == nil }.sorted().map {
+            "\(correctionsFile) names \($0), which the reference lacks.\(functions.map(\.name).suggestion(for: $0))"
+        }
+        let unlinked = rubric.requirements.filter { links(for: $0).isEmpty }
+            .map { "\($0.number) has no link to the reference: add a known bug, or a line to \(correctionsFile)." }
+        return unknown + stale + unlinked
+    }
+
+    private func function(named name: String) -> SourceFunction? { functions.first { $0.name == name } }
+}

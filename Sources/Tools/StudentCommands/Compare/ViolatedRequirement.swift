@@ -1,0 +1,74 @@
+import Foundation
+import GradePolicy
+import RunRecord
+
+/// A requirement that the learner's solution violates, with one run as an example.
+struct ViolatedRequirement: Encodable {
+    let citation: Citation
+    /// The example's test, as `Target.Class/method`.
+    let test: String
+    let seed: UInt64
+    /// What the solution did in that run, and what to check.
+    let message: String
+    let question: String?
+    /// Empty if it caused only warnings.
+    let failedTests: [String]
+    /// What became of those tests on the reference's lower labs.
+    var layers: [String] = []
+    var links: [ReferenceLinks.Link] = []
+
+    /// Failures come before warnings, and the most serious first.
+    static func all(in results: [ResultLine]) -> [ViolatedRequirement] {
+        typealias Finding = (run: ResultLine, failure: ResultLine.Failure)
+        let failures: [Finding] = results.compactMap { run in run.failure.map { (run, $0) } }
+        let failed = Set(failures.map(\.failure.citation.subject))
+        let warnings: [Finding] = results.flatMap { run in
+            (run.warnings ?? []).filter { !failed.contains($0.citation.subject) }.map { (run, $0) }
+        }
+        return [failures, warnings].flatMap { findings -> [ViolatedRequirement] in
+            // The shortest run is the easiest to read.
+            let sorted = findings.sorted {
+                ($0.failure.virtualTime, $0.run.test) < ($1.failure.virtualTime, $1.run.test)
+            }
+            let violations = Dictionary(grouping: sorted, by: \.failure.citation.subject).map { subject, group in
+                ViolatedRequirement(
+                    citation: group[0].failure.citation, test: group[0].run.test, seed: group[0].run.seed,
+                    message: group[0].failure.message, question: group[0].failure.question,
+                    failedTests: failed.contains(subject) ? Set(group.map(\.run.test)).sorted() : [])
+            }
+            return violations.sorted { $0.citation < $1.citation }
+        }
+    }
+
+    var replay: String { "labs replay \(test) --seed 0x\(String(seed, radix: 16))" }
+
+    /// The paragraphs below its heading.
+    var paragraphs: [(label: String, text: String)] {
+        let names = failedTests.prefix(3).map { TestName($0).method }.joined(separator: ", ")
+        let more = failedTests.count > 3 ? " and \(failedTests.count - 3) more" : ""
+        let all: [(label: String, text: String)] = [
+            ("Fails", failedTests.isEmpty ? "no test; this is a warning" : names + more), ("Yours", message),
+            ("Check", question ?? ""), ("Layer", layers.joined(separator: " ")),
+        ]
+        return all.filter { !$0.text.isEmpty }
+    }
+
+    /// For a terminal.
+    var lines: [String] {
+        func labelled(_ label: String, _ lines: [String]) -> [String] {
+            lines.enumerated().map {
+                ($0 == 0 ? "  \(label):" : "").padding(toLength: 13, withPad: " ", startingAt: 0) + $1
+            }
+        }
+        let body = paragraphs.flatMap { label, text in
+            labelled(label, text.components(separatedBy: "\n").flatMap { ColumnText.wrapped($0, to: 87) })
+        }
+        return ColumnText.wrapped(citation.line, to: 100) + body + labelled("Replay", [replay])
+            + labelled("Reference", links.map(\.title))
+    }
+}
+
+extension Citation {
+    /// The requirement's number, or else the kind of failure.
+    var subject: String { requirement ?? kind }
+}

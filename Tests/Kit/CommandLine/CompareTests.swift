@@ -1,0 +1,107 @@
+import Foundation
+import GradePolicy
+import RunRecord
+import Weaving
+import XCTest
+
+@testable import StudentCommands
+
+/// How `labs compare` explains failures.
+final class CompareTests: XCTestCase {
+    private func result(
+        _ test: String, violating number: String? = nil, _ severity: Severity = .safety, at time: Double = 1
+    ) -> ResultLine {
+        var failure = ResultLine.Failure(
+            kind: "kind", nodes: [], term: nil, index: nil, virtualTime: time, section: nil, message: "got <b>",
+            question: nil)
+        failure.requirement = number
+        failure.severity = severity
+        return ResultLine(
+            test: test, seed: 1, passed: number == nil, points: 1, virtualSeconds: time, servers: 3, rpcs: 0, bytes: 0,
+            commits: 0, digest: "", wallMilliseconds: 0, failure: number == nil ? nil : failure, proof: nil)
+    }
+
+    func testTheMostSeriousComesFirstWithItsShortestRun() {
+        var warned = result("d")
+        warned.warnings = ["2A.9", "2A.14"].compactMap { result("d", violating: $0, .efficiency).failure }
+        let all = ViolatedRequirement.all(in: [
+            warned, result("a", violating: "2A.14", .efficiency), result("b", violating: "2B.5", at: 9),
+            result("c", violating: "2B.5"),
+        ])
+        XCTAssertEqual(all.map(\.citation.subject), ["2B.5", "2A.14", "2A.9"])
+        XCTAssertEqual(all.map(\.failedTests), [["b", "c"], ["a"], []])
+        XCTAssertEqual(all.first?.test, "c")
+    }
+
+    func testCodeIsShownOnlyOnRequest() throws {
+        var violation = try XCTUnwrap(ViolatedRequirement.all(in: [result("a", violating: "2B.5")]).first)
+        violation.links = [.init(function: "A.vote", file: "A.swift", line: 3, code: ["secret < 1"])]
+        for text in [violation.lines.joined(), String(decoding: try JSONEncoder().encode(violation), as: UTF8.self)] {
+            XCTAssert(text.contains("A.vote") && !text.contains("secret"), text)
+        }
+        let page = ComparePage.section(for: violation)
+        XCTAssert(page.contains("<details><summary>A.vote, A.swift:3</summary><pre>secret &lt; 1</pre>"), page)
+        XCTAssert(page.contains("got &lt;b>"), page)
+    }
+
+    func testABugLinksToItsOverloadWhateverTheComments() {
+        let bugs = [("grant", "Servers vote twice."), ("store", "Entries vanish.")].map {
+            "Bug: \($1)\nExpect: Lab2ATests.A/testOther\n@@ Lab A.answer\n-\($0)()"
+        }
+        let requirement = Requirement(
+            number: "2A.1", severity: .safety, sentence: "A server votes once.", kinds: [], tests: [], alsoIn: [],
+            isGeneral: true, isMITs: false)
+        for comment in ["", "\n    /// A server votes once.\n"] {
+            let source =
+                "struct A {\n\(comment)    func answer(_ a: Append) {\n        store()\n    }\n"
+                + "    func answer(_ a: Vote) {\n\(comment)        grant()\n    }\n}"
+            let tree = SourceTree(texts: ["Lab/A.swift": source])
+            let index = BugIndex(texts: bugs, reference: tree, functions: tree.functions(of: "Lab"))
+            XCTAssertEqual(index.functions(for: requirement).map(\.name), ["A.answer(Vote)"])
+        }
+    }
+
+    private func layers(of test: String, run: @escaping Layers.Run) throws -> String {
+        var violations = ViolatedRequirement.all(in: [result(test, violating: "3A.2")])
+        try Layers(solution: "Labs", run: run).explain(&violations)
+        return violations.flatMap(\.layers).joined(separator: " ")
+    }
+
+    func testLayersAreReplacedUntilTheFailureGoes() throws {
+        var replaced: [[String]] = []
+        let text = try layers(of: "Lab4BTests.A/test") { _, folders, tests in
+            replaced.append(folders.filter { $0.value.hasSuffix("/Reference") }.keys.sorted())
+            return [self.result(tests[0], violating: replaced.count == 1 ? "3A.2" : nil)]
+        }
+        XCTAssertEqual(replaced, [["Lab2Raft"], ["Lab2Raft", "Lab3KVRaft"]])
+        XCTAssert(text.contains(/also fails on the reference's Raft.*only on yours.*your Lab3KVRaft/), text)
+    }
+
+    func testUnclearEvidenceBlamesNoLayer() throws {
+        let test = "Lab3ATests.A/test"
+        XCTAssert(try layers(of: test) { _, _, _ in [] }.contains("no result"))
+        XCTAssert(try layers(of: test) { _, _, _ in [self.result(test, violating: "3A.1")] }.contains("3A.1 instead"))
+        let unbuilt = try layers(of: test) { _, _, _ in throw CommandError("/a/B.swift:1:2: error: no hint", status: 3)
+        }
+        XCTAssert(unbuilt.contains("additions to Raft (B.swift:1:2: error: no hint)"), unbuilt)
+        for part in ["Lab2A", "Lab6A", "MIT3A"] {
+            XCTAssertEqual(try layers(of: "\(part)Tests.A/b") { _, _, _ in [] }, "")
+        }
+    }
+
+    func testRunsDivergeAtTheFirstEventThatDiffers() throws {
+        func record(_ events: (time: Int, kind: String)...) -> [UInt8] {
+            let lines = events.map { #"{"t":\#($0.time),"kind":"\#($0.kind)","on":"S0"}"# }
+            return Array(([#"{"t":0,"kind":"run","version":1,"options":""}"#] + lines).joined(separator: "\n").utf8)
+        }
+        let bytes = record((1000, "start"), (9000, "crash"))
+        let run = try RecordedRun(reading: bytes)
+        XCTAssertNil(
+            Divergence(run, try RecordedRun(reading: record((1000, "start"), (2000, "note"), (9000, "crash")))))
+        XCTAssertEqual(Divergence(run, try RecordedRun(reading: record((1000, "start"))))?.time, 9000)
+        let divergence = try XCTUnwrap(Divergence(run, RecordedRun(reading: record((1000, "start"), (5000, "crash")))))
+        let marked = try RecordedRun(reading: divergence.marking(bytes))
+        XCTAssertEqual(marked.events.map(\.time), [1000, 5000, 9000])
+        XCTAssertEqual(marked.header["options"]?.text, "the runs diverge at 0.000005 s; ")
+    }
+}

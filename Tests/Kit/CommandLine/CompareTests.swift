@@ -77,6 +77,14 @@ final class CompareTests: XCTestCase {
         XCTAssert(text.contains(/also fails on the reference's Raft.*only on yours.*your Lab3KVRaft/), text)
     }
 
+    func testALayerThatCouldNotBeTriedAloneStaysASuspect() throws {
+        let text = try layers(of: "Lab4ATests.A/test") { name, _, tests in
+            if name.hasSuffix("Lab2Raft") { throw CommandError("", status: 3) }
+            return [self.result(tests[0])]
+        }
+        XCTAssert(text.contains("look at your Raft and Lab3KVRaft"), text)
+    }
+
     func testUnclearEvidenceBlamesNoLayer() throws {
         let test = "Lab3ATests.A/test"
         XCTAssert(try layers(of: test) { _, _, _ in [] }.contains("no result"))

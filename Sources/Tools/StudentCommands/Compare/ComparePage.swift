@@ -20,7 +20,7 @@ struct ComparePage {
             <title>\(Self.escaped(title))</title>
             <style>
             :root { color-scheme: light dark; --yours: #c2571a; --other: #2f6f9f; --quiet: #8886 }
-            body { font: 15px/1.45 system-ui, sans-serif; max-width: 56em; margin: 2em auto; padding: 0 1em }
+            body { font: 15px/1.45 system-ui, sans-serif; max-width: 64em; margin: 2em auto; padding: 0 1em }
             h1 { font-size: 1.4em } h2 { font-size: 1.1em; margin-top: 2em }
             svg { width: 100%; height: auto; font: 13px system-ui, sans-serif }
             text { fill: currentColor } .yours { fill: var(--yours) } .other { fill: var(--other) }

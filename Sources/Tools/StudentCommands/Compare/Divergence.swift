@@ -11,9 +11,14 @@ struct Divergence {
 
     /// - Returns: nil if the runs have the same events.
     init?(_ first: RecordedRun, _ second: RecordedRun) {
-        let events = [first, second].map { $0.events.filter { $0.kind != .note && $0.kind != .verdict } }
+        let events = [first, second].map { run in
+            run.events.filter {
+                $0.kind == .state ? !Self.variables(in: $0).isEmpty : $0.kind != .note && $0.kind != .verdict
+            }
+        }
         let shared = zip(events[0], events[1]).prefix { one, other in
-            ["t", "kind", "on", "to", "id", "state", "output"].allSatisfy { one[$0] == other[$0] }
+            ["t", "kind", "on", "to", "id", "output"].allSatisfy { one[$0] == other[$0] }
+                && Self.variables(in: one).elementsEqual(Self.variables(in: other)) { $0 == $1 }
         }.count
         let next = events.map { $0.dropFirst(shared).first }
         guard let time = next.compactMap({ $0?.time }).min() else { return nil }
@@ -31,6 +36,12 @@ struct Divergence {
         lines.insert(#"{"t":\#(time),"kind":"test","text":"the runs diverge here"}"#, at: line)
         lines[0].replace(#""options":""#, with: #""options":"the runs diverge at \#(seconds(time)); "#)
         return Array((lines.joined(separator: "\n") + "\n").utf8)
+    }
+
+    /// Without the sizes of saved data, which depend on a solution's encoding.
+    private static func variables(in event: RecordEvent) -> [(String, RecordValue)] {
+        guard case .fields(let fields) = event["state"] else { return [] }
+        return fields.filter { !$0.0.hasSuffix("Size") }
     }
 
     private static func words(for event: RecordEvent?, in run: RecordedRun) -> String {

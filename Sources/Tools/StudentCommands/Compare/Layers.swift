@@ -40,6 +40,8 @@ struct Layers {
         let lower = try Self.below(lab)
         var folders = Dictionary(uniqueKeysWithValues: (lower + [lab]).map { ($0.name, folder(of: $0)) })
         var open = tests.indices.filter { !tests[$0].isEmpty }
+        // The labs that have been replaced since the last run.
+        var suspects: [String] = []
         for layer in lower where !open.isEmpty {
             let name = layer.name == "Lab2Raft" ? "Raft" : layer.name
             guard !FileManager.default.contentsEqual(atPath: folder(of: layer), andPath: layer.reference) else {
@@ -47,10 +49,13 @@ struct Layers {
                 continue
             }
             folders[layer.name] = layer.reference
+            suspects.append(name)
+            let replaced = suspects.joined(separator: " and ")
             do {
                 let results = try run("\(lab.name)-on-\(layer.name)", folders, Set(open.flatMap { tests[$0] }).sorted())
+                suspects = []
                 for index in open {
-                    let verdict = Self.verdict(on: name, for: violations[index].citation, tests[index], results)
+                    let verdict = Self.verdict(on: replaced, for: violations[index].citation, tests[index], results)
                     violations[index].layers.append(verdict.sentence)
                     if !verdict.remains { open.removeAll { $0 == index } }
                 }
@@ -58,8 +63,8 @@ struct Layers {
                 let cause =
                     error.message.firstMatch(of: /[^\/\n]+\.swift:\d+:\d+: error: .*/).map { " (\($0.0))" } ?? ""
                 let sentence =
-                    "Your code does not build on the reference's \(name), so it probably needs your own additions to "
-                    + "\(name)\(cause)."
+                    "Your code does not build on the reference's \(replaced), so it probably needs your own "
+                    + "additions to \(replaced)\(cause)."
                 // The code that needs them may be the next to be replaced.
                 for index in open { violations[index].layers.append(sentence) }
             }

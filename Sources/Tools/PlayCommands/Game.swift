@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 import PlayProtocol
 
 /// The player's moves, including those that were undone, and the state to which they lead.
@@ -150,7 +151,7 @@ final class Game {
 
 extension PlayReply {
     /// The kind of its failure, if lab code has ended the process; otherwise empty.
-    fileprivate var death: [String] { ["crashed", "blocked"].filter { $0 == failure?.kind } }
+    fileprivate var death: [String] { Citation.fatalKinds.filter { $0 == failure?.kind } }
 }
 
 /// An error as a sentence for the page.

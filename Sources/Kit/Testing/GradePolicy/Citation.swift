@@ -6,6 +6,9 @@ package struct Citation: Codable, Hashable, Sendable {
     /// The number of the requirement that was broken, and its sentence. Nil if a test has a rule of its own.
     package let requirement, sentence: String?
 
+    /// The kinds of failure after which the test process ends.
+    package static let fatalKinds: [String] = ["crashed", "blocked"]
+
     package init(kind: String, severity: Severity, requirement: String?, sentence: String?) {
         (self.kind, self.severity, self.requirement, self.sentence) = (kind, severity, requirement, sentence)
     }

@@ -1,3 +1,4 @@
+import HTMLEscaping
 import GradePolicy
 import Experiments
 import Foundation
@@ -17,7 +18,7 @@ struct ComparePage {
             """
             <!DOCTYPE html>
             <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-            <title>\(Self.escaped(title))</title>
+            <title>\(escapedHTML(title))</title>
             <style>
             :root { color-scheme: light dark; --yours: #c2571a; --other: #2f6f9f; --quiet: #8886 }
             body { font: 15px/1.45 system-ui, sans-serif; max-width: 64em; margin: 2em auto; padding: 0 1em }
@@ -34,20 +35,16 @@ struct ComparePage {
             dd { margin: 0; white-space: pre-line; overflow-wrap: anywhere }
             pre { overflow-x: auto; padding: 0.8em; background: #8882; font-size: 12px }
             </style></head><body>
-            <h1>\(Self.escaped(title))</h1>
-            <p><b class="yours">■ yours</b> &nbsp; <b class="other">■ \(Self.escaped(report.with))</b> &nbsp;
+            <h1>\(escapedHTML(title))</h1>
+            <p><b class="yours">■ yours</b> &nbsp; <b class="other">■ \(escapedHTML(report.with))</b> &nbsp;
             \(counted(report.seeds, "seed")) for each test. Lower is better, except for points.</p>
             \(points)
             \(violations)
             \(report.comparisons.map(section).joined(separator: "\n"))
-            <p>\(Self.escaped(CompareReport.footnote))</p>
+            <p>\(escapedHTML(CompareReport.footnote))</p>
             </body></html>
 
             """.utf8)
-    }
-
-    private static func escaped(_ text: String) -> String {
-        text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing("\"", with: "&quot;")
     }
 
     private var points: String {
@@ -58,8 +55,8 @@ struct ComparePage {
         }
         return """
             <h2>Points (profile \(report.yours.profile))</h2>
-            \(report.yours.caps.map { "<p>\(Self.escaped($0))</p>" }.joined())
-            <table><tr><th>Part</th><th>yours</th><th>\(Self.escaped(report.with))</th></tr>
+            \(report.yours.caps.map { "<p>\(escapedHTML($0))</p>" }.joined())
+            <table><tr><th>Part</th><th>yours</th><th>\(escapedHTML(report.with))</th></tr>
             \(rows.joined(separator: "\n"))</table>
             """
     }
@@ -72,27 +69,27 @@ struct ComparePage {
     }
 
     static func section(for violation: ViolatedRequirement) -> String {
-        let rows = violation.paragraphs.map { "<dt>\($0.label)</dt><dd>\(escaped($0.text))</dd>" }
+        let rows = violation.paragraphs.map { "<dt>\($0.label)</dt><dd>\(escapedHTML($0.text))</dd>" }
         let links = violation.links.map { link in
-            let code = escaped(link.code.joined(separator: "\n"))
-            return "<details><summary>\(escaped(link.title))</summary><pre>\(code)</pre></details>"
+            let code = escapedHTML(link.code.joined(separator: "\n"))
+            return "<details><summary>\(escapedHTML(link.title))</summary><pre>\(code)</pre></details>"
         }
         return """
-            <h3>\(escaped(violation.citation.line))</h3>
-            <dl>\(rows.joined())<dt>Replay</dt><dd><code>\(escaped(violation.replay))</code></dd>
+            <h3>\(escapedHTML(violation.citation.line))</h3>
+            <dl>\(rows.joined())<dt>Replay</dt><dd><code>\(escapedHTML(violation.replay))</code></dd>
             \(links.isEmpty ? "" : "<dt>Reference</dt><dd>\(links.joined())</dd>")</dl>
             """
     }
 
     private func section(_ comparison: Comparison) -> String {
         let findings = comparison.findings.map { finding in
-            let reading = Self.escaped(CompareReport.reading(finding))
-            return "<li>\(Self.escaped(finding.sentence))<br><small>\(reading)</small></li>"
+            let reading = escapedHTML(CompareReport.reading(finding))
+            return "<li>\(escapedHTML(finding.sentence))<br><small>\(reading)</small></li>"
         }
         let reasons = "<h3>Likely causes of the differences</h3><ul>\(findings.joined(separator: "\n"))</ul>"
-        let problem = comparison.problem.map { "<p>Some measurements are missing: \(Self.escaped($0))</p>" } ?? ""
+        let problem = comparison.problem.map { "<p>Some measurements are missing: \(escapedHTML($0))</p>" } ?? ""
         return """
-            <h2>\(Self.escaped(comparison.subject))</h2>
+            <h2>\(escapedHTML(comparison.subject))</h2>
             \(CompareTable(comparison).map(Self.table) ?? plot(of: comparison))
             \(problem)
             \(findings.isEmpty ? "" : reasons)
@@ -100,12 +97,12 @@ struct ComparePage {
     }
 
     private static func table(_ table: CompareTable) -> String {
-        let head = (["yours / the other"] + table.columns).map { "<th>\(escaped($0))</th>" }.joined()
+        let head = (["yours / the other"] + table.columns).map { "<th>\(escapedHTML($0))</th>" }.joined()
         let rows = table.rows.map { line in
             let cells = line.cells.map { cell in
-                "<td class=\"\(cell.isWorse ? "worse" : "")\">\(escaped(CompareTable.cell(cell)))</td>"
+                "<td class=\"\(cell.isWorse ? "worse" : "")\">\(escapedHTML(CompareTable.cell(cell)))</td>"
             }
-            return "<tr><td>\(escaped(line.name))</td>\(cells.joined())</tr>"
+            return "<tr><td>\(escapedHTML(line.name))</td>\(cells.joined())</tr>"
         }
         return "<table><tr>\(head)</tr>\n\(rows.joined(separator: "\n"))</table>"
     }
@@ -127,7 +124,7 @@ struct ComparePage {
         let most = max(row.learner ?? 0, row.other ?? 0, .leastNormalMagnitude)
         func bar(_ value: Double?, _ name: String, at top: Double) -> String {
             let length = (Self.width - Self.labels - 90) * (value ?? 0) / most
-            let text = Self.escaped(CompareReport.value(value, row.unit))
+            let text = escapedHTML(CompareReport.value(value, row.unit))
             return """
                 <rect class="\(name)" x="\(Self.labels)" y="\(top)" width="\(max(1, length))" height="\(Self.bar - 1)"/>
                 <text x="\(Self.labels + length + 6)" y="\(top + Self.bar - 2)">\(text)</text>
@@ -135,7 +132,7 @@ struct ComparePage {
         }
         let label = """
             <text class="\(row.isWorse ? "worse" : "")" x="\(Self.labels - 10)" y="\(top + Self.bar + 4)" \
-            text-anchor="end">\(row.isWorse ? "▲ " : "")\(Self.escaped(row.name))</text>
+            text-anchor="end">\(row.isWorse ? "▲ " : "")\(escapedHTML(row.name))</text>
             """
         return label + bar(row.learner, "yours", at: top) + bar(row.other, "other", at: top + Self.bar)
     }

@@ -26,7 +26,7 @@ struct SavedMoves {
     }
 
     func record() throws -> Data {
-        if let failure = reply.failure, ["crashed", "blocked"].contains(failure.kind) {
+        if let failure = reply.failure, Citation.fatalKinds.contains(failure.kind) {
             throw CommandError("\(path): \(failure.report)")
         }
         return Data((reply.record ?? "").utf8)
@@ -77,7 +77,7 @@ struct SavedMoves {
         while .now < end {
             let reply = try engine.play(moves, wantsRecord: false)
             // A move that ends the process is not among the steps.
-            let count = reply.steps.count + (["crashed", "blocked"].contains(kind) ? 1 : 0)
+            let count = reply.steps.count + (Citation.fatalKinds.contains(kind) ? 1 : 0)
             guard reply.misfit != nil else { return reply.failure?.kind == kind ? Array(moves.prefix(count)) : nil }
             moves.remove(at: reply.steps.count)
         }

@@ -77,5 +77,5 @@ package struct ResultLine: Codable, Sendable {
     package var finding: Failure? { failure ?? warnings?.first }
 
     /// Whether lab code crashed or blocked the process in this run, so that the process ran no further tests.
-    package var endedProcess: Bool { ["crashed", "blocked"].contains(failure?.kind) }
+    package var endedProcess: Bool { Citation.fatalKinds.contains { $0 == failure?.kind } }
 }

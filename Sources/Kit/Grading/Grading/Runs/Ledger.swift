@@ -36,7 +36,7 @@ package struct Ledger: Sendable {
         package var isTestError: Bool { kind == "testError" && requirement == nil }
 
         /// Whether the process ends after this failure, and runs no further seeds.
-        var endedProcess: Bool { ["crashed", "blocked"].contains(kind) }
+        var endedProcess: Bool { Citation.fatalKinds.contains(kind) }
     }
 
     private struct Line: Decodable {

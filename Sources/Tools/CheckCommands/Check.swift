@@ -4,7 +4,7 @@ import Serializability
 
 /// `labs check`: whether the histories in files are linearizable, or satisfy an isolation level.
 /// - Returns: the status to exit with: 0 if all are, 1 if one is not, 2 if a file can't be understood, 4 if one is
-///   undecided; 2 comes before 1, and 1 before 4.
+///   undecided; 2 takes precedence over 1, and 1 over 4.
 package func check(_ arguments: inout Arguments) throws -> Int32 {
     let options = try CheckOptions(&arguments)
     let results = options.files.map { file in

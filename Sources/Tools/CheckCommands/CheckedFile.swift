@@ -42,13 +42,13 @@ struct CheckedFile: Encodable {
     private(set) var partitions: Int?
     private(set) var isolation: String?
     private(set) var transactions: Int?
-    /// How many of them are known to have committed, and to have failed.
+    /// The numbers of transactions that are known to have committed and to have failed.
     private(set) var committed, failed: Int?
     private(set) var milliseconds: Double?
     private(set) var steps: Int?
     /// The most memory that the process held while it checked this file.
     private(set) var peakBytes: Int?
-    /// The peak memory of the process so far, used if the operating system does not report the other value.
+    /// The peak memory of the process so far, used if the operating system does not report `peakBytes`.
     private(set) var processPeakBytes: Int?
     private(set) var evidence: Reasons?
     private(set) var anomaly: Finding?

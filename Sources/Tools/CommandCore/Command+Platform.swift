@@ -1,7 +1,7 @@
 import Foundation
 
 extension Command {
-    /// Whether it uses the sandbox, real servers or the tools with which the kit is measured.
+    /// Whether the command needs Linux, because it uses the sandbox, real servers or the kit's measurement tools.
     package var needsLinux: Bool {
         [.serve, .maintainer, .bench].contains(tool) || ["grade", "cheats"].contains(name)
     }

@@ -4,8 +4,8 @@ package enum LaunchVariable: String {
     case kit = "QUORUM_KIT"
     /// `1` if that folder is the user's cached copy of the installed kit, which may be deleted at any time.
     case kitIsCached = "QUORUM_KIT_IS_CACHED"
-    /// The scratch path of the launcher, if it was built in that kit. The graders are then built
-    /// there too, where `swift test` has compiled most of them.
+    /// The launcher's scratch path, if it was built in this kit. The graders are built there too, to reuse what
+    /// `swift test` has compiled.
     case scratch = "QUORUM_SCRATCH"
     /// `release` if the launcher was built in that configuration.
     case configuration = "QUORUM_CONFIGURATION"

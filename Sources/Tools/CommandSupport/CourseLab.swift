@@ -18,42 +18,43 @@ package struct CourseLab {
 
     /// The name of its folders and of its module, such as `Lab2Raft`.
     package let name: String
-    /// The labs that it builds on, without those that these build on.
+    /// The lab's direct dependencies.
     package let uses: [String]
     /// Other labs whose Contract folders it needs. A release includes these folders.
     package let contracts: [String]
-    /// Parts of later labs whose work is partly in its reference.
+    /// The parts of later labs that this lab's reference solution partly solves.
     let alsoSolves: [String]
     /// Whether its tests are worth nothing, so that grading leaves it out.
     package let isWarmUp: Bool
-    /// Whether it has a folder in a solution. If not, its tests grade the labs that it uses.
+    /// Whether the lab has its own folder in a solution. If not, its tests grade its dependencies.
     package let hasCode: Bool
-    /// Other labs whose pages its own page relies on. A release includes these pages.
+    /// Other labs whose documentation this lab's page refers to. A release includes their pages.
     package let pages: [String]
-    /// For each earlier lab that it extends, the folder of Sources whose Reference holds the extended version.
+    /// Maps each earlier lab that this lab extends to the folder in Sources that holds the extended reference solution.
     let replacements: [String: String]
-    /// For each earlier lab that it extends, the words that mark a mutant there as this lab's. They are looked for in
-    /// the mutant's file name, function name and line.
+    /// Maps each earlier lab that this lab extends to keywords. A mutant of the earlier lab's code belongs to this lab
+    /// if its file name, function name or source line contains one of them.
     package let additions: [String: [String]]
-    /// The methods of its chaos and churn tests, with which `labs bench-explore` compares the adversary.
+    /// The method names of the lab's chaos and churn tests. `labs bench-explore` uses them as a baseline for the
+    /// adversary.
     package let randomTests: [String]
-    /// The name prefixes of the tests for mutants of its reference, if these are not all its tests.
+    /// The name prefixes of the tests to run against this lab's mutants; nil for all of the lab's tests.
     private let hunters: [String]?
 
     /// The short name, which related labs share: `Lab4` covers two labs.
     package var number: String { Self.number(in: name) }
     /// Whether it belongs to the 6.5840 track.
     package var isOnTrack: Bool { LabName.isOnTrack(name) }
-    /// The name prefixes of the tests for mutants of its reference.
+    /// The name prefixes of the tests to run against this lab's mutants.
     package var mutantsAreHuntedBy: [String] { hunters ?? [number] }
-    /// The folders of a solution that hold what students write for it.
+    /// The solution folders that hold the students' code for this lab.
     package var codeFolders: [String] { hasCode ? [name] : uses }
-    /// Its part of the repository.
+    /// The lab's folder in Sources.
     package var folder: String { Kit.path("Sources/\(name)") }
-    /// Its tests and their data.
+    /// The folder with the lab's tests and their data.
     package var tests: String { Kit.path("Tests/\(name)") }
 
-    /// `Lab4` of `Lab4ShardKV` and of `Lab4BTests`.
+    /// Extracts the lab's short name, such as `Lab4` from `Lab4ShardKV` or `Lab4BTests`.
     package static func number(in name: some StringProtocol) -> String {
         LabName.lab(of: name) ?? "Lab" + name.drop { !$0.isNumber }.prefix { $0.isNumber }
     }
@@ -81,7 +82,7 @@ package struct CourseLab {
         return labs
     }
 
-    /// These labs and those that they build on.
+    /// These labs and their transitive dependencies.
     package static func closure(of labs: [CourseLab], in all: [CourseLab]) -> [CourseLab] {
         let used = all.filter { lab in labs.contains { $0.uses.contains(lab.name) } }
         let more = used.filter { lab in !labs.contains { $0.name == lab.name } }
@@ -99,8 +100,8 @@ package struct CourseLab {
 
     /// The folders that make up the reference as one solution, by lab.
     ///
-    /// A solution has one version of each lab. It has an extended version only if one of the wanted labs needs it, and
-    /// otherwise it leaves out the labs that do.
+    /// A solution holds one version of each lab. A lab's extended version is used only if a requested lab needs it.
+    /// Otherwise, the labs that depend on the extended version are omitted.
     /// - Parameter numbers: the labs that it must solve, such as `Lab3`; nil for all.
     /// - Throws: `CommandError` if there is no reference, as in a release for students.
     package static func references(for numbers: [String]? = nil) throws -> [String: String] {
@@ -120,8 +121,8 @@ package struct CourseLab {
 
     private static func reference(in folder: String) -> String { Kit.path("Sources/\(folder)/Reference") }
 
-    /// Makes a directory hold `references(for:)`, and touches only the files that differ.
-    /// - Parameter leftOut: labs that are put there in another way.
+    /// Copies the folders of `references(for:)` into a directory, writing only the files that differ.
+    /// - Parameter leftOut: labs to skip, because the caller supplies them.
     package static func copyReference(
         to solution: String, for numbers: [String]? = nil, without leftOut: [CourseLab] = []
     )
@@ -137,7 +138,7 @@ package struct CourseLab {
         }
     }
 
-    /// Adds all that graders of this lab depend on, apart from their own tests.
+    /// Adds the sources that this lab's graders depend on to the fingerprint, except the tests themselves.
     package func addSources(to fingerprint: inout Fingerprint) throws {
         let parts = ["Contract", "Rules", "Grading", "Solution", "Reference"].map { "\(folder)/\($0)" }
         for part in parts + ["\(tests)/MIT"] + replacements.values.sorted().map(Self.reference(in:))
@@ -146,7 +147,7 @@ package struct CourseLab {
         }
     }
 
-    /// All that the graders of some labs depend on.
+    /// A fingerprint of all sources that these labs' graders depend on.
     package static func fingerprint(of labs: [CourseLab]) throws -> Fingerprint {
         var fingerprint = Fingerprint()
         fingerprint.add(try Data(contentsOf: URL(fileURLWithPath: Kit.path("Package.swift"))))

@@ -2,8 +2,8 @@ import GradePolicy
 
 /// Decides whether a job is long enough for the *fast build*, a release build of the graders and the solution.
 ///
-/// The decision rests on processor time. It changes no run, because it applies only to versions of the profiles whose
-/// runs do not depend on the optimiser.
+/// The decision is based on processor time. It cannot affect results, because the fast build is used only with profile
+/// versions whose runs are independent of optimisation.
 package enum FastBuild {
     /// The share of a job's processor time that the fast build saves, at least.
     private static let saving: Double = 0.4

@@ -6,7 +6,7 @@ package enum Kit {
     /// Its top folder, as an absolute path.
     package static let root: String = LaunchVariable.kit.value ?? FileManager.default.currentDirectoryPath
 
-    /// The path of one of its files. It stays relative where it can, because messages show it.
+    /// The path of a file in the kit. It is kept relative if possible, because messages show it.
     package static func path(_ path: String) -> String {
         root == FileManager.default.currentDirectoryPath ? path : "\(root)/\(path)"
     }

@@ -20,7 +20,8 @@ package struct Patch {
         }
     }
 
-    /// Applies it with git. If that fails, hunks in Swift files are matched by their code alone, as edits are.
+    /// Applies it with git. If that fails, hunks in Swift files are matched ignoring comments and spacing, as in
+    /// `.edit` files.
     /// - Throws: `CommandError` if it does not apply. The folder may then be partly changed.
     package func apply(in folder: String) throws {
         guard let complaint = try Self.git(apply: file.path, in: folder) else { return }

@@ -1,8 +1,8 @@
 import Foundation
 import GradePolicy
 
-/// A small change to a lab's reference, and the harm that a player must cause with it. Sources/Docs/puzzles.md has
-/// the format of its file.
+/// A small change to a lab's reference, and the safety violation that a player must cause with it.
+/// Sources/Docs/puzzles.md has the format of its file.
 package struct Puzzle {
     package let number: Int
     /// Relative to the kit.
@@ -91,7 +91,8 @@ package struct Puzzle {
         return try CourseLab.references(for: labs.map(\.number)).filter { labs.map(\.name).contains($0.key) }
     }
 
-    /// The last of `parts` that the puzzle's code solves. An extended lab counts for every lab that adds to it.
+    /// The last of `parts` whose solution the puzzle's code reveals. An extended version of a lab reveals every lab
+    /// that contributes to it.
     package func lastSolved(of parts: [String], in catalogue: TestCatalogue) throws -> String? {
         let shown: [CourseLab] = try Self.labs(of: [self])
         let extended: [String] = shown.flatMap(\.replacements.values)

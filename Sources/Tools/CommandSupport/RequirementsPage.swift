@@ -69,7 +69,7 @@ package struct RequirementsPage {
         }
     }
 
-    /// The other profiles, unless the course has chosen one.
+    /// The point totals in the other profiles, omitted if the course has chosen a profile.
     private var totals: [[String]] {
         guard course.profile == nil, !included.isEmpty else { return [] }
         let profiles = [Profile.Name.standard, .mit, .strict].map { Profile($0, at: profile.revision) }

@@ -53,7 +53,7 @@ extension Course {
         [name, "\"\(name)\"", "'\(name)'"].first { CourseValue($0, isProse: true).text == name } ?? name
     }
 
-    /// What students may know of the course: nothing about later parts, hidden tests or the instructor's files.
+    /// The students' version of the course, without unreleased parts, hidden tests or the instructor's files.
     func released(parts: [String], tests: [TestCatalogue.Test], puzzles numbers: [Int] = []) -> Course {
         let visible = Set(tests.filter { !$0.isHidden && parts.contains($0.part) }.map(\.key))
         var course = self

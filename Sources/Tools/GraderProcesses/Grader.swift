@@ -168,7 +168,7 @@ package struct Grader {
         return Run(process: process, file: file, tests: tests)
     }
 
-    /// The names of the lab's tests that the profile and the course have.
+    /// The names of the lab's tests that are enabled in the profile and the course.
     package func tests() throws -> [String] {
         guard Profile.chosen != .standard || Course.current != Course() else { return try listedTests() }
         let tests = try survey().filter { $0.points(in: .current, profile: .chosen) != nil }.map(\.test)

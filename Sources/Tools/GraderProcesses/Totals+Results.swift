@@ -2,7 +2,7 @@ import GradePolicy
 import RunRecord
 
 extension Totals {
-    /// The score of some runs, by the profile and the cap that the environment names.
+    /// Scores some runs, using the profile and the safety cap from the environment.
     /// - Parameters:
     ///   - seeds: how many runs a test must pass.
     ///   - isComplete: whether all tests of the parts have run. Only then are the parts scaled.

@@ -1,15 +1,15 @@
 import CommandCore
 import Foundation
 
-/// Finds the kit that a command works with: the one that `--kit` names, else the nearest around the current folder,
-/// else the one that this program belongs to.
+/// Finds the kit for a command. It tries `--kit`, then the nearest kit that encloses the current folder, then the kit
+/// that this program came with.
 struct KitSearch {
     /// The value of `--kit`.
     let option: String?
     /// Submissions. A kit inside one is a student's copy, whose manifest and graders must not be trusted.
     var avoiding: [String] = []
 
-    /// Where a kit keeps its command line. Some released kits have the second folder.
+    /// The possible folders of the command-line tools' sources. Some released kits use the second.
     static let toolFolders: [String] = ["Sources/Tools", "Sources/labs"]
     /// The path of this program.
     static let program: String = resolved(Bundle.main.executablePath ?? CommandLine.arguments[0])

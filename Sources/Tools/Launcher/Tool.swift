@@ -41,7 +41,7 @@ extension Tool {
         [.check, .serve].contains(self) ? "\(kit)/.build/tools" : Self.scratch(in: kit) ?? "\(kit)/.build/native"
     }
 
-    /// A program that was built from the same sources: in this kit, in the launcher's own, or for installation.
+    /// Finds an up-to-date binary of this tool in the given kit, in the launcher's kit or in the installation.
     private func prebuilt(for kit: String) -> String? {
         if let named = ProcessInfo.processInfo.environment[LaunchVariable.tools.rawValue], !named.isEmpty {
             return named
@@ -92,7 +92,7 @@ extension Tool {
         let paths = (["Sources/Kit"] + KitSearch.toolFolders).flatMap { folder in
             (files.subpaths(atPath: "\(kit)/\(folder)") ?? []).map { "\(folder)/\($0)" }
         }
-        // These are in no tool, and a release or an installed kit lacks them.
+        // No tool is built from these folders, and releases and installed kits omit them.
         .filter { !["Sources/Tools/Mutator/", "Sources/Tools/DeprecatedNames/"].contains(where: $0.hasPrefix) }
         let suffixes = [".swift", ".c", ".h", ".js", ".css", ".html"]
         return (["Package.swift"] + paths.filter { suffixes.contains(where: $0.hasSuffix) }.sorted())

@@ -1,5 +1,5 @@
-// `labs`: finds the kit, builds the tool that holds the command on first use, and becomes that tool. It does not import
-// the simulator, so building it takes seconds.
+// `labs`: finds the kit, builds the tool that holds the command on first use, and runs it with `exec`. It does not
+// import the simulator, so building it takes seconds.
 
 import CommandCore
 import Foundation

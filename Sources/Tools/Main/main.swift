@@ -1,4 +1,5 @@
-// The entry of every tool that the launcher starts. The manifest defines the name of each module that the tool holds.
+// The entry point of every tool that the launcher starts. The manifest defines a compilation condition for each module
+// in the tool.
 
 import CommandSupport
 

@@ -21,7 +21,7 @@ func determinism(_ arguments: inout Arguments) throws {
     let count = min(wanted, all.count)
     let tests = (0..<count).map { all[$0 * all.count / count] }
     let seeds = (wanted - 1) / count + 1
-    // By seed first, so that cutting the list to size leaves out no test.
+    // Sort by seed first, so that truncating the list omits no test.
     let pairs = try grader.run(filter: tests.joined(separator: ","), environment: ["LAB_SEEDS": "\(seeds)"])
         .sorted { ($0.seed, $0.test) < ($1.seed, $1.test) }.prefix(wanted)
     let load = Load()

@@ -19,7 +19,7 @@ struct Mutation {
 
 /// One mutant, as `labs mutants` sees it.
 struct Mutant: Encodable {
-    /// The value of the environment variable. It changes whenever the source does.
+    /// The value of `LAB_MUTANT` that selects this mutant. It changes whenever the source does.
     let id: Int
     let file: String
     let line: Int

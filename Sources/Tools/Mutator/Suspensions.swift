@@ -64,7 +64,7 @@ struct Suspensions {
             original: Source.title(item.trimmedDescription), mutated: "suspends before it")
     }
 
-    /// A statement that works on a copy of a property, which is written back after a suspension.
+    /// Mutates a statement to work on a copy of a property, and to write the stale copy back after a suspension.
     private func staleCopies(_ item: CodeBlockItemSyntax, isIn closure: ClosureExprSyntax?) -> [Mutation] {
         guard closure == nil, actor.hasNode, let name = changedProperty(of: item) else { return [] }
         let uses = Names.uses(of: name, in: Syntax(item))
@@ -107,7 +107,7 @@ struct Suspensions {
 
     // MARK: - Twins
 
-    /// The method calls in a region that can call the twins instead, because `await` is allowed there.
+    /// The method calls in a region that can call the methods' async copies instead, because `await` is allowed there.
     func calls(in region: Region, isTwin: Bool) -> [(callee: String, edits: [Edit])] {
         guard case .body(let statements, _) = region.shape else { return [] }
         return Calls.all(in: statements).compactMap { call -> (String, [Edit])? in

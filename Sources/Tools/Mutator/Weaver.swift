@@ -145,15 +145,15 @@ struct Weaver {
         ]
     }
 
-    /// The calls in a region to methods for which a twin is generated.
+    /// The calls in a region to methods for which an async copy is generated.
     private func calls(in region: Region, isTwin: Bool = false) -> [(callee: String, edits: [Edit])] {
         Suspensions(actor: region.type).calls(in: region, isTwin: isTwin).filter { isNeeded($0.callee, region.type) }
     }
 
-    /// Whether a live mutant is in a method's twin or in one that it calls.
+    /// Whether a method needs its async copy, because that copy or one of its callees contains a remaining mutant.
     private func isNeeded(_ method: String, _ type: TypeInfo) -> Bool { !reached(from: [method], type).isEmpty }
 
-    /// The mutants in the twins of these methods, and in those that they call.
+    /// The mutants in the async copies of these methods and of their callees.
     private func reached(from callees: [String], _ type: TypeInfo) -> Set<Int> {
         let suspensions = Suspensions(actor: type)
         var (ids, seen, waiting): (Set<Int>, Set<String>, [String]) = ([], [], callees)
@@ -167,7 +167,7 @@ struct Weaver {
         return ids.subtracting(dropped)
     }
 
-    /// The mutants that can be active. Those in a twin need an async caller.
+    /// The mutants that can be executed. A mutant in a method's async copy needs an async caller.
     var reachable: Set<Int> {
         var ids: Set<Int> = []
         for (region, numbered) in regions {

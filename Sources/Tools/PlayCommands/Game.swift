@@ -5,10 +5,11 @@ import PlayProtocol
 final class Game {
     /// What the page shows.
     struct State: Encodable {
-        /// Changes whenever anything else does.
+        /// Changes whenever any other part of the state changes.
         var revision: Int = 0
         var moves: [String]
-        /// The moves that have been made with the current code. Undone ones stay, for their sentences and digests.
+        /// The moves that have been made with the current code. Undone moves are kept for their descriptions and
+        /// digests.
         var steps: [PlayReply.Step]
         /// The number of moves that lead to `reply`.
         var position: Int = 0
@@ -27,9 +28,10 @@ final class Game {
     private static let busy: CommandError = CommandError("your code is being rebuilt. Try again when that has ended.")
 
     private let engine: PlayEngine
-    /// The part that the player named. A lesson may play an earlier one.
+    /// The lab part that the player asked for. A lesson may switch to an earlier part.
     private let ownPart: String
-    /// The position that the player chose. Changed code can stop before it, and reach it again after the next edit.
+    /// The position in the move list that the player chose. After a code change the replay may stop earlier, so this is
+    /// kept for the next rebuild.
     private var target: Int
     private(set) var state: State
 
@@ -64,8 +66,8 @@ final class Game {
         show(reply)
     }
 
-    /// Makes moves at the current position, in place of those that were undone. If one does not fit, none is made.
-    /// - Parameter continuesRun: adds a `run` to the `run` before it, so that running until a pause is one move.
+    /// Makes moves at the current position, in place of those that were undone. If one is illegal, none is made.
+    /// - Parameter continuesRun: merges consecutive `run` moves, so that running until a pause is one move.
     func make(_ added: [String], continuesRun: Bool) throws {
         guard state.reply.failure == nil else { throw CommandError("the run has failed. Undo a move first.") }
         try MovesFile.check(added)
@@ -104,7 +106,8 @@ final class Game {
             try compare(with: play(state.moves[...]))
             try go(to: target)
         } catch {
-            // The compiler repeats each error with a caret and for the module's interface. The page has a heading.
+            // Drop duplicates, because the compiler prints each error several times. Drop the heading too, because the
+            // page has its own.
             var seen: Set<Substring> = ["The graders do not build:"]
             state.buildErrors = sentence(for: error).split(separator: "\n")
                 .filter { !$0.contains("emit-module command failed") && !$0.contains("`- error") }
@@ -138,7 +141,8 @@ final class Game {
     }
 
     private func show(_ reply: PlayReply) {
-        // A move in which lab code traps or hangs has no step, but it is made, so that it can be saved and undone.
+        // A move in which lab code traps or hangs produces no step, but still counts as made, so that it can be saved
+        // and undone.
         state.position = min(target, reply.steps.count + reply.death.count)
         if reply.steps.count > state.steps.count { state.steps = reply.steps }
         state.reply = reply

@@ -41,7 +41,7 @@ struct Request {
     /// Refuses a request that another site has caused. The port is not compared, because a forwarded one can differ.
     /// - Returns: the rest of the path after the token.
     func authorizedPath(token: String) throws(Response) -> String {
-        // Another name means that a site has pointed its own domain at this machine.
+        // Any other host name indicates a DNS rebinding attack.
         guard let host = headers["host"], host.wholeMatch(of: /(127\.0\.0\.1|localhost|\[::1\])(:[0-9]+)?/) != nil
         else { throw Response(403, "Open the page as 127.0.0.1 or localhost.") }
         // Browsers send Origin with every POST, and omit it when the user opens a page. The proxy of GitHub

@@ -2,7 +2,8 @@ import Foundation
 import GradePolicy
 import PlayProtocol
 
-/// `labs puzzles --check`: checks that each puzzle can be solved, and that this takes both its change and a fault.
+/// `labs puzzles --check`: checks that each puzzle can be solved, and that solving it requires both the puzzle's code
+/// change and a fault.
 struct PuzzleCheck {
     private let solutions: PuzzleProgress
     private let program: PuzzleProgram

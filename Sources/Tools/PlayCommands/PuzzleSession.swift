@@ -18,15 +18,15 @@ final class PuzzleSession {
         let hintsLeft: Int
         let best: Effort?
         let rule, source: String?
-        /// The number of moves that solve it, if the game begins with such moves.
+        /// The number of moves after which the puzzle is solved; nil if the current moves do not solve it.
         let solvedAt: Int?
-        /// The correct code after all those moves, and after the ones up to the current position.
+        /// The states that the correct code reaches after the solving moves, and at the current position.
         let correctEnd, correct: PlayReply?
         /// What is wrong with the saved progress.
         let problem: String?
     }
 
-    /// Ranks solutions. One `run` makes any number of moves for the player, so a solution without it is better.
+    /// Ranks solutions. Those without a `run` move rank higher, because one `run` does the work of many moves.
     struct Effort: Encodable, Comparable {
         let moves: Int
         let usesRun: Bool

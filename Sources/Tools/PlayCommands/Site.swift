@@ -1,7 +1,7 @@
 import Foundation
 import PlayProtocol
 
-/// Answers the page's requests. No path names a file.
+/// Answers the page's requests. URL paths are never mapped to files.
 struct Site {
     private struct Poll: Decodable { let revision: Int }
     private struct Jump: Decodable { let position: Int }

@@ -3,7 +3,7 @@ import PlayProtocol
 import Weaving
 
 extension PuzzleProgram {
-    /// Moves that were handed in must keep their meaning, whatever profile a course has.
+    /// The profile is fixed, so that submitted moves replay identically in every course.
     private static let profile: Profile = Profile("standard 3") ?? .standard
 
     /// - Parameter isCorrect: whether to play the puzzle's cluster without its change.
@@ -14,7 +14,8 @@ extension PuzzleProgram {
             variables: [WovenSolution.variable: "\(isCorrect ? 0 : puzzle.number)"])
     }
 
-    /// Why the moves do not solve the puzzle; nil if they do. Any harm counts, even if the goal names another.
+    /// Why the moves do not solve the puzzle; nil if they do. Any safety violation counts, even if the goal names a
+    /// different one.
     package func objection(to moves: [String], in puzzle: Puzzle) throws -> String? {
         let engine = engine(for: puzzle)
         defer { engine.end() }

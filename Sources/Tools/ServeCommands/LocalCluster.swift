@@ -7,14 +7,14 @@ final class LocalCluster {
     private let program: String
     private(set) var settings: ServerSettings
     private let isQuiet: Bool
-    /// Keeps each port while its server is down.
+    /// Sockets that keep each server's port reserved while the server is down.
     private let reservations: [Socket]
     private let directory: ClusterDirectory
     private(set) var servers: [ServerChild] = []
 
     /// Starts all servers, and waits until each one listens or has stopped with an error.
     /// - Parameters:
-    ///   - port: that of the first server; 0 for any free ports.
+    ///   - port: the first server's port; 0 for any free ports.
     ///   - isQuiet: whether the servers' standard output is discarded.
     init(program: String, settings: ServerSettings, servers count: Int, port: Int, isQuiet: Bool) throws {
         (self.program, self.settings, self.isQuiet) = (program, settings, isQuiet)
@@ -54,7 +54,8 @@ final class LocalCluster {
         servers[id] = try spawn(id)
     }
 
-    /// Starts a process that takes Redis commands and runs only clerks. It ends with the object that is returned.
+    /// Starts a process that takes Redis commands and runs only clerks. The process ends when the returned object is
+    /// released.
     func startGateway(timeout: Duration) throws -> (process: ServerChild, address: Address) {
         let reservation = try Socket.reserving(.loopback(port: 0))
         let address = reservation.localAddress

@@ -12,7 +12,7 @@ struct ServeOptions {
     }
 
     private static let mostServers: Int = 15
-    /// The options that only one mode takes, each with what selects that mode.
+    /// Maps each mode-specific option to a description of how to select its mode.
     private static let modeOptions: [String: String] = [
         "--minutes": "--check", "--cluster": "--id and --peers", "--secret-file": "--id and --peers",
         "--password-file": "--id and --peers",

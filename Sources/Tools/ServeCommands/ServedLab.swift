@@ -9,7 +9,7 @@ struct ServedLab {
     }
 
     let lab: CourseLab
-    /// The lab and those that it builds on, the earliest first.
+    /// The lab and its dependencies, earliest first.
     let needed: [CourseLab]
     private let options: [String: Option]
 

@@ -6,12 +6,12 @@ enum ServerProgram {
     static let scratch: String = "\(Kit.root)/.build/serve"
     private static let solution: String = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
 
-    /// Names a lab with its solution in paths, such as `Lab3` or `Lab3-reference`.
+    /// A path component that identifies the lab and the solution, such as `Lab3` or `Lab3-reference`.
     static func label(of lab: ServedLab) -> String {
         ([lab.name] + solution.split(separator: "/").filter { $0 != "." }.map(String.init)).joined(separator: "-")
     }
 
-    /// Builds the program and gives it a `Trial`, unless both were done with the same sources before.
+    /// Builds the program and smoke-tests it with `Trial`, unless both were already done for these sources.
     /// - Returns: its path.
     static func prepare(_ lab: ServedLab) throws -> String {
         let files = FileManager.default

@@ -108,7 +108,7 @@ struct SwiftDeclaration {
         head.dropFirst(modifiers.count + 1).prefix { ![":", "<", "where"].contains($0.text) }.last?.text
     }
 
-    /// The statements of its body, written so that they can be one branch of a body: each path returns.
+    /// The body's statements with explicit returns, so that they can be used as one branch of a combined function.
     var statements: String {
         guard let body, let first = body.first else { return "return" }
         let signature = head.filter { $0.depth == first.depth - 1 }.map(\.text)

@@ -1,4 +1,4 @@
-/// The solution into which bugs are woven.
+/// The base solution to which bugs are added as branches that are selected at run time.
 package struct WeavingBase {
     /// The files by path, such as `Lab2Raft/Raft.swift`.
     let texts: [String: String]
@@ -6,11 +6,11 @@ package struct WeavingBase {
     let outlines: [String: SwiftOutline]
     /// The identifiers of each file.
     let words: [String: Set<String>]
-    /// The names that code outside the solution can call without the solution mentioning it: protocol requirements.
+    /// The names of protocol requirements. Outside code can call these even if the solution never refers to them.
     let requirements: Set<String>
     /// The types whose stored properties may be encoded, hashed or printed, because of a protocol that they adopt.
     let observableTypes: Set<String>
-    /// `actor` or `protocol`, by name, for the types that are one of these.
+    /// Maps the name of each actor or protocol to its keyword, `actor` or `protocol`.
     let kinds: [String: String]
 
     private static let standardRequirements: Set<String> = [
@@ -18,8 +18,8 @@ package struct WeavingBase {
         "unownedExecutor", "callAsFunction", "makeIterator", "makeAsyncIterator",
     ]
 
-    /// Uses the most common version of each file. Bugs change few files each, so this recovers what they are based on.
-    /// Any other base would be correct too, but fewer bugs could be woven into it.
+    /// Uses the most common version of each file. Bugs change few files each, so this recovers their common base. Any
+    /// other base would be correct too, but fewer bugs could be woven into it.
     /// - Parameter interfaces: the sources of the modules whose protocols the solutions adopt.
     package init(commonTo solutions: [[String: String]], interfaces: [String]) {
         texts = Dictionary(grouping: solutions.joined(), by: \.key).compactMapValues { versions in

@@ -1,8 +1,8 @@
 /// A bug, written as additions to its base that have no effect unless the bug is selected.
 ///
-/// Whatever the bug adds, removes or declares differently gets a name of its own, such as `heartbeat_bug17`, wherever
-/// the bug's source mentions it. That does not change what the source means. It then differs from the base only in
-/// declarations that no other code mentions, and in the bodies of functions, which become branches.
+/// Each declaration that the bug adds, removes or redeclares is renamed throughout the bug's source, for example to
+/// `heartbeat_bug17`, which preserves behaviour. The source then differs from the base only in declarations that no
+/// other code refers to, and in function bodies, which become branches.
 package struct WovenBug {
     /// Why a bug must be built alone.
     package struct Obstacle: Error, Equatable {
@@ -17,7 +17,7 @@ package struct WovenBug {
         case addition(before: Int, source: String)
     }
 
-    /// The value of the variable that selects it; positive.
+    /// The positive value of `LAB_BUG` that selects this bug.
     package let number: Int
     /// The changes to each file, by path.
     private(set) var changes: [String: [Change]] = [:]
@@ -46,7 +46,8 @@ package struct WovenBug {
         for (path, text) in texts where text != base.texts[path] {
             edited[path] = try Self.understood(SwiftOutline(SwiftToken.all(in: text)), path)
         }
-        // A new name changes the declarations that mention it, and some of those then need new names too.
+        // Renaming changes the declarations that use the name, which may then need renaming too. Repeat until nothing
+        // changes.
         var count: Int
         repeat {
             (count, changes) = (renamed.count, [:])
@@ -146,7 +147,8 @@ package struct WovenBug {
         guard let name = declaration.name else { throw Obstacle(reason: "it changes '\(declaration.head.source)'") }
         if !name.hasSuffix(suffix) { try rename(name, declaredIn: path) }
         if declaration.isType {
-            // The trace shows the names of remote calls, and encodings hold those of properties and cases.
+            // Renaming must not be observable, but RPC names appear in the trace, and property and case names appear in
+            // encodings.
             let fields = declaration.flattened.filter { $0.isStored || $0.keyword == "case" }
             let words = fields.flatMap { $0.isStored ? [$0.name ?? ""] : $0.tokens.map(\.text) }
             guard !tokens.contains(where: { $0.text == "RPC" }), !words.contains(where: { $0.hasSuffix(suffix) }) else {

@@ -73,8 +73,8 @@ package struct WovenSolution {
 
     private static func marking(_ bugs: [Int]) -> String { "\n\(mark)\(bugs.map { " \($0)" }.joined())\n" }
 
-    /// The bugs that may have caused a compiler's errors: those whose code an error is in. If all errors are in the
-    /// base's code, the bugs that change those files, or else all.
+    /// The bugs that may have caused the compiler's errors. It blames the bugs whose code contains an error, or failing
+    /// that the bugs that change the affected files, or failing that all bugs.
     /// - Parameter output: lines such as `/kit/Lab2Raft/Raft.swift:12:5: error: ...`.
     package func culprits(in output: [String]) -> Set<Int> {
         let places = output.compactMap { line -> (path: String, line: Int)? in

@@ -62,7 +62,7 @@ package enum GuestMessage: UInt8 {
     /// Run a callback of the graders: values that the lab defines. The answer is empty if the callback has returned. If
     /// it sleeps, the answer is the errand's number and the deadline.
     case errand
-    /// That sleep is over: the errand's number, whether it was cancelled. The answer is as for `errand`.
+    /// An errand's sleep has ended: the errand's number, whether it was cancelled. The answer is as for `errand`.
     case errandResumes
 
     /// Whether the guest waits for the host after this message. This relies on the order of the cases.

@@ -71,8 +71,8 @@ package final class GuestProgram: @unchecked Sendable {
         return (pair[0], pair[1])
     }
 
-    /// With a descriptor, asks the nursery to fork a guest on it. Without one, asks for the wait status of the process
-    /// `number`.
+    /// With a descriptor, asks the fork server (`nursery`) to fork a guest on it. Without one, asks for the wait status
+    /// of the process `number`.
     /// - Returns: the new process ID or the status; nil if the nursery has exited.
     private func ask(_ number: Int32, sending descriptor: Int32 = -1) -> Int32? {
         var answer: Int32 = 0

@@ -36,12 +36,12 @@ final class Board {
         let event: any Event
         fileprivate let isBrief: Bool
 
-        /// Whether it ends a sleep or a call that is still going on.
+        /// Whether the event is a sleep's wake-up or the timeout of a pending call.
         var isTimer: Bool { event.isTimer || event.isCallPending == true }
     }
 
-    /// A shorter sleep may model work, such as a disk write, so it ends without a move. It may also belong to a polling
-    /// loop, so that happens only within this time after its machine has handled a message, timer or operation.
+    /// Sleeps shorter than this may model work, such as a disk write, so they end without a move. To keep polling loops
+    /// from running forever, this applies only for this long after the machine handles a message, timer or operation.
     static let briefSleep: Duration = .milliseconds(10)
 
     let world: World
@@ -53,7 +53,7 @@ final class Board {
     var operations: [PlayView.Operation] = []
     /// Hashes only what a player can see, so that a new line of logging does not change it.
     var digest: Digest = Digest()
-    /// Until when each machine's brief sleeps end without the player.
+    /// For each machine, the time until which its brief sleeps end automatically.
     private var busyUntil: [Int: VirtualTime] = [:]
     private var ordinals: [String: Int] = [:]
     private var methodNames: [ObjectIdentifier: String] = [:]
@@ -61,12 +61,12 @@ final class Board {
     var details: (_ server: Int) -> [PlayView.Variable] = { _ in [] }
     /// The operation that each leader has just received.
     private var requests: [Int: (text: String, until: VirtualTime)] = [:]
-    /// The operation behind each log entry, by its index and term.
+    /// The client operation that created each log entry, keyed by index and term.
     private var commands: [[Int]: String] = [:]
     /// The names of the machines that have been shown, which stay known after the run.
     private(set) var names: [Int: String] = [:]
 
-    /// Create the board before the run starts, because a record has only the changes of each log.
+    /// Create the board before the run starts, because the recorder reports only incremental changes to each log.
     init(in world: World) {
         self.world = world
         world.recorder?.didChange = { [weak self] machine, changes in
@@ -83,7 +83,7 @@ final class Board {
             if let message = event.arrivingMessage {
                 arrivals.append((message, event, time))
             } else if !event.isTimer || event.machine?.number != MachineNames.tester {
-                // A change of clock schedules each sleep again.
+                // Changing a machine's clock reschedules its sleeps, so remove the old entry.
                 pending.removeAll { $0.event === event || $0.event.isCallPending == false }
                 let place = pending.firstIndex { $0.time > time } ?? pending.count
                 pending.insert(
@@ -146,7 +146,7 @@ final class Board {
         pending.firstIndex { $0.isTimer && $0.event.machine.map { machines.contains($0.number) } == true }
     }
 
-    /// Moves the clock toward a time, as far as the next event that does not wait for the player.
+    /// Advances the clock toward `time`, stopping at the next event that fires without a move.
     /// - Returns: false if such an event has happened. Let its tasks run, and call this again.
     func reach(_ time: VirtualTime) -> Bool {
         let index = pending.prefix { $0.time <= max(time, world.now) }.firstIndex { !waitsForPlayer($0) }
@@ -189,7 +189,8 @@ final class Board {
         }
     }
 
-    /// Starts a server from its disk. A lab's cluster may connect it then, so the links are put back.
+    /// Restarts a server from its disk. The lab's cluster may reconnect the server, so the links' previous state is
+    /// restored.
     func restart(_ server: Int) {
         let cut = cutLinks
         machines[server] = nil

@@ -4,7 +4,7 @@ import RunRecord
 
 /// Computes the state that a list of moves leads to.
 package struct Game {
-    /// Set if the process was started with the test that the game continues.
+    /// The test whose run the game continues, if the process was started with one.
     package typealias Test = (rubric: Rubric, series: (Judge) -> Series)
 
     package private(set) var start: PlayStart
@@ -46,7 +46,8 @@ package struct Game {
     /// Makes a request's moves.
     /// - Parameters:
     ///   - willMove: receives the index of each move before it begins.
-    ///   - answer: receives the reply, and returns the next request. The run goes on if that only adds moves.
+    ///   - answer: receives the reply, and returns the next request. The run continues if the next request only appends
+    ///     moves.
     /// - Returns: the first request that needs a new run.
     @discardableResult
     package func play(
@@ -77,7 +78,7 @@ package struct Game {
         if isAnswered { return request }
         guard var request else { return nil }
         if let misfit = player.reply.misfit, result.failure == nil {
-            // The move may have changed the state before it turned out not to fit.
+            // An illegal move may have changed the state before it was rejected.
             request.game.moves = player.reply.steps.map(\.move)
             return play(request, misfit: misfit, willMove: willMove, answer: answer)
         }
@@ -99,7 +100,7 @@ package struct Game {
         return answer(reply)
     }
 
-    /// Gives a player the moves that a request adds.
+    /// Queues the request's additional moves on the running player.
     /// - Returns: false if the request needs a new run.
     private func continues(_ player: Player, with request: PlayRequest) -> Bool {
         let (made, moves) = (player.reply.steps.map(\.move), request.game.moves)
@@ -129,8 +130,8 @@ package struct Game {
 
     /// Chooses the seed and the time at which the player takes over from a test.
     ///
-    /// The test's script stops when the player takes over. So the default is the earliest of a few moments from which
-    /// the violation still happens if the player only lets time pass.
+    /// The test's script stops when the player takes over, which can prevent the violation. So by default this tries a
+    /// few takeover times, and picks the earliest at which simply running the cluster reproduces the violation.
     package mutating func findMoment() throws(Misfit) {
         guard start.test != nil else { return }
         guard series.scenario(start.seedNumber).willStart == nil else {
@@ -161,7 +162,8 @@ package struct Game {
         outlook = "The test fails with \(failure.kind.rawValue). \(advice)"
     }
 
-    /// Whether a failure happens at about its old time if the player takes over at `moment` and only lets time pass.
+    /// Whether the failure recurs near its original time if the player takes over at `moment` and simply runs the
+    /// cluster.
     private func recurs(_ kind: LabFailure.Kind, from moment: UInt64, at time: UInt64) -> Bool {
         var start = start
         start.at = moment

@@ -1,4 +1,4 @@
-/// Lets a task of the test wait without a timer, which a player would discard.
+/// Suspends a test's task without using a timer, because the test's timers are discarded when a player takes over.
 ///
 /// A game and the hidden test that is saved from it must wait in the same way, or their runs would differ.
 package final class Gate: @unchecked Sendable {

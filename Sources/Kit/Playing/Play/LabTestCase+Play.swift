@@ -3,11 +3,11 @@ import PlayProtocol
 import XCTest
 
 extension LabTestCase {
-    /// Makes moves that `labs play` has saved in a new cluster, and then checks that it recovers from all faults.
+    /// Replays moves saved by `labs play` on a new cluster, and then checks that the cluster recovers from all faults.
     ///
-    /// The moves depend on the random timeouts of the seed that they were saved with. That seed replaces a grader's
-    /// seed if it finds a failure, or if the moves do not fit otherwise. If they fit neither, the test has missed its
-    /// situation: it makes those that fit, prints a note, and loses no points for that.
+    /// The moves depend on the random timeouts of the seed that they were saved with. The saved seed replaces the
+    /// grader's seed if it produces a failure, or if the moves are not legal with the grader's seed. If they are legal
+    /// with neither seed, the test makes only the legal moves and prints a note, which costs no points.
     /// - Parameters:
     ///   - part: such as `Lab2C`.
     ///   - servers: the number of servers; nil for the lab's usual number.

@@ -20,9 +20,9 @@ struct Plan {
     }
 }
 
-/// The meaning of each move. The offers are the candidates for which `plan` succeeds, so the two cannot disagree.
+/// Validates and implements moves. The player is offered exactly those candidate moves that `plan` accepts.
 struct Moves {
-    /// How long `timeout` and `elect` try.
+    /// The time limit of the `timeout` and `elect` moves.
     private static let waitLimit: Duration = .seconds(10)
 
     let board: Board
@@ -115,7 +115,7 @@ struct Moves {
         }
     }
 
-    /// Whether a request is Raft's own. A server may also forward a client's request, and that has no term.
+    /// Whether a request is a Raft RPC. A server may also forward a client's request, and that has no term.
     private func isAmongServers(_ message: Message) -> Bool {
         world.names.isServer(message.sender)
             && (message.method as? any LabelledMethod.Type)?.terms(in: message.arguments).isEmpty == false
@@ -130,7 +130,7 @@ struct Moves {
 
     private func settle(among names: [String]) throws(Misfit) -> Plan {
         let members = try names.map(machine)
-        // A clerk that retries at once would never let the network fall silent.
+        // Limit the deliveries, because a clerk that retries immediately would produce messages forever.
         let last = board.flightCount + 1000
         let scope = names.isEmpty ? "" : " among \(names.joined(separator: ", "))"
         var quietUntil = world.now + Board.briefSleep
@@ -182,7 +182,7 @@ struct Moves {
         guard !leads(candidate) else { throw Misfit("\(name) already believes that it leads.") }
         let rivalsDeadline = world.now + .seconds(6)
         var wakeRivalsAt: VirtualTime? = world.now + .seconds(3)
-        // The other servers whose timers run, each with the number of calls that it had made before.
+        // The other servers that are being made to time out, each with its RPC count before the timeout.
         var rivals: [(server: Int, calls: Int)] = []
         return Plan("\(name) is elected") { () throws(Misfit) in
             if leads(candidate) { return true }

@@ -12,7 +12,7 @@ package protocol Playable: Cluster {
 /// What a lab lets a player do.
 package struct PlayRules {
     package var allowsCrashes: Bool = true
-    /// False if a clerk must know how often its request can have arrived.
+    /// Whether the player may duplicate client requests. False if clerks rely on the network not duplicating them.
     package var duplicatesClientRequests: Bool = true
     /// The bound on clock error, in a lab whose servers rely on one.
     package var clockError: Double?
@@ -27,7 +27,7 @@ package struct PlayRules {
     package init() {}
 }
 
-/// Something that a player can ask of a server or a client.
+/// An operation that a player can invoke on a server or a client.
 package struct PlayOperation: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -81,7 +81,7 @@ package struct Misfit: Error {
 
 /// Creates a lab's new clusters. The engine finds the class by its name, which is `Lab2Play` for Lab 2.
 package protocol PlayableLab: AnyObject {
-    /// The parts that can be played, such as `Lab2C`. The lab's own name means the first.
+    /// The parts that can be played, such as `Lab2C`. The bare lab name selects the first part.
     static var parts: [String] { get }
 
     /// - Parameter servers: nil for the usual number.
@@ -107,7 +107,8 @@ package struct NewCluster {
         }
     }
 
-    /// Finds the cluster that a start names, and resolves a lab's name in `start` to its default part.
+    /// Looks up the cluster for `start`. If `start` names a whole lab, that name is replaced with the lab's default
+    /// part.
     package init(for start: inout PlayStart) throws(Misfit) {
         let name = start.lab
         let lab = NSClassFromString("LabPlay.\(LabName.lab(of: name) ?? "")Play") as? any PlayableLab.Type

@@ -5,18 +5,19 @@ import PlayProtocol
 final class Player: Event, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// The longest game.
+    /// The maximum duration of a game.
     static let timeLimit: Duration = .seconds(120)
     /// How long a message takes in a new cluster.
     static let latency: Duration = .milliseconds(5)
 
     /// The moves that have not begun.
     var queue: ArraySlice<String>
-    /// Called when the queue is empty or a move does not fit. It must add moves, or call `stop` or `handBack`.
+    /// Called when the queue is empty or a move is illegal. It must add moves, or call `stop` or `handBack`.
     var didFinishMoves: (Player) -> Void = { $0.stop() }
     /// Called with the index of each move before it begins.
     var willMove: (Int) -> Void = { _ in }
-    /// Collects the steps and the misfit. It also collects views, unless `views` is nil.
+    /// Accumulates the completed moves and the reason for any rejected move. It also collects views, unless `views` is
+    /// nil.
     var reply: PlayReply
     private(set) var board: Board?
     private(set) var cluster: (any Playable)?
@@ -64,7 +65,7 @@ final class Player: Event, @unchecked Sendable {
         for flight in board.flights where flight.number >= free { flight.isHeld = true }
         let rules = cluster.makeRules(for: part, in: world)
         board.details = rules.details
-        // The adversary nearly stops some clocks.
+        // Reset the clock rates, because the adversary may have slowed some clocks almost to a halt.
         for number in world.names.numbers where rules.clockError == nil {
             if let machine = world.machine(number), abs(machine.clockRate - 1) > 0.02 {
                 world.setClockRate(1, of: number)
@@ -81,7 +82,7 @@ final class Player: Event, @unchecked Sendable {
         moves = Moves(board: board, rules: rules) { [unowned self] in ask($0, $1, on: board) }
     }
 
-    /// Crashes, partitions and pauses remain, but messages are lost only by a move.
+    /// Ends the test's network faults, so that only a move can drop a message. Crashes, partitions and pauses remain.
     private func endScriptedFaults(in world: World) {
         var conditions = world.faults.reliable
         conditions.repliesOutliveServers = true
@@ -156,7 +157,7 @@ final class Player: Event, @unchecked Sendable {
         if let board { reply.views?.append(board.view) }
     }
 
-    /// Lists the current move as made. A violation ends a move early.
+    /// Records the current move as completed, even if a violation cut it short.
     func noteStep() {
         guard let (move, plan) = current, let board else { return }
         (current, pauseEnd) = (nil, nil)

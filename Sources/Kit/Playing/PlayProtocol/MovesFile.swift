@@ -17,7 +17,7 @@ package struct PlayStart: Codable, Equatable, Sendable {
     package var test: String?
     /// When the player takes over from the test, in nanoseconds.
     package var at: UInt64?
-    /// The choices of a run file; nil if the seed makes them.
+    /// The scripted random choices from a run file; nil if they are drawn from the seed.
     package var choices: ChoiceScript?
 
     package init(lab: String, servers: Int? = nil, seed: UInt64, profile: Profile) {
@@ -28,7 +28,7 @@ package struct PlayStart: Codable, Equatable, Sendable {
     package var seedNumber: UInt64 { UInt64(seed.dropFirst(2), radix: 16) ?? 0 }
 }
 
-/// A game: a start, and the moves since. Sources/Docs/playing.md describes the file and the moves.
+/// A saved game: its starting configuration and its moves. Sources/Docs/playing.md describes the file and the moves.
 package struct MovesFile: Codable, Sendable {
     package struct Problem: Error, CustomStringConvertible {
         package let description: String

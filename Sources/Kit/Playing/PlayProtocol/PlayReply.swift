@@ -36,19 +36,19 @@ package struct PlayReply: Codable, Sendable {
         package var message: String?
         /// Whether it is a violation of safety, and not only a precursor of one.
         package var isHarm: Bool = false
-        /// The machines and the log index that it is about.
+        /// The machines and the log index involved in the failure.
         package var machines: [String] = []
         package var index: Int?
 
         package init(kind: String, report: String) { (self.kind, self.report) = (kind, report) }
     }
 
-    /// A move that is allowed now. It is complete once a word for each parameter is appended.
+    /// A currently legal move. To make it, append one argument for each parameter.
     package struct Offer: Codable, Sendable {
         package let move: String
         /// The move's first word.
         package let kind: String
-        /// The message or machine that it is about; empty for the whole cluster.
+        /// The message or machine that the move acts on; empty for the whole cluster.
         package let target: String
         package let sentence: String
         package let parameters: [Parameter]
@@ -62,7 +62,7 @@ package struct PlayReply: Codable, Sendable {
     package struct Parameter: Codable, Sendable {
         package let name: String
         package let suggestion: String
-        /// The only words that are allowed; empty if there is no such list.
+        /// The allowed values; empty if the parameter has no fixed set of values.
         package let choices: [String]
 
         package init(_ name: String, _ suggestion: String, choices: [String] = []) {
@@ -73,11 +73,12 @@ package struct PlayReply: Codable, Sendable {
     package var start: PlayStart
     /// Why the game cannot start, if it cannot.
     package var problem: String?
-    /// With `findsMoment`, how the test fails, and whether that happens again if the player only lets time pass.
+    /// Set if the request had `findsMoment`. Describes the test's failure, and whether simply running the cluster
+    /// reproduces it.
     package var outlook: String?
     package var startDigest: String = ""
     package var steps: [Step] = []
-    /// Why the move after the last step does not fit. No later move was made.
+    /// Why the move after the last completed step was rejected. No later move was made.
     package var misfit: String?
     package var failure: Failure?
     package var view: PlayView = PlayView()
@@ -98,7 +99,7 @@ package struct PlayView: Codable, Sendable {
         package var isServer: Bool = false, isUp: Bool = true, isPaused: Bool = false
         package var role: String?
         package var term: Int?, commitIndex: Int?, snapshotIndex: Int?
-        /// The terms of the last entries, from `firstIndex` on. It is 0 for an entry in a snapshot.
+        /// The terms of the last entries, from `firstIndex` on. The term is 0 for an entry in a snapshot.
         package var log: [Int]?
         package var firstIndex: Int?
         /// For each of those entries, the player's operation that made the leader append it; empty if none did.

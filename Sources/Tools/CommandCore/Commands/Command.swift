@@ -26,7 +26,7 @@ package struct Command: Sendable {
     package let tool: Tool
     /// One short line for `labs help`.
     let summary: String
-    /// The ways to call it, without `labs NAME` and without the options that are not required.
+    /// The command's usage patterns, without `labs NAME` and without optional flags.
     let forms: [String]
     /// Paragraphs, each on one line.
     let details: String
@@ -36,7 +36,7 @@ package struct Command: Sendable {
     /// Whether a lab can add options of its own.
     var hasLabOptions: Bool = false
 
-    /// Whether it obeys the course file.
+    /// Whether the command applies the settings in the course file.
     package var followsCourse: Bool {
         [.student, .play, .course, .instructor].contains(tool) && name != "cheats"
             || ["requirements", "vet"].contains(name)

@@ -1,4 +1,4 @@
-/// What a command line asks of the launcher.
+/// The action that the launcher takes for a command line.
 package enum Invocation {
     /// Print a text.
     case print(String)

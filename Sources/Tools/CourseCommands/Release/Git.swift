@@ -23,7 +23,7 @@ struct Git {
         return result.output.trimmingCharacters(in: .newlines)
     }
 
-    /// Runs a command that makes a commit, also where git does not know the user.
+    /// Runs a command that makes a commit, even if git has no user identity configured.
     @discardableResult
     func runAsAuthor(_ words: String...) throws -> String {
         let isKnown = (try? run("config", "user.email"))?.isEmpty == false

@@ -12,7 +12,7 @@ struct HistoryCheck {
         var line: String { "\(version.path) in commit \(version.commit.prefix(7)): \(reason)" }
     }
 
-    /// Earlier releases may hold more of the kit, which does no harm.
+    /// Parts of the kit that earlier releases may have included, and that are not secret.
     private static let harmless: [String] = [
         "Sources/*.swift", "Sources/*.md", "Sources/*.json", "Sources/*.svg", "Sources/Tools/Scripts/*",
         "Sources/Kit/Grading/Examples/*", "Labs/Lab*.swift", "Tests/Kit/*.swift", "Tests/Lab*/[0-9]*.swift",
@@ -25,7 +25,7 @@ struct HistoryCheck {
     ]
 
     let proof: ReleaseProof
-    /// What students can still read in the history, although it does not stop the release.
+    /// Notes on files that students can still read in the history, but that do not block the release.
     let notes: [String]
 
     init(_ history: [Git.Version], of release: ReleaseFolder, leaks check: LeakCheck, addsPuzzles: Bool = false) throws
@@ -58,7 +58,7 @@ struct HistoryCheck {
                 }
             }
         }
-        // Only the instructor knows whether such a file is a secret.
+        // Only note the instructor's withdrawn files, because only the instructor knows whether they are secret.
         let withdrawn = Set(versions.map(\.path)).subtracting(source.files + leaks.map(\.version.path) + Self.generated)
             .filter { published.versions[$0] == nil && !check.kept.contains(where: $0.hasPrefix) }
         self.notes =

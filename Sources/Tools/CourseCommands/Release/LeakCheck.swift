@@ -1,9 +1,10 @@
 import Foundation
 import GradePolicy
 
-/// Compares the files of a release with the kit's own, and decides which of the others the course file must name.
+/// Compares a release with the published kit, and decides which added or changed files must be listed under
+/// `release-also`.
 struct LeakCheck {
-    /// A file that ships and is not as the kit published it.
+    /// A file in the release that was added to the published kit or changed.
     struct Difference {
         let path: String
         let isAdded: Bool
@@ -14,10 +15,10 @@ struct LeakCheck {
     let source: ReleaseSource
     let published: PublishedFiles
     let privateCode: PrivateCode
-    /// The folders of `Labs` that stay as they were released, so that the course's copies do not ship.
+    /// The previously released folders of `Labs` that this release leaves unchanged.
     let kept: Set<String>
     private let differences: [Difference]
-    /// The kit's files that would ship if the course had them.
+    /// The published kit's files that belong in the release but are missing from the course's copy.
     private let removed: [String]
     private let needsEveryName: Bool
 
@@ -67,7 +68,8 @@ struct LeakCheck {
                 + naming(stopped.map(\.path), if: "If students are meant to get all of these files"))
     }
 
-    /// Why an added or changed file must be listed under `release-also` in every course format; nil if it need not be.
+    /// Why an added or changed file is suspicious; nil if it is not. A suspicious file must always be listed under
+    /// `release-also`.
     static func suspicion(of path: String, resemblance: String?) -> String? {
         resemblance ?? (AllowList.isSkeleton(path) ? "it changes the skeleton" : nil)
     }
@@ -78,7 +80,7 @@ struct LeakCheck {
         resembles ? source.allowList.extraFiles.contains(path) : source.allowList.isExtra(path)
     }
 
-    /// Advice with the line of the course file that names these files too.
+    /// Advice that shows the `release-also` line needed to permit these files.
     func naming(_ paths: [String], if condition: String) -> [String] {
         let named = source.allowList.extraFiles
         let odd = paths.filter { $0.contains(where: ",#;\"".contains) }

@@ -21,7 +21,8 @@ struct PrivateCode {
         let hidden = (FileManager.default.subpaths(atPath: "\(git.folder)/Tests/Hidden") ?? []).sorted()
             .map { "Tests/Hidden/\($0)" }.filter { $0.hasSuffix(".swift") && AllowList.isHiddenTest($0) }
         let samples = source.leftOut.filter { fnmatch("Tests/Project/Calibration/*.swift", $0, 0) == 0 }
-        // A later file wins, so that a passage is traced to the plainest reference that has it.
+        // Later files overwrite earlier ones, so this order attributes a passage to the earliest lab's reference that
+        // contains it.
         for file in hidden + samples + solutions.filter({ !$0.hasPrefix("Sources/Lab") })
             + solutions.filter({ $0.hasPrefix("Sources/Lab") }).reversed()
         {
@@ -60,7 +61,7 @@ struct PrivateCode {
         }
         let shared = passages(in: data).filter { origins[$0.text] != nil }
         guard !shared.isEmpty else { return nil }
-        // An earlier version of the kit may have shown more in this file than the present one does.
+        // An earlier version of the kit may have published code in this file that is now private.
         let earlier = try git.contents(of: published.versions[path] ?? []).values
         let known = Set(earlier.flatMap(passages).map(\.text))
         return shared.first { !known.contains($0.text) }.map { "line \($0.line) repeats \(origins[$0.text] ?? "")" }

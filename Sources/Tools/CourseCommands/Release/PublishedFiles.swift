@@ -6,7 +6,7 @@ import Foundation
 /// maintainers write it, and an upgrade therefore merges without a conflict.
 struct PublishedFiles {
     static let list: String = "Tests/Project/published.txt"
-    /// The kit had no list up to this commit. It and its ancestors are the kit's own.
+    /// The last commit before the list was introduced. It and its ancestors are by the kit's maintainers.
     private static let lastCommitWithoutList: String = "ebf4bff2466fb4e7f39160f9f24b46728c9294ac"
 
     /// The blob ID of each file in this version of the kit.

@@ -51,7 +51,7 @@ func release(_ arguments: inout Arguments) throws {
             print("Wrote \(edition). Commit it: labs grade repeats the students' moves on that code.")
         }
         print("\(folder) is ready, with the commit \(try release.git.run("log", "-1", "--format=%h %s"))")
-        // These come last, where the build's output cannot push them off the screen.
+        // Print the notes last, so that the build's output cannot push them off the screen.
         for line in puzzles.notes { print(line) }
     } catch is Interruption.Notice {
         throw CommandError("interrupted, so \(folder) is not committed. Do not hand it out.", status: 130)
@@ -66,7 +66,7 @@ func pass(_ proofs: ReleaseProof...) -> Bool {
     return proofs.allSatisfy(\.holds)
 }
 
-/// Checks the written release. It builds only if the links work.
+/// Checks the written release. The build is skipped if a page has dead links.
 private func isProven(_ release: ReleaseFolder, pages: StudentPages) throws -> Bool {
     guard pass(.linksResolve(release)), pass(try .builds(release)) else { return false }
     let graders = ReleasedGraders(release: release)

@@ -3,7 +3,7 @@ import GradePolicy
 
 /// One check of a release, and its result.
 struct ReleaseProof {
-    /// What is true if there are no problems.
+    /// The statement that this check verifies.
     let claim: String
     let problems: [String]
     /// What to do about the problems, line by line.
@@ -28,7 +28,7 @@ struct ReleaseProof {
             problems: pages.flatMap(\.deadLinks))
     }
 
-    /// A student's first build works.
+    /// Checks that the release builds as it would for a student.
     static func builds(_ release: ReleaseFolder) throws -> ReleaseProof {
         let built = try ReleasedGraders(release: release).build.run()
         return ReleaseProof(
@@ -43,8 +43,8 @@ struct ReleaseProof {
             + warnings.prefix(10).map { "    \($0)" }
     }
 
-    /// Every test that carries points fails on the skeleton.
-    /// - Parameter parts: those that the course teaches.
+    /// Checks that every test that carries points fails on the skeleton.
+    /// - Parameter parts: the lab parts that the course teaches.
     static func skeletonHasNoPoints(_ graders: ReleasedGraders, survey: [SurveyLine], parts: [String]) throws
         -> ReleaseProof
     {

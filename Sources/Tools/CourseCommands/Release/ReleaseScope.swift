@@ -1,6 +1,6 @@
 import GradePolicy
 
-/// The parts that a release holds, and the labs that these need.
+/// The lab parts in a release, and the labs that they depend on.
 struct ReleaseScope {
     /// The course's parts that are released, in the order in which they are taught.
     let taughtParts: [String]
@@ -10,7 +10,7 @@ struct ReleaseScope {
     let laterParts: [String]
     /// The labs of `parts`, each preceded by the labs that it builds on.
     let labs: [CourseLab]
-    /// The other labs whose part of `LabKit` these labs use.
+    /// Other labs whose contracts in `LabKit` the released labs need.
     let contracts: [String]
     let catalogue: TestCatalogue
 

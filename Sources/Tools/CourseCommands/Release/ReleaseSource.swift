@@ -48,7 +48,7 @@ struct ReleaseSource {
         guard tar.status == 0 else { throw CommandError("the course's files cannot be unpacked: \(tar.output)") }
 
         let modules = tracked.compactMap { file -> String? in
-            // The kit's modules are one level deeper, in a folder for each job.
+            // The kit's modules are one level deeper, grouped into folders by purpose.
             let depth = file.hasPrefix("Sources/Kit/") ? 3 : file.hasPrefix("Sources/Tools/") ? 2 : nil
             return depth.flatMap { Self.folders(above: file).dropFirst($0).first }.map { String($0.dropLast()) }
         }

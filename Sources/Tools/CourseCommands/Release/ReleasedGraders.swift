@@ -12,7 +12,7 @@ struct ReleasedGraders {
 
     let release: ReleaseFolder
 
-    /// Clears whatever the instructor has set.
+    /// Overrides the environment variables that the instructor may have set.
     private static let environment: [String: String] = [
         "LAB_SOLUTION": "", "LAB_ONLY": "", "LAB_SEEDS": "1", "LAB_SEED": "", "LAB_FAILURES": "", "LAB_PROFILE": "",
         Course.variable: "",

@@ -1,16 +1,18 @@
 import Foundation
 import GradePolicy
 
-/// The puzzles that a course sets, with the correct code that they change. No allow-list admits these files.
+/// The course's assigned puzzles and the correct code that they modify. These files are released separately from the
+/// allow-list.
 struct ReleasedPuzzles {
     private let source: ReleaseSource
     private var puzzles: [Puzzle] = []
-    /// A line for each puzzle that is set, but held back.
+    /// A message for each puzzle that is assigned but not yet released.
     private var heldBack: [String] = []
     /// The tracked folder with each lab's code, by the lab's name.
     private let code: [String: String]
 
-    /// - Parameter earlier: the files of earlier releases. Withdrawing a puzzle would not take its code back.
+    /// - Parameter earlier: the files of earlier releases. A released puzzle stays, because students already have its
+    ///   code.
     init(_ course: Course, from source: ReleaseSource, earlier: [String]) throws {
         let kit = source.git.folder
         let set = course.puzzles.isEmpty ? [] : try Puzzle.all(in: kit).filter { course.puzzles[$0.number] != nil }
@@ -39,7 +41,7 @@ struct ReleasedPuzzles {
 
     var numbers: [Int] { puzzles.map(\.number) }
 
-    /// What is held back, and what students can read.
+    /// Messages about withheld puzzles, and about the solution code that released puzzles reveal.
     var notes: [String] { heldBack + warnings }
 
     private var warnings: [String] {

@@ -12,7 +12,7 @@ struct StudentPages {
 
     /// Writes everything that needs no build.
     /// - Parameters:
-    ///   - parts: those that the students' course file lists.
+    ///   - parts: the lab parts that the students' course file lists.
     ///   - puzzles: the numbers of the puzzles that it lists.
     func write(teaching parts: [String], puzzles: [Int] = []) throws {
         if !source.files.contains(AllowList.readme) {

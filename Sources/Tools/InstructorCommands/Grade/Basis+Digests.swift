@@ -25,7 +25,8 @@ extension GradeRecord.Basis {
         ((try? intake.get()) == nil ? GradeRecord.unread : "") + digest(intake.contents)
     }
 
-    /// The names and contents of the source files in some folders. Pages and editors' backups change no verdict.
+    /// The names and contents of the source files in some folders. Documentation and editor backups are skipped,
+    /// because they cannot affect results.
     static func code(in kit: String, _ folders: [String]) throws -> [Data] {
         try folders.flatMap { folder in
             try Fingerprint.paths(in: "\(kit)/\(folder)").flatMap { name -> [Data] in

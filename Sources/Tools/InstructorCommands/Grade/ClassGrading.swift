@@ -14,7 +14,7 @@ struct ClassGrading {
     /// Grades every submission whose record is missing or outdated. One that cannot be graded does not stop the others.
     /// - Returns: whether all have full points.
     func grade() throws -> Bool {
-        // Read again, because the preview has entered this command's options into the first copy.
+        // Reload the folder, because the preview has applied this command's options to the first in-memory copy.
         let (folder, options) = (try GradesFolder(out), grading.options)
         for sentence in folder.unreadable { note("note: \(sentence), so it gives no grade") }
         let parts = Set(grading.exam.tests.map(\.part))
@@ -25,7 +25,7 @@ struct ClassGrading {
         let usual = Exam(tests: grading.usualExam.tests.filter { parts.contains($0.part) })
         var start = ContinuousClock.now
         var (graded, haveAllPassed) = (0, true)
-        // The same source has the same score, and team members often submit the same.
+        // Cache the sheets by source, because team members often submit identical files.
         var twins: [[Data]: ScoreSheet] = [:]
         for (number, (entry, intake)) in entries.enumerated() {
             basis.submission = GradeRecord.Basis.digest(of: intake)

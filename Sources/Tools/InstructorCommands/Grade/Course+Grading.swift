@@ -8,9 +8,9 @@ extension Course {
 
     /// The labs and parts whose graders must be built; empty for all.
     /// - Parameters:
-    ///   - named: those on the command line.
+    ///   - named: the labs and parts on the command line.
     ///   - hasOtherHiddenTests: whether there are hidden tests outside the kit.
-    /// - Throws: `CommandError` if the course does not have one that is named.
+    /// - Throws: `CommandError` if a named lab or part is not in the course.
     func labsToGrade(named: [String], hasOtherHiddenTests: Bool) throws -> [String] {
         if named.contains(Self.puzzlePart) {
             guard named.count == 1, !puzzles.isEmpty else {
@@ -29,7 +29,7 @@ extension Course {
                     + "\(Self.fileName).", status: 2)
         }
         guard named.isEmpty else { return named }
-        // A hidden test that belongs to no lab is built only with all of them.
+        // A hidden test that belongs to no lab is built only when all labs are built.
         if hasOtherHiddenTests || !Self.hiddenTargetsOfNoLab(besides: []).isEmpty { return [] }
         let all = try CourseLab.all()
         let graded = labs.filter { name in all.contains { name.hasPrefix($0.number) && grades($0) } }

@@ -108,7 +108,8 @@ private func checkPaths(_ solution: String, _ options: GradeOptions) throws {
     if let out = options.out, access(URL(fileURLWithPath: out).deletingLastPathComponent().path, W_OK) != 0 {
         throw CommandError("--out \(out) can't be written: name a file in a folder that you can write to.", status: 2)
     }
-    // An autograder needs a sheet even for a missing submission, and only the built graders know its rows.
+    // An autograder needs a sheet even for a missing submission, and listing the sheet's tests requires building the
+    // graders.
     if options.out == nil, options.format == .text, !FileManager.default.fileExists(atPath: solution) {
         throw CommandError("there is no submission \(solution.debugDescription): check --solution.", status: 5)
     }

@@ -114,7 +114,7 @@ struct GradeOptions {
         forClass.testOptions = given.values
         self.forClass = forClass
         assignment = try Assignment(grading: labs)
-        // Grades must not move because a default has changed, or because an option was forgotten the second time.
+        // Reuse the last sheet's settings, so that a changed default or a forgotten option does not change grades.
         let own = grades?.latestSheet(of: assignment)
         let earlier = own ?? grades?.latestSheet(of: nil)
         profile = try Self.profile(continuing: earlier)
@@ -141,7 +141,7 @@ struct GradeOptions {
         Course.current.unusedHiddenTests(in: TestCatalogue(kit: Kit.root, hidden: hidden), grading: labs)
     }
 
-    /// A class keeps the version of its earlier grades, unless `--profile` or `LAB_PROFILE` names another.
+    /// A class keeps the profile version of its earlier grades, unless `--profile` or `LAB_PROFILE` names another.
     private static func profile(continuing sheet: ScoreSheet?) throws -> Profile {
         guard let label = sheet?.profileLabel else { return .chosen }
         guard let earlier = Profile(label) else {

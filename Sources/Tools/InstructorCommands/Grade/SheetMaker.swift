@@ -23,7 +23,7 @@ extension SheetMaker {
     /// Does nothing by default, because puzzles have no hidden tests.
     func checkReference(after earlier: ReferenceCheck?) throws {}
 
-    /// Names the hidden tests that fail the reference, or that are broken on any of these sheets.
+    /// Warns about hidden tests that fail on the reference solution, or that any of these sheets reports as broken.
     func warnOfHiddenTests(on sheets: [ScoreSheet] = []) {
         for warning in HiddenTestWarning.all(in: [blankSheet("", of: .success(Submission()))] + sheets) {
             note("warning: \(warning.headline): \(warning.detail)")

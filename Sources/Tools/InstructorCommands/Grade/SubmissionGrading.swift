@@ -156,7 +156,7 @@ final class SubmissionGrading: SheetMaker {
     }
 
     /// Runs the tests.
-    /// - Parameter rules: those of the ordinary build.
+    /// - Parameter rules: the settings for running the debug build.
     private func examine(
         _ submission: Submission, by rules: Examiner.Rules,
         didUpdate: @escaping @Sendable ([String: TestResult]) -> Void

@@ -50,7 +50,7 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     return 0
 }
 
-/// The labs to pack if the student names none. Without a course's list, the work may be in any of the solution's labs.
+/// The labs to pack by default: all graded labs and, if the course lists no labs, any optional labs in the solution.
 private func unnamedLabs(of all: [CourseLab], in solution: String) -> [String] {
     let isPresent = { (lab: CourseLab) -> Bool in FileManager.default.fileExists(atPath: "\(solution)/\(lab.name)") }
     let optional = Course.current.labs == nil ? all.filter { LabName.isOnRequest($0.name) && isPresent($0) } : []

@@ -15,7 +15,7 @@ func jplag(_ arguments: inout Arguments) throws {
         throw CommandError("\(out) would become a submission. Name a folder outside \(directory).", status: 2)
     }
     let all = try CourseLab.all()
-    // Omit the labs that these build on, because their matches would hide those of this assignment.
+    // Omit the labs' dependencies, because similarities there would drown out those in this assignment.
     let catalogue = TestCatalogue(kit: Kit.root)
     let named = catalogue.folders.filter { parts.contains(where: $0.key.hasPrefix) }.values
     let labs = Set(all.filter { named.contains($0.name) }.flatMap(\.codeFolders)).sorted()

@@ -42,9 +42,9 @@ struct MutantLab {
         }
     }
 
-    /// Whether a mutant belongs to this lab. A lab owns all mutants of its own reference. A mutant in the extended
-    /// version of an earlier lab belongs to the last lab that claims it. The others there are in code that the earlier
-    /// lab's own reference has too.
+    /// Whether a mutant belongs to this lab. A lab owns all mutants of its own reference. In the extended version of an
+    /// earlier lab, a mutant belongs to the last lab whose `additions` match it. Unmatched mutants are in code shared
+    /// with the earlier lab's reference.
     func owns(_ mutant: Mutant) -> Bool {
         let folder = String(mutant.file.prefix { $0 != "/" })
         if labs.isEmpty || labs.contains(where: { $0.name == folder }) { return true }

@@ -108,7 +108,7 @@ struct MutantMaker {
 
     // MARK: - Mutants that do not compile
 
-    /// The mutants that the compiler rejected, and the sources that this applies to.
+    /// The mutants that the compiler rejected, cached for one version of the sources.
     private struct Refusals: Codable {
         let sources: String
         let reasons: [Int: String]

@@ -11,7 +11,7 @@ struct MutantResult: Codable {
     var mutant: Mutant
     /// The test that killed the mutant, or nil if it survived.
     var killer: Killer?
-    /// Whether any test runs the statement that it changes.
+    /// Whether any test runs the statement that the mutant changes.
     let isReached: Bool
     /// The number of seeds with which it was tested.
     let seeds: Int

@@ -47,7 +47,7 @@ final class MutantRunner {
     /// The results of the mutants that were tested.
     func verdicts(_ mutants: [Mutant]) -> [MutantResult] { mutants.compactMap { store[$0] } }
 
-    /// Runs each test without a mutant, to see what it reaches and what it costs.
+    /// Runs each test without a mutant, to measure its coverage and its cost.
     private func survey(seeds: Int) throws -> [SurveyedTest] {
         var surveyed: [SurveyedTest] = []
         try TestSequence.forEach(tests) { test in

@@ -5,7 +5,7 @@ struct SurveyedTest {
     let name: String
     /// The RPCs of an average run: a measure of cost that is the same on every machine.
     let rpcs: Int
-    /// A byte for each mutant's number, which is not 0 if the test executed its statement.
+    /// One byte per mutant ID, nonzero if the test executed the mutated statement.
     let marks: Data
 
     /// Whether it runs the statement that a mutant changes.

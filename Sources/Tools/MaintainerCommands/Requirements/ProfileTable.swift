@@ -6,7 +6,7 @@ import GradePolicy
 struct ProfileTable {
     private static let columns: [String] =
         ["test"] + Profile.Name.allCases.map(\.rawValue) + ["digest", "calls", "bytes"]
-    /// The cell of a profile that lacks the test, or of a run that is not recorded yet.
+    /// The placeholder for a test that is not in a profile, or for a run that is not recorded yet.
     private static let none: String = "-"
 
     let path: String

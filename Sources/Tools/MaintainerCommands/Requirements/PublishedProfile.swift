@@ -1,6 +1,6 @@
 import GradePolicy
 
-/// The tests and points of a profile's version, as they are on file. A change would move grades in mid-semester.
+/// The recorded tests and points of a published profile version. Changing them would alter grades in mid-semester.
 struct PublishedProfile {
     private let profile: Profile
     /// The points of each test, as the graders have them now.

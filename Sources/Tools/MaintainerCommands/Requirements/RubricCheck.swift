@@ -10,7 +10,8 @@ struct RubricCheck {
     /// The rubrics of all labs that are checked.
     let all: [Rubric]
 
-    /// The percentage of a lab's points that slips may cost.
+    /// The maximum percentage of a lab's points that minor mistakes, which violate neither safety nor liveness, may
+    /// cost.
     private static let slipShare: Int = 15
 
     /// The lab's points in the standard profile.
@@ -65,7 +66,7 @@ struct RubricCheck {
         let raised = sources.flatMap { Kit.swiftSources(in: Kit.path($0)) }.flatMap { text in
             text.matches(of: /LabFailure\(\s*\.([a-zA-Z]+),/).map { String($0.1) }
         }
-        // A later lab may be the only one to use a check of this one.
+        // Include later labs, because some of this lab's checks may be used only by their tests.
         let later = all.filter { $0.lab == rubric.lab || $0.allRequirements.contains(where: isOwn) }
         let known = Set(later.flatMap(\.allRequirements).flatMap(\.kinds))
         let general = Dictionary(grouping: rubric.requirements.filter(\.isGeneral).flatMap(\.kinds), by: \.self)
@@ -101,12 +102,12 @@ struct RubricCheck {
         return unstated.sorted() + unenforced
     }
 
-    /// Whether a sentence has a bound, and not just the end of a longer number.
+    /// Whether a sentence contains `bound`, other than as the end of a longer number.
     private static func states(_ bound: String, in sentence: String) -> Bool {
         (" " + sentence).replacingOccurrences(of: "(", with: " ").contains(" " + bound)
     }
 
-    /// The numbers in digits that are not the name of something.
+    /// The numerals in a sentence, except labels such as the 2 in "Figure 2".
     private static func numbers(in sentence: String) -> [String] {
         let names: Set<Substring> = ["figure", "section", "lab", "rule", "term", "index", "configuration"]
         let words = sentence.lowercased().split { " ()".contains($0) }

@@ -39,7 +39,7 @@ func benchExplore(_ arguments: inout Arguments) throws {
     if let plot { try table.svg.write(toFile: plot, atomically: true, encoding: .utf8) }
 }
 
-/// A bug counts if the test that it names finds a violation of safety.
+/// Whether a variant is a correct alternative, or a bug whose expected test reports a safety violation.
 private func isUnsafeOrCorrect(_ variant: Variant, _ planted: Planter.Planted) throws -> Bool {
     guard let test = variant.expectedTest, !test.contains(".SearchTests/") else { return true }
     let environment = planted.environment.merging(["LAB_FAILURES": "1", "LAB_RERUNS": "0", "LAB_WATCHDOG": "3"]) { $1 }

@@ -33,7 +33,7 @@ struct SearchResult: Codable {
     let lab: String
     /// The processor seconds for each method.
     let budget: Int
-    /// By method. A method that found nothing has no entry.
+    /// Keyed by search method. A method that found no violation has no entry.
     private(set) var finds: [String: Find] = [:]
 
     mutating func search(with method: SearchMethod, in planted: Planter.Planted) throws {

@@ -15,9 +15,10 @@ struct Variant {
     let name: String
     let file: URL
     let text: String
-    /// The alternative that it changes, such as `Lab2Raft/pre-vote`; nil for the reference.
+    /// The name of the alternative solution that this variant is based on, such as `Lab2Raft/pre-vote`; nil for the
+    /// reference.
     private let baseName: String?
-    /// The lab that `On:` names, if it names no alternative.
+    /// The lab in the `On:` header, if that header names a lab instead of an alternative solution.
     private let baseLab: String?
     /// What is wrong, or what is different, in plain words.
     let description: String
@@ -39,13 +40,13 @@ struct Variant {
 
     var isPatch: Bool { file.pathExtension == "patch" }
 
-    /// The directory of the same name, which holds the labs that it replaces as a whole; nil if there is none.
+    /// The directory named after the variant, which holds complete replacements for some labs; nil if there is none.
     var directory: String? {
         let path = file.deletingPathExtension().path
         return FileManager.default.fileExists(atPath: path) ? path : nil
     }
 
-    /// The alternative that it changes; nil for the reference.
+    /// The alternative solution that this variant is based on; nil if it is based on the reference.
     func base() throws -> Variant? {
         guard let baseName else { return nil }
         let path = Kit.path("Tests/\(baseName.replacing("/", with: "/Alternatives/")).edit")

@@ -5,8 +5,8 @@ enum VariantSample {
     /// More bugs are sampled, because they share one build.
     private static let bugCount: Int = 60
 
-    /// Takes turns among three rankings, because tests tend to assume the reference's timing, its conventions or its
-    /// messages: the most changed durations, the least conventional rewrites, and the largest edits.
+    /// Picks alternative solutions round-robin from three rankings: most changed durations, least conventional
+    /// rewrites, and largest edits. These expose tests that assume the reference's timing, conventions or messages.
     static func alternatives(among all: [Variant]) -> [Variant] {
         let measures: [(Variant) -> Int] = [
             { $0.text.split(separator: "\n").count { $0.hasPrefix("-") && $0.contains("seconds(") } },
@@ -20,7 +20,8 @@ enum VariantSample {
         }
     }
 
-    /// Bugs of the tests' own parts, if those have any, spread evenly over the public tests that catch them.
+    /// Samples known bugs evenly across the public tests that catch them. Only bugs in `parts` are used, if there are
+    /// any.
     static func bugs(among all: [Variant], parts: [String]) -> [Variant] {
         let own: [Variant] = all.filter { bug in parts.contains { bug.expectedTest?.hasPrefix($0) == true } }
         let bugs: [Variant] = (own.isEmpty ? all : own).sorted { $0.expectedTest ?? "" < $1.expectedTest ?? "" }

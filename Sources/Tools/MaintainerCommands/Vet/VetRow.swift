@@ -39,7 +39,7 @@ struct VetRow {
     private var failures: [ResultLine] { reference.filter { !$0.passed } + falseAlarms.map(\.run) }
     private var marks: [String] { Set(reference.flatMap { ($0.marks ?? [:]).keys }).sorted() }
 
-    /// Counts seeds, because a run can have a second line that corrects the first.
+    /// Counts seeds instead of result lines, because a run can write a second line that corrects its first.
     private func share(where isCounted: (ResultLine) -> Bool) -> String {
         "\(Set(reference.filter(isCounted).map(\.seed)).count) of \(Set(reference.map(\.seed)).count)"
     }

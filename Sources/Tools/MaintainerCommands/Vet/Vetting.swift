@@ -2,11 +2,13 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// Runs the hidden tests of one lab on the reference, and those that pass on its alternatives and bugs.
+/// Runs one lab's hidden tests on the reference. The tests that pass then run on the alternative solutions and the
+/// known bugs.
 struct Vetting {
     /// The number of seeds for each bug, which equals the default for grading a class.
     static let seedsOfBug: Int = 10
-    /// An empty scenario gets more seeds, so that a test gets no credit for luck.
+    /// The empty scenario is the baseline. It gets more seeds, so that a test is not credited with bugs that any run
+    /// could hit by chance.
     private static let emptyScenario: [String: String] = ["LAB_EMPTY_SCENARIOS": "1", "LAB_SEEDS": "60"]
 
     private let lab: String

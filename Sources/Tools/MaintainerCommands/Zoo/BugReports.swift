@@ -5,7 +5,7 @@ struct BugReports {
     /// The folder with a file `NAME.txt` for each bug.
     let folder: String
 
-    /// Replaces each file with the report of the test that its bug names.
+    /// Rewrites each file with the failure report of the test that is expected to catch its bug.
     /// - Throws: `CommandError` if a file names no bug, or the test prints no report.
     func write(of variants: [Variant]) throws {
         let files = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []

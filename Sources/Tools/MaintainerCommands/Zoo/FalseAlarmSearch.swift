@@ -40,7 +40,7 @@ struct FalseAlarmSearch {
         }
     }
 
-    /// Keeps every core busy until the deadline or a failure. Each runs at least one batch.
+    /// Keeps every core busy until the deadline or a failure. Each core runs at least one batch.
     private func run(_ variantRun: VariantRun, until deadline: Date) throws -> Grader.Outcome {
         var seeds = FreshSeeds(
             for: try variantRun.grader.tests(), searches: try variantRun.grader.searchTests(), from: firstSeed)

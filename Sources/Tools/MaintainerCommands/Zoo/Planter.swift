@@ -1,6 +1,7 @@
 import Foundation
 
-/// Provides a test program for each variant. Bugs that share a lab and a base share one program where they can.
+/// Provides a test program for each variant. Bugs for the same lab and base solution are compiled into one program if
+/// possible.
 struct Planter {
     /// A test program, and the variables that make it run one variant.
     struct Planted {
@@ -19,14 +20,14 @@ struct Planter {
     private struct Group: Hashable {
         let lab: String
         let referenceLab: String
-        /// The alternative that its bugs change.
+        /// The alternative solution that this group's bugs are based on; nil for the reference.
         let base: URL?
     }
 
     private let builder: VariantBuilder
-    /// The bugs of the groups that have not been woven yet.
+    /// The bugs of each group whose shared program has not been built yet.
     private var groups: [Group: [Job]] = [:]
-    /// The programs of the woven bugs that have not been asked for yet, by number.
+    /// The shared program of each bug that has been built but not yet requested, keyed by job number.
     private var woven: [Int: VariantBuilder.Program] = [:]
 
     /// - Parameter jobs: the variants that may be combined (woven) into one program.
@@ -36,7 +37,8 @@ struct Planter {
 
     init(weaving jobs: [Job], builder: VariantBuilder) throws {
         self.builder = builder
-        // If weaving lost a change, a bug would survive, but an alternative would pass unnoticed.
+        // Combine only bugs. If weaving dropped a bug's change, the surviving bug would reveal that, but a correct
+        // alternative would pass either way.
         for job in jobs where job.variant.expectedTest != nil {
             groups[try Self.group(of: job.variant), default: []].append(job)
         }
@@ -93,6 +95,6 @@ struct Planter {
 }
 
 extension Variant {
-    /// The test that must catch it; nil for a correct alternative.
+    /// The test that must catch this bug; nil for a correct alternative.
     var expectedTest: String? { if case .caught(let test) = promise { test } else { nil } }
 }

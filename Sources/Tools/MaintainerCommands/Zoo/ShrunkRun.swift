@@ -8,7 +8,7 @@ struct ShrunkRun: Codable {
     private(set) var after: Int = 0
     /// The processor seconds for shrinking.
     private(set) var seconds: Double = 0
-    /// The conclusion of `labs why`, and whether it marks a step.
+    /// The conclusion of `labs why`, and whether it identifies the faulty step.
     private(set) var diagnosis: String?
     private(set) var isMarked: Bool?
     /// Why the run cannot be shrunk, if so.

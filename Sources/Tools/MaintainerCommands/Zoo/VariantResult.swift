@@ -38,7 +38,7 @@ struct VariantResult: Codable {
     /// The result of shrinking the first failing run; nil without `--shrink`.
     var shrunk: ShrunkRun?
 
-    /// The marks that no seed reached, each with its test.
+    /// The coverage marks that no seed reached, each with the name of its test.
     let unreached: [String]?
 
     var isAlternative: Bool { expectedTest == nil }

@@ -3,7 +3,7 @@ import Foundation
 /// The grader processes that are testing one variant.
 final class VariantRun {
     let variant: Variant
-    /// Whether only the test that the bug names is running. If it finds nothing, all tests follow.
+    /// Whether only the bug's expected test is running. If that test passes, all tests run next.
     private(set) var isQuick: Bool = false
     let grader: Grader
     /// The tests whose results do not count.
@@ -58,7 +58,8 @@ final class VariantRun {
         return result
     }
 
-    /// Repeats the first finding of each test in the ordinary build. If a run differs, that build runs the whole test.
+    /// Reproduces each test's first finding in the debug build. If the run differs, the whole test is rerun in the
+    /// debug build.
     private func confirm(_ outcome: inout Grader.Outcome, with builder: VariantBuilder) throws {
         let killers = VariantResult(variant, outcome: outcome).killers
         guard !killers.isEmpty else { return }
@@ -95,8 +96,9 @@ final class VariantRun {
             .merging(isQuick ? ["LAB_RERUNS": "0"] : [:]) { $1 }
     }
 
-    /// The real seconds that one step may take. A bug that blocks its thread makes every test wait this long, so the
-    /// limit is low for bugs, but it grows with the machine's load. A correct solution loses nothing by a high one.
+    /// The watchdog's limit for one step, in wall-clock seconds. It is low for bugs, because one that blocks its thread
+    /// makes every test wait this long, and it grows with the machine's load. Correct solutions get a high limit, which
+    /// costs no time.
     private var patience: Int {
         var load = 0.0
         getloadavg(&load, 1)

@@ -17,7 +17,7 @@ struct VariantRunner {
 
     /// - Parameters:
     ///   - isAfresh: whether to ignore cached results.
-    ///   - isQuick: whether the test that a bug names runs first, and the others only if it finds nothing.
+    ///   - isQuick: whether a bug's expected test runs first, and the others only if it finds nothing.
     ///   - isShrinking: whether the run that killed a bug is made as small as possible.
     init(configuration: String, isAfresh: Bool, isQuick: Bool, isShrinking: Bool) {
         records = VariantResultCache(configuration: configuration, isQuick: isQuick, isShrinking: isShrinking)
@@ -69,7 +69,8 @@ struct VariantRunner {
         return failed
     }
 
-    /// The variants that must be run. The others end at once: they do not apply, or their result is known.
+    /// The jobs for the variants that must run. Variants that fail to apply or have a cached result are completed
+    /// immediately.
     private mutating func jobs(for variants: [Variant]) throws -> [Planter.Job] {
         let sources = try VariantSources()
         return try zip(1..., variants).compactMap { number, variant in

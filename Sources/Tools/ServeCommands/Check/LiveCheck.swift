@@ -4,7 +4,8 @@ import Synchronization
 
 /// `labs serve --check`: runs clients against a throwaway cluster under faults, and checks their history.
 struct LiveCheck {
-    /// The clients of the servers, and those of the gateway, whose clerks outlive the servers and lose replies.
+    /// The numbers of clients that connect directly to the servers and through the gateway. The gateway's clerks
+    /// survive server crashes, and so experience lost replies.
     private static let (directClients, gatewayClients): (Int, Int) = (8, 4)
     /// How long a healed cluster may take to answer a read.
     private static let recoveryTime: Duration = .seconds(60)
@@ -57,7 +58,7 @@ struct LiveCheck {
         let (origin, end) = (uptime(), uptime(after: duration))
         let count = Self.directClients + Self.gatewayClients
         clients = (0..<count).map { number in
-            // A client waits out any pause of a server, and any time that its clerk is cut off.
+            // The client's timeout outlasts any server pause and any period in which its clerk is disconnected.
             let (addresses, seconds) = number < Self.directClients ? (cluster.addresses, 4) : ([gateway.address], 11)
             return CheckClient(
                 number: number, of: count, addresses: addresses, timeout: .seconds(seconds), origin: origin)
@@ -71,7 +72,7 @@ struct LiveCheck {
             }
         }
         if let end = gateway.process.end { throw CommandError("the gateway \(end); see its message above.") }
-        // The final reads then show what is on the disks.
+        // Restart the servers, so that the final reads show what was persisted.
         try cluster.checkForCrashes()
         cluster.stop()
         for id in cluster.servers.indices { try cluster.restart(id) }

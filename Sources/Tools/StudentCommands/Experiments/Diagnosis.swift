@@ -2,7 +2,7 @@ import Experiments
 import RunRecord
 import Simulation
 
-/// The conclusion of `labs why`. It marks a step only if the evidence points at that step and at no other.
+/// The conclusion of `labs why`. It marks a step as the cause only if the evidence is unambiguous.
 package struct Diagnosis {
     /// What one machine did at one instant.
     struct Step: Equatable {

@@ -5,10 +5,11 @@ import Simulation
 
 /// What `labs why` finds out about a shrunk run within its time limit.
 package struct Evidence {
-    /// The step after which most reruns fail, although few did before.
+    /// The step that makes the failure likely: most reruns that diverge after it fail, but few that diverge before it
+    /// do.
     struct TurningPoint {
         let time: UInt64
-        /// The shares of the reruns that fail.
+        /// The failure rates of reruns that diverge before and after the step.
         let before, after: Double
         /// The random choices of that step.
         let choices: [String]

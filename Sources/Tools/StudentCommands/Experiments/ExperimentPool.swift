@@ -8,7 +8,7 @@ import Synchronization
 final class ExperimentPool: Sendable {
     private let test: String
     private let workers: [Worker]
-    /// The fast build, with a worker for each ordinary one.
+    /// The optimised graders and their workers, one for each worker of the debug build.
     private let fast: (graders: FastGraders, workers: [Worker])?
 
     /// - Parameters:

@@ -3,7 +3,7 @@ import Foundation
 import GradePolicy
 import Simulation
 
-/// A run that failed, and the means to repeat it with other choices within a limit of processor time.
+/// A failed run, which can be repeated with different random choices within a budget of processor time.
 package final class FailedRun {
     /// The smallest run that was found.
     package struct Shrunk {
@@ -26,7 +26,8 @@ package final class FailedRun {
     let seconds: Double
     /// The processor seconds that all runs have taken.
     private var timeOfRuns: Double
-    /// The seed of the failing run, which can be a later one of the series that the user's seed begins.
+    /// The seed of the failing run. It can differ from the user's seed if the test derives a series of runs from that
+    /// seed.
     private let seed: UInt64
     private let profile: Profile
     private let bundle: String
@@ -38,7 +39,7 @@ package final class FailedRun {
     /// The steps of the shortest failing run so far. Time is set aside to repeat it before it is saved.
     private var fewestSteps: Int
 
-    /// Takes `TEST --seed S` or `FILE`, with `--seconds` and `--graders`, and makes that run.
+    /// Takes `TEST --seed S` or `FILE`, with `--seconds` and `--graders`, and executes that run.
     /// - Returns: nil, after printing a note, if the run passes.
     convenience init?(_ arguments: inout Arguments) throws {
         let seed = try Self.seed(in: arguments.option("--seed"))
@@ -59,7 +60,7 @@ package final class FailedRun {
             seconds: seconds, in: bundle, note)
     }
 
-    /// Makes a run.
+    /// Executes the run to reproduce its failure.
     /// - Parameters:
     ///   - file: the file that holds the run, if any.
     ///   - environment: variables for the graders.
@@ -142,7 +143,7 @@ package final class FailedRun {
     /// Searches for a smaller run that fails in the same way.
     /// - Parameter share: the fraction of the limit that the search may use.
     package func shrink(share: Double = 1) throws -> Shrunk {
-        // Little can be gained if no part of the test may be omitted.
+        // For other kinds of failure, the shrinker may omit no part of the test and gains little, so it gets less time.
         let share = failure.isOfRule || failure.isUnsafe ? share : share / 4
         var shrinker = Shrinker(seed: seed, original: original, steps: .max) { try self.run($0, share: share) }
         return Shrunk(run: try shrinker.shrink(), isComplete: shrinker.isComplete)

@@ -2,7 +2,7 @@ import Experiments
 import GradePolicy
 import Synchronization
 
-/// The fast build of the graders, which is used for as long as it agrees with the ordinary one.
+/// The optimised build of the graders, which is used as long as its results agree with the debug build's.
 package final class FastGraders: Sendable {
     private struct State {
         /// The number of runs of each test.
@@ -10,7 +10,8 @@ package final class FastGraders: Sendable {
         var disagreement: String?
     }
 
-    /// The ordinary build repeats one in this many runs of a test, starting with the first, even if it passed.
+    /// The sampling interval: one in this many runs of a test, starting with the first, is repeated in the debug build
+    /// even if it passed.
     private static let runsForEachSample: Int = 100
 
     let bundle: String
@@ -21,8 +22,8 @@ package final class FastGraders: Sendable {
     /// What to tell the user; nil if the builds have always agreed.
     var disagreement: String? { state.withLock { $0.disagreement } }
 
-    /// Makes a run in the fast build. The ordinary one repeats every failure and some passes, and its outcome takes
-    /// precedence.
+    /// Executes a run in the optimised build. The debug build repeats every failure and a sample of the passes, and its
+    /// outcome takes precedence.
     func outcome(of test: String, seed: UInt64, fast: () throws -> Outcome, ordinary: () throws -> Outcome) rethrows
         -> Outcome
     {

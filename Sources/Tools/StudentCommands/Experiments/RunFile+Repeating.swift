@@ -20,7 +20,7 @@ extension RunFile {
         return experiment
     }
 
-    /// Makes the stored run again, with the profile that it was made with.
+    /// Replays the stored run with its original profile.
     func repeated(in bundle: String) throws -> Outcome {
         try ExperimentPool(bundle: bundle, test: test, profile: profile(insteadOf: .chosen)).run([experiment])[0]
     }

@@ -16,8 +16,8 @@ struct WhyReport {
         Array([Terminal.paragraph(diagnosis.text), events, bars].filter { !$0.isEmpty }.joined(separator: [""]))
     }
 
-    /// The marked step, or else the moment of the violation, with what led to it. Earlier messages are left out,
-    /// because most are heartbeats.
+    /// The events at and before the step marked as the cause, or the violation if no step is marked. Earlier messages
+    /// are omitted, because most are heartbeats.
     private var events: [String] {
         guard let run = evidence.run else { return [] }
         let text = ColumnText(run, width: Terminal.width - 4, isColoured: Terminal.isColoured)

@@ -1,6 +1,6 @@
 import Experiments
 
-/// How far a search has come in one test, so that the next search makes only new runs.
+/// The progress of the search in one test, saved so that the next search does not repeat runs.
 package struct Corpus: Codable, Sendable {
     /// The seeds from 1 to this one have run.
     private(set) var lastSeed: UInt64 = 0

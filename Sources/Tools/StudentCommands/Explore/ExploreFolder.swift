@@ -45,7 +45,7 @@ struct ExploreFolder {
     }
 
     /// Repeats the saved runs of some tests.
-    /// - Returns: one that still fails for each kind of failure.
+    /// - Returns: one run that still fails for each kind of failure.
     func failingRuns(of tests: [String], in bundle: String) throws -> [Explorer.Violation] {
         var violations: [Explorer.Violation] = []
         for (_, run) in KeptFailures(in: path).runs where tests.contains(run.test) {

@@ -5,7 +5,7 @@ import Simulation
 /// Shrinks a run that a search found, saves it, and prints the graders' own report of it.
 struct ViolationReport {
     let bundle: String
-    /// Whether the user named the graders, so that later commands must name them too.
+    /// Whether the user passed `--graders`, in which case the suggested commands must include it too.
     let isChosen: Bool
     let store: ExploreFolder
     let note: ProgressNote

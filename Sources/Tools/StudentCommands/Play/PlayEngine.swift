@@ -12,16 +12,17 @@ package final class PlayEngine: @unchecked Sendable {
     private let lock: NSRecursiveLock = NSRecursiveLock()
     private var file: MovesFile
     private var process: PlayProcess?
-    /// Whether the engine must still find the time at which play starts, or which of the seed's runs fails.
+    /// Whether the engine must still find the test's failing run or the time at which the player takes over.
     private var findsMoment: Bool = false
     /// The value of `--servers`.
     private var askedServers: Int?
     private var firstOutlook: String?
 
-    /// The game's starting configuration, which the first build completes, and any moves that were loaded from a file.
+    /// The game's starting configuration and any moves loaded from a file. Missing settings, such as the takeover time,
+    /// are filled in after the first build.
     package var game: MovesFile { lock.withLock { file } }
 
-    /// What the first build has found out about the test's failure.
+    /// A description of the original test's failure, determined after the first build.
     package var outlook: String? { lock.withLock { firstOutlook } }
 
     init(_ game: MovesFile, graders: String?) { (file, self.graders) = (game, graders) }
@@ -88,12 +89,12 @@ package final class PlayEngine: @unchecked Sendable {
         defer { note.end() }
         var start = game.start
         var variables = ["LAB_PLAY": "1"]
-        // Each edit is rebuilt, so a new cluster builds no other labs unless the user's LAB_ONLY asks for them too.
+        // Every edit triggers a rebuild, so for a new cluster build only its lab and any labs in the user's LAB_ONLY.
         let only = ProcessInfo.processInfo.environment["LAB_ONLY"] ?? ""
         if start.test == nil, let lab = LabName.lab(of: start.lab), !only.contains(lab) { variables["LAB_ONLY"] = lab }
         let bundle = try graders ?? TestBundle.build(for: start.test ?? start.lab, with: variables, note)
         start.test = try start.test.map { try TestBundle.find($0, in: bundle) }
-        // For a new cluster, the engine takes the place of any test.
+        // The engine runs inside a test, replacing its body. For a new cluster, any test will do.
         let test = try start.test ?? Grader(bundle: bundle, lab: LabName.lab(of: start.lab)).listedTests()[0]
         if start.test != nil { start.lab = TestName(test).coursePart }
         try lock.withLock {
@@ -111,13 +112,14 @@ package final class PlayEngine: @unchecked Sendable {
             } catch is PlayProcess.Death where start.test != nil && start.at == nil {
                 start.at = try momentOfDeath(of: test, seed: start.seed, in: bundle, note)
             } catch is PlayProcess.Death {
-                // `play` reports it.
+                // `play` reports the crash later.
             }
             file.start = start
         }
     }
 
-    /// A run that ends its process cannot be searched, but an ordinary run of the graders records when that happens.
+    /// Finds the takeover time for a run that kills its process. The engine cannot search such a run, but an ordinary
+    /// run of the graders records the time of the crash.
     private func momentOfDeath(of test: String, seed: String, in bundle: String, _ note: ProgressNote) throws -> UInt64
     {
         let run = try RecordedRun(reading: Array(recordRun(of: test, seed: seed, in: bundle, note)))

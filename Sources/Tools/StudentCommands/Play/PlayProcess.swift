@@ -16,11 +16,11 @@ final class PlayProcess {
     }
 
     private let bundle: String
-    /// The test in whose place the engine runs.
+    /// The test that hosts the engine, which runs instead of the test's body.
     private let test: String
     private let variables: [String: String]
     private var running: (process: Process, requests: FileHandle, replies: FileHandle, log: URL)?
-    /// The last moves that ended the process. An endless loop takes seconds to detect, so they are not made again.
+    /// The last game that killed the process. It is cached, because an endless loop takes seconds to detect again.
     private var fatal: (game: MovesFile, death: Death)?
 
     init(bundle: String, test: String, variables: [String: String] = [:]) {

@@ -20,7 +20,7 @@ struct ReplayOptions {
 
     /// The full or partial name of the test to run; nil if there is a `file`.
     let test: String?
-    /// The record to read, or the moves to make.
+    /// The path of a run record or a file of saved moves.
     let file: String?
     /// The run file to replay, such as one from `labs shrink`.
     let shrunk: String?

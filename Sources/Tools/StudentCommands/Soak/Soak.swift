@@ -21,7 +21,7 @@ func soak(_ arguments: inout Arguments) throws -> Int32 {
     var fast: FastGraders?
     for seeds in options.rounds {
         var rest = seeds
-        // Two seeds show how long the others will take.
+        // Time the first two seeds to estimate how long the rest will take.
         if done == 0, seeds.count > 2, options.graders == nil {
             try sweep.run(1...2)
             rest = 3...seeds.upperBound

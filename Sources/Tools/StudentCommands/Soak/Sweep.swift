@@ -17,7 +17,7 @@ struct Tally: Sendable {
 
     init(test: String) { self.test = test }
 
-    /// This many failures estimate the failure rate well enough, so more runs add nothing.
+    /// Whether there are enough failures to estimate the failure rate, so that the test needs no more runs.
     var isKnown: Bool { share.hits >= 50 }
 
     /// The mean processor time of a run, to decide whether the fast build pays off. It is 0 for a failing test, which
@@ -98,7 +98,7 @@ final class Sweep: Sendable {
             + "fail\(failed == 1 ? "s" : "")"
     }
 
-    /// Runs these seeds of each test that has not failed often enough, until Ctrl-C.
+    /// Runs each test with these seeds until Ctrl-C, skipping tests whose failure rate is already known.
     func run(_ seeds: ClosedRange<UInt64>, fast: FastGraders? = nil) throws {
         for index in tests.indices where !Interruption.isAsked {
             guard !state.withLock({ $0.tallies[index].isKnown }) else { continue }

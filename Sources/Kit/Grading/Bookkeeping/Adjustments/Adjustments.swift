@@ -17,7 +17,7 @@ struct Adjustments {
         var isExtension: Bool { uniqueName == Change.extended(0).uniqueName }
         var isTime: Bool { if case .submitted = self { true } else { false } }
 
-        /// The name of a change that a student can have only once; nil if there may be several.
+        /// The name of this kind of change if a student can have at most one; nil if several are allowed.
         var uniqueName: String? {
             switch self {
             case .extended, .extendedTo: "an extension"
@@ -116,7 +116,7 @@ struct Adjustments {
         }
     }
 
-    /// A notice for each assignment that the file names but is not used for.
+    /// A notice for each assignment that has rows in this file but is not graded with it.
     func unused(by assignments: [Assignment]) -> [String] {
         let titles = assignments.map(\.title).joined(separator: " and ") + (assignments.count == 1 ? " is" : " are")
         let unused = rows.filter { row in
@@ -130,7 +130,7 @@ struct Adjustments {
 
     /// Each student's rows for an assignment. `unmatchedRows` has an error message, by line, for each row that applies
     /// to all assignments and names a student who is not on this roster.
-    /// - Throws: `ClassProblem` with every other row whose student is not clear.
+    /// - Throws: `ClassProblem` listing all other rows whose student is unknown or ambiguous.
     func rows(of assignment: Assignment, in roster: Roster) throws -> (rows: [Int: [Row]], unmatchedRows: [Int: String])
     {
         var found: [Int: [Row]] = [:]

@@ -42,7 +42,7 @@ struct Premises: Codable {
         return lines
     }
 
-    /// Describes what a row was written for, if that has changed.
+    /// Describes the submission or maximum score for which a row was written, if it has changed since.
     private mutating func outdated(
         _ premise: Premise, of row: Adjustments.Row, in grade: ListedGrade, last: GradeList?
     ) -> String? {
@@ -55,7 +55,7 @@ struct Premises: Codable {
         return premise == .submission ? "another submission" : "a maximum of \(then) points, not \(now)"
     }
 
-    /// The grade to which a row last applied, taken from an older list that recorded no premises.
+    /// Finds the grade that a row adjusted in a legacy grade list, which has no `premises`.
     private static func grade(of student: String, withUnrecorded row: Adjustments.Row, in list: GradeList?)
         -> ListedGrade?
     {

@@ -15,7 +15,7 @@ struct ScoreAdjuster {
     private(set) var lacksTime: Bool = false
     /// The line that reports late work to the instructor; nil if it was on time.
     private(set) var lateLine: String?
-    /// What the result depends on besides the score, for finding the cause of a change.
+    /// The inputs of the result other than the score. They are compared to explain why a grade changed.
     let inputs: [String: String]
     static let adjustmentsInput: String = "the adjustments"
 

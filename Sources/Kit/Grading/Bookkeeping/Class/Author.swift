@@ -40,16 +40,16 @@ package struct Author: Codable, Equatable, Sendable {
     var time: String?
     /// The assignment that Blackboard's receipt names.
     var assignment: String?
-    /// The name of one of its files in a download from Canvas, which returns feedback by that name.
+    /// The name of one submitted file in a Canvas download. Canvas uses this name to route feedback to the student.
     var upload: String?
 
-    /// The same for all attempts of a student or team; nil if the download is anonymous.
+    /// A key that all attempts of a student or team share; nil if the download is anonymous.
     var identity: String? {
         let keys = students.compactMap(\.first?.text).sorted()
         return keys.isEmpty ? nil : "\(system?.rawValue ?? "") \(keys.joined(separator: " "))"
     }
 
-    /// The author of a record, which an earlier version may have written.
+    /// Reads the author from a record in the current or the legacy format.
     static func of(_ record: GradeRecord) -> Author {
         if let author = record.author, author.system != nil { return author }
         let parsed = UploadName(record.sheet.name).author

@@ -5,13 +5,13 @@ import Grading
 /// The submissions in a class folder. Every entry of the folder belongs to a submission, or is listed as skipped.
 package struct ClassList {
     package struct Entry: Equatable, Sendable {
-        /// The name of its row, record and report.
+        /// The submission's name in the score table, also used for its record and its report.
         package fileprivate(set) var name: String
         package let author: Author
         let uploads: [Upload]
 
         /// Its source files, or why it has none.
-        /// - Throws: only what is not the submission's fault, such as a missing program.
+        /// - Throws: only errors that are not the submission's fault, such as a missing program.
         package func read(_ labs: LabFolders) throws -> Submission.Intake { try Submission.read(uploads, labs: labs) }
     }
 
@@ -78,14 +78,15 @@ package struct ClassList {
         try add(Self.confirmed(groups.map(\.value), by: roster, mentions: { mentions }), authors: authors)
     }
 
-    /// Whether a folder has at most empty notes, as course systems make for a student who handed in nothing.
+    /// Whether a folder holds nothing but empty placeholder files. Course systems create such folders for students who
+    /// submitted nothing.
     private static func isBlank(_ path: [UInt8]) -> Bool {
         guard let status = Disk.status(of: path) else { return false }
         if status.st_mode & S_IFMT == S_IFDIR {
             return Disk.names(in: path)?.allSatisfy { isBlank(path + [UInt8(ascii: "/")] + $0) } ?? false
         }
         let name: String = Disk.name(path).lowercased()
-        // An empty note may have a byte order mark or a line ending.
+        // An empty placeholder file may have a byte order mark or a line ending.
         return name.hasSuffix("/.ds_store") || status.st_size <= 3 && listSuffixes.contains(where: name.hasSuffix)
     }
 

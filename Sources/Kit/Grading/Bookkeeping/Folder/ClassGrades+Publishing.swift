@@ -3,7 +3,7 @@ import GradePolicy
 import Grading
 
 extension ClassGrades {
-    /// Writes the matching of the chosen assignments.
+    /// Writes the files that match submissions to students, for the chosen assignments.
     package func writeMatching() throws {
         guard chosenGrades.contains(where: { $0.facts.roster != nil }) else { return }
         for (path, file) in matchings.sorted(by: { $0.key < $1.key }) {
@@ -13,7 +13,7 @@ extension ClassGrades {
     }
 
     /// Stores the facts and the changes, and writes the reports, the tables and the feedback.
-    /// - Returns: the table of scores, and a line for each change and each thing that the instructor should check.
+    /// - Returns: the table of scores, and a line for each change and each problem that the instructor should check.
     /// - Throws: `ClassProblem` if the gradebook or the feedback cannot be made. Nothing is written then.
     package func publish() throws -> [String] {
         let exports: ClassExports = try ClassExports(self)
@@ -41,7 +41,7 @@ extension ClassGrades {
     private func writeReports() throws {
         for grades in all {
             let assignment = grades.assignment
-            // The report of an older record is in an unknown format, and stays unless adjustments must be shown.
+            // A legacy record does not store its report's format, so keep that report unless adjustments must be shown.
             for record in grades.records where record.format != nil || record.sheet.adjustedResult != nil {
                 try folder.writeReport(of: record)
             }

@@ -1,8 +1,8 @@
 import GradePolicy
 import Grading
 
-/// The grades of all assignments in a folder, and how they differ from those that were listed last. Every command
-/// gets its grades here, so that they cannot disagree. It writes nothing.
+/// The grades of all assignments in a folder, and their changes since the last stored grade lists. All commands compute
+/// grades through this type, so they always agree. It writes no files.
 package struct ClassGrades {
     let folder: GradesFolder
     let options: ClassOptions
@@ -62,7 +62,7 @@ package struct ClassGrades {
         }
     }
 
-    /// Finds what has changed since an assignment was last listed.
+    /// Compares an assignment's grades with its last stored grade list.
     private mutating func compare(_ grades: AssignmentGrades, adjustedBy path: String?) {
         let last: GradeList? = folder.state.lists[grades.assignment.key]
         var premises: Premises = last?.premises ?? Premises()
@@ -88,7 +88,7 @@ package struct ClassGrades {
         }
     }
 
-    /// The folder's notices and the notes, each once.
+    /// The folder's notices and `notes`, without duplicates.
     package var noteLines: [String] {
         var seen: Set<String> = []
         return (folder.notices + notes).filter { seen.insert($0).inserted }.map(\.capped)

@@ -13,7 +13,7 @@ struct EarlierFolder: Decodable {
         let sheet: Sheet
     }
 
-    /// By the assignment's key, and the name of a submission or of a student without one.
+    /// Keyed by assignment key, then by submission name, or by student name if there is no submission.
     private var listed: [String: [String: Listed]] = [:]
     private var exports: ExportLog = ExportLog()
     private var columns: [String: String] = [:]

@@ -2,9 +2,9 @@ import Foundation
 import GradePolicy
 import Grading
 
-/// The score sheet of one submission for one assignment, with what it depends on.
+/// The score sheet of one submission for one assignment, with digests of its inputs.
 package struct GradeRecord: Codable, Equatable, Sendable {
-    /// A digest of each thing that can change a verdict. Points are not among them.
+    /// Digests of the inputs that can change whether a test passes. The tests' point values are not included.
     package struct Basis: Codable, Equatable, Sendable {
         package var submission: String
         /// The code of the public and the hidden tests.
@@ -42,7 +42,7 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     package var sheet: ScoreSheet
     /// What each test is worth in the profile, before the course changes it. Nil in the records of earlier versions.
     var usualPoints: [String: Int]?
-    /// Nil in the records of earlier versions, which have it in the sheet or not at all.
+    /// Nil in legacy records, which store the author in the sheet, if at all.
     var author: Author?
     /// Nil in the records of earlier versions, which have only a `fingerprint`.
     package var basis: Basis?
@@ -51,9 +51,10 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     var title: String?
     /// The format of its report; nil in older records.
     var format: SheetFormat?
-    /// When it was last compared with the class folder, in seconds since 1970. The later of two records is merged.
+    /// When the record was last checked against the class folder, in seconds since 1970. A merge keeps the newer
+    /// record.
     var checked: Double?
-    /// True if the submission has left the class folder. Such a record gives no grade.
+    /// True if the submission was removed from the class folder. The record then yields no grade.
     var removed: Bool?
 
     package var isRemoved: Bool { removed == true }
@@ -78,7 +79,8 @@ package struct GradeRecord: Codable, Equatable, Sendable {
 }
 
 extension [GradeRecord] {
-    /// The inputs besides the submission in which the records differ, as can happen with shards.
+    /// The names of the grading inputs, other than the submission, that differ between these records. This can happen
+    /// when shards are graded separately.
     var mixedInputs: [String] {
         var bases = compactMap(\.basis)
         for index in bases.indices { bases[index].submission = "" }

@@ -3,7 +3,8 @@ import GradePolicy
 import Grading
 
 extension GradesFolder {
-    /// A new assignment uses the files that the last one used, because one file often serves a whole term.
+    /// The stored settings of an assignment. A new assignment inherits the instructor's files from the previous one,
+    /// because a file often serves a whole term.
     func facts(of assignment: Assignment) -> Facts {
         if let own = facts[assignment.key] { return own }
         let last = assignments.filter { facts[$0.key] != nil }.max { lastChecked($0) < lastChecked($1) }
@@ -43,7 +44,7 @@ extension GradesFolder {
 
     private func adopting(_ options: ClassOptions, for assignment: Assignment, of count: Int) throws -> Facts {
         var facts = facts(of: assignment)
-        // Teams and times differ between assignments, so a command about several keeps their stored rosters.
+        // Teams and times differ between assignments, so a command for several assignments keeps their stored rosters.
         if let table = options.roster?.table, count == 1 || !facts.hasRoster {
             facts.roster = table
             facts.earlier = nil
@@ -52,7 +53,7 @@ extension GradesFolder {
                 "kept: \(assignment.title) keeps the roster with which it was graded. To replace it, pass --assignment "
                     + assignment.key)
         }
-        // A late penalty is the only step without a reason, and it needs the course file.
+        // A step without a reason is a late penalty, which can be recomputed only with the course file.
         if let earlier = facts.earlier, !earlier.needsRoster,
             options.course.format != nil
                 || earlier.outcomes.values.joined().flatMap(\.steps).allSatisfy({ $0.reason != nil })

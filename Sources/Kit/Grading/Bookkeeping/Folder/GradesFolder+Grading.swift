@@ -33,7 +33,7 @@ extension GradesFolder {
         return (sheet, reusable == nil)
     }
 
-    /// Marks the records whose submissions have left the class folder. They are kept, but give no grade.
+    /// Marks the records of submissions that were removed from the class folder. They are kept, but yield no grade.
     package func retire(allBut names: Set<String>, of assignment: Assignment) throws {
         for var record in records(of: assignment) where !names.contains(record.sheet.name) {
             (record.removed, record.checked) = (true, Date().timeIntervalSince1970)
@@ -68,7 +68,7 @@ extension GradesFolder {
         state.roster = state.roster ?? other.state.roster
     }
 
-    /// The facts of the more recently graded folder win. Missing values come from the other folder.
+    /// Merges an assignment's settings. The more recently graded folder takes precedence, and the other fills any gaps.
     private func mergeFacts(of assignment: Assignment, from other: GradesFolder) throws {
         var theirs = other.facts(of: assignment)
         func moved(_ path: String) -> StoredPath { StoredPath(path, from: self.path) }

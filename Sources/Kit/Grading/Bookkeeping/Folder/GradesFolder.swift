@@ -2,8 +2,8 @@ import Foundation
 import GradePolicy
 import Grading
 
-/// The folder that `labs grade --class` writes: the facts of each assignment, and a record and a report for each of its
-/// submissions.
+/// The folder that `labs grade --class` writes: the settings (`Facts`) of each assignment, and a record and a report
+/// for each of its submissions.
 ///
 /// The first assignment's files lie directly in `records` and `reports`, and those of later ones in subfolders. A
 /// record that is replaced moves to `history`.
@@ -15,7 +15,7 @@ package final class GradesFolder {
         var exports: ExportLog = ExportLog()
         /// The roster that was passed last.
         var roster: CSVTable?
-        /// The keys of the assignments that `gradebook.csv` and `feedback.zip` are for, by the file's name.
+        /// Maps `gradebook.csv` and `feedback.zip` to the keys of the assignments that each file covers.
         var contents: [String: String] = [:]
     }
 
@@ -44,7 +44,7 @@ package final class GradesFolder {
 
     private var statePath: String { "\(path)/history/state.json" }
 
-    /// An empty folder that is never written, for a dry run without one.
+    /// Creates an empty in-memory folder, for a dry run that has no output folder.
     package init() {
         path = ""
     }
@@ -92,7 +92,7 @@ package final class GradesFolder {
 
     // MARK: - Reading
 
-    /// In the order of their parts.
+    /// The folder's assignments, sorted by their lab parts.
     package var assignments: [Assignment] {
         stored.sorted { $0.key < $1.key }.compactMap { _, records in
             records.values.max { ($0.record.checked ?? 0, $0.file) < ($1.record.checked ?? 0, $1.file) }?.record
@@ -109,7 +109,7 @@ package final class GradesFolder {
         (stored[assignment.key] ?? [:]).sorted { $0.key < $1.key }.map(\.value.record)
     }
 
-    /// The stored form of an assignment, which lacks the parts that its profile leaves out.
+    /// The assignment as it is stored, without the lab parts that its profile excludes.
     package func storedForm(of assignment: Assignment) -> Assignment {
         guard stored[assignment.key] == nil else { return assignment }
         return assignments.last { $0.title == assignment.title && Set($0.parts).isSubset(of: assignment.parts) }
@@ -118,13 +118,14 @@ package final class GradesFolder {
 
     func record(of name: String, in assignment: Assignment) -> GradeRecord? { stored[assignment.key]?[name]?.record }
 
-    /// The sheet that was checked last.
+    /// The score sheet of the most recently checked record.
     /// - Parameter assignment: nil for any.
     package func latestSheet(of assignment: Assignment?) -> ScoreSheet? {
         (assignment.map { [$0] } ?? assignments).flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
     }
 
-    /// The cap of an assignment's sheets, unless it came from an option or a course file, which may have changed.
+    /// The safety cap on the assignment's latest sheet; nil if an option or the course file set the cap, because those
+    /// may have changed since.
     package func implicitSafetyCap(of assignment: Assignment) -> Int? {
         state.lists[assignment.key]?.rules.safetyCap == nil ? latestSheet(of: assignment)?.safetyCap : nil
     }
@@ -152,7 +153,7 @@ package final class GradesFolder {
         let old = stored[key]?[name]
         let file = old?.file ?? (keysAtTop == [key] ? "" : "\(key)/") + Self.fileName(name)
         let recordPath = "\(path)/records/\(file).json"
-        // A file without a known record is damaged, and is kept too.
+        // An existing file that was not loaded as a record is damaged, so archive it too.
         if archiving || old == nil, let data = FileManager.default.contents(atPath: recordPath) {
             try archive(data, as: "\(key)/\(Self.fileName(name))", suffix: ".json")
         }
@@ -161,12 +162,12 @@ package final class GradesFolder {
         try Self.write(JSONSheet.encode(record), to: recordPath)
     }
 
-    /// Writes the report of a stored submission, or deletes it if that was removed.
+    /// Writes the report of a stored submission, or deletes the report if the submission was removed.
     func writeReport(of record: GradeRecord) throws {
         guard let file = stored[record.assignment.key]?[record.sheet.name]?.file else { return }
         let format = record.isRemoved ? nil : record.format ?? .text
         if let format { try Self.write(format.render(record.sheet), to: "\(path)/reports/\(file)\(format.suffix)") }
-        // A report in another format may be of older work.
+        // A leftover report in another format may describe an older submission.
         for suffix in Self.reportSuffixes where suffix != format?.suffix { unlink("\(path)/reports/\(file)\(suffix)") }
     }
 

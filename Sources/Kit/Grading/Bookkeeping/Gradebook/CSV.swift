@@ -21,7 +21,7 @@ enum CSV {
         return tables.max { $0.first?.count ?? 0 < $1.first?.count ?? 0 } ?? []
     }
 
-    /// A cell without the apostrophe that keeps a spreadsheet from computing it.
+    /// A cell without the apostrophe that keeps a spreadsheet from evaluating it as a formula.
     static func unguarded(_ cell: String) -> String {
         cell.contains("'") ? cell.replacing(/(^|[;\t\n])'(?=[-=+@])/) { $0.output.1 } : cell
     }
@@ -57,8 +57,8 @@ enum CSV {
         rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }.joined()
     }
 
-    /// An apostrophe keeps a spreadsheet from computing the text. Where Excel splits at semicolons, a cell can also
-    /// begin after one of those, or after a line break.
+    /// A leading apostrophe stops a spreadsheet from evaluating the text as a formula. In locales where Excel splits at
+    /// semicolons, a cell can also begin after a semicolon or a line break.
     private static func cell(_ text: String) -> String {
         if text.hasPrefix("-"), text.wholeMatch(of: /-[0-9.]*/) != nil { return text }
         var (safe, couldBeginCell) = (String.UnicodeScalarView(), true)

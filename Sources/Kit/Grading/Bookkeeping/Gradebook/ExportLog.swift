@@ -1,6 +1,6 @@
 /// The grades that `labs` has written for import. Any other value in a gradebook was entered by somebody else.
 struct ExportLog: Codable {
-    /// By the column's name and the student, the oldest first.
+    /// The exported values, oldest first, keyed by column name and then by student.
     private var values: [String: [String: [String]]] = [:]
 
     /// Whether a cell holds a value that `labs` exported. If so, older exported values are dropped: one that reappears

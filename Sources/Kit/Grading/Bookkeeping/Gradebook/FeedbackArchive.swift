@@ -7,7 +7,7 @@ enum FeedbackArchive {
     private static let sheetName: String = "feedback.txt"
 
     /// The system that the archive is for.
-    /// - Throws: `ClassProblem` if neither of the two can take one.
+    /// - Throws: `ClassProblem` if the archive can be made for neither Canvas nor Moodle.
     static func system(of authors: [Author], roster: Roster?) throws -> CourseSystem {
         if roster?.system == .moodle { return .moodle }
         if authors.contains(where: { $0.system == .canvas }) { return .canvas }
@@ -34,7 +34,8 @@ enum FeedbackArchive {
                 continue
             }
             if system == .moodle {
-                // Each member of a team gets a copy: Moodle reads the number as a participant's, even a group's number.
+                // Each team member gets a copy, because Moodle treats the number in a file name as a participant ID,
+                // never as a group ID.
                 sheet.outcomes = sheet.outcomes?.filter { $0.student == student.shown }
                 let name = student.name.map { "_/\\".contains($0) || $0.isNewline ? " " : String($0) }.joined()
                 let number = student.value(.moodle)?.filter(\.isNumber) ?? ""
@@ -47,7 +48,8 @@ enum FeedbackArchive {
                     "no feedback: Canvas would return \(sheet.name.debugDescription) to the student who uploaded it, "
                         + "but it counts for \(student.shown)")
             } else if let upload = own[0].author.upload {
-                // Canvas gives the returned file the name of the student's own, so a zip archive must stay one.
+                // Canvas names the feedback file after the student's upload, so feedback on a zip archive must be
+                // zipped too.
                 let text = try SheetFormat.text.render(sheet)
                 if upload.lowercased().hasSuffix(".zip") {
                     files[upload] = ZipWriter.archive(of: [sheetName: text])

@@ -3,7 +3,7 @@ import GradePolicy
 
 /// The column of a gradebook that gets an assignment's grades.
 struct GradeColumn {
-    /// What a student has in the column.
+    /// One student's entry in the column.
     struct Cell {
         /// Nil if there is no grade.
         var text: String?

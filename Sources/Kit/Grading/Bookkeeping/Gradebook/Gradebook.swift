@@ -1,7 +1,7 @@
 import GradePolicy
 import Grading
 
-/// Decides which roster gets which assignments' grades. A student's grade never depends on that roster.
+/// Chooses the roster to export grades into, and the assignments to include. This choice never affects a grade.
 struct Gradebook {
     struct Column {
         let grades: AssignmentGrades
@@ -9,7 +9,7 @@ struct Gradebook {
     }
 
     let columns: [Column]
-    /// A line for each thing that the instructor should check, apart from those about single cells.
+    /// Warnings for the instructor, except those about individual cells.
     private(set) var report: [String] = []
     private let roster: Roster
     private var export: GradebookExport
@@ -34,7 +34,8 @@ struct Gradebook {
             if roster.system != .plain { chosen = [own] }
             report = ["roster: the stored copy of \(roster.path) is used. If the gradebook has changed, pass --roster."]
         }
-        // The instructor's own table keeps the columns of the other assignments. An import changes no other column.
+        // A hand-made roster also gets the other assignments' columns. A file for a course system must leave them
+        // unchanged.
         let others = roster.system == .plain ? grades.all.filter { !grades.isChosen($0.assignment) } : []
         for other in others where !other.facts.hasRoster {
             report.append("left out: \(other.assignment.title) has no roster; run labs merge with --roster to add one")

@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 import Grading
 
-/// Writes grades in the form that the roster's own system imports.
+/// Writes grades in the import format of the course system that the roster came from.
 struct GradebookExport {
     private struct Filled {
         let column: GradeColumn
@@ -23,7 +23,7 @@ struct GradebookExport {
     ///   - outcomes: by the index on the roster.
     ///   - maximum: what the assignment is worth here.
     ///   - overwrites: whether numbers that somebody else entered are replaced.
-    /// - Returns: a line for each thing that the instructor should check, and a summary.
+    /// - Returns: warnings for the instructor, and a summary.
     mutating func fill(
         _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
     ) -> [String] {
@@ -92,7 +92,7 @@ struct GradebookExport {
         return ([.plain, .blackboard].contains(roster.system) ? "\u{feff}" : "") + CSV.text(of: rows)
     }
 
-    /// Whether a column goes into the file although it gets no grades.
+    /// Whether a column identifies students, and so is exported although it receives no grades.
     private func identifies(_ index: Int) -> Bool {
         let title = roster.titles[index]
         return switch roster.system {

@@ -9,8 +9,9 @@ package struct Assignment: Equatable, Sendable {
     package let parts: [String]
 
     /// - Parameters:
-    ///   - parts: those whose tests run.
-    ///   - named: the labs and parts on the command line, which give the title. By default, the parts do.
+    ///   - parts: the lab parts whose tests run.
+    ///   - named: the labs and parts on the command line, from which the title is derived; nil to derive it from
+    ///     `parts`.
     package init(parts: some Sequence<String>, named: [String]? = nil) {
         let all = Set(parts).sorted()
         // Hidden tests that belong to no lab must not change the key when they are added or removed.
@@ -21,25 +22,26 @@ package struct Assignment: Equatable, Sendable {
         title = names.count == 1 ? names[0] : labs.count == 1 ? labs.joined() : "Labs"
     }
 
-    /// The assignment of some tests. Hidden tests that name a part which does not exist do not change it.
+    /// Creates the assignment that covers these tests, ignoring hidden tests that name a nonexistent part.
     package init(of tests: [Exam.Test], named: [String]?) {
         let visible = tests.filter { !$0.isHidden }
         self.init(parts: (visible.isEmpty ? tests : visible).map(\.part), named: named)
     }
 
-    /// The sections of the course file that set its deadline: its own, or else that of the lab with all its parts.
+    /// The course file sections that may set the deadline, in order of precedence: the assignment's own, then its lab's
+    /// if all parts belong to one lab.
     var sections: [String] {
         let labs = Set(parts.compactMap(LabName.lab))
         return [key, title] + (labs.count == 1 ? labs : [])
     }
 
-    /// Identifies it among the assignments of a folder.
+    /// Uniquely identifies the assignment within a grades folder.
     package var key: String { parts.joined(separator: "+") }
 
     /// Whether this name, from a course file or an adjustment, refers to the assignment.
     package func isCalled(_ name: String) -> Bool { name == title || name == key }
 
-    /// Whether a lab or part, such as `Lab2`, has a part in common with it.
+    /// Whether a lab or part, such as `Lab2`, has a part in common with this assignment.
     package func overlaps(_ name: String) -> Bool { parts.contains { LabName.part($0, isIn: name) } }
 }
 

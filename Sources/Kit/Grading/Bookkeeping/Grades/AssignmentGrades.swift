@@ -9,16 +9,16 @@ struct AssignmentGrades {
     let rules: CourseRules
     let submissions: [Submitted]
     let match: RosterMatch
-    /// By the index on the roster. A student with neither a result nor an excuse has none.
+    /// Keyed by the student's roster index. A student who has no result and is not excused has no entry.
     private(set) var outcomes: [Int: Outcome] = [:]
     /// The grade of each student who has a submission or an adjustment, with its inputs.
     private(set) var listed: [ListedGrade] = []
     private(set) var times: SubmissionTimes
     /// The adjustments that apply, by the student's name.
     private(set) var adjustments: [String: [Adjustments.Row]] = [:]
-    /// An error message, by line, for each adjustment to all assignments whose student is not on this roster.
+    /// Error messages, keyed by line number, for course-wide adjustments that name a student who is not on this roster.
     private(set) var unmatchedRows: [Int: String] = [:]
-    /// A line for each thing that the instructor should check.
+    /// Warnings for the instructor.
     private(set) var report: [String] = []
     /// The sheets by submission name, with the current points and each student's adjusted result.
     private var sheets: [String: ScoreSheet] = [:]
@@ -71,7 +71,8 @@ struct AssignmentGrades {
     /// The distinct maximum scores, in ascending order. There are several only if the tests or versions differ.
     var maxima: [Int] { Set(sheets.values.map(\.maximum)).sorted() }
 
-    /// Only a submission that was graded to the end gives a grade, so that a refusal never becomes a zero by itself.
+    /// Computes one student's grade. Only a fully graded submission counts, so a refused one never gets an automatic
+    /// zero.
     /// - Returns: the lines that report the result.
     private mutating func grade(_ index: Int, rows: [Adjustments.Row], maximum: Int) throws -> [String] {
         let student = match.roster.students[index].shown

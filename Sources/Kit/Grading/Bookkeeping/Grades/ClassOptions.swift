@@ -8,7 +8,7 @@ package struct ClassOptions {
     package var roster: Roster?
     /// The title of the gradebook's column.
     package var column: String?
-    /// The paths of these files.
+    /// The paths of the matching file and the adjustments file.
     package var matching, adjustments: String?
     /// Whether a student's submission counts for the whole team.
     package var sharesWithTeams: Bool = false

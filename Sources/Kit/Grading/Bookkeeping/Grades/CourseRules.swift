@@ -16,11 +16,11 @@ struct CourseRules: Codable, Equatable {
     init() {}
 
     /// - Parameters:
-    ///   - records: those of the assignment, which name its tests.
+    ///   - records: the assignment's records, from which the test names are read.
     ///   - cap: the safety cap that the assignment was graded with instead of the course's, if any.
     ///   - last: the rules that applied before. They supply the points of hidden tests that are not available.
     init(_ course: Course, for assignment: Assignment, records: [GradeRecord], cap: Int?, last: CourseRules?) {
-        // The sheets may still hold a cap that has been withdrawn.
+        // If a safety cap was removed, restore the default, because the sheets may still store the old cap.
         safetyCap = cap ?? course.safetyCap ?? (last?.safetyCap == nil ? nil : Profile.defaultSafetyCap)
         policy = (assignment.sections.compactMap { course.latePolicies[$0] } + [course.latePolicy])
             .reduce(LatePolicy()) { $0.completed(by: $1) }
@@ -37,7 +37,7 @@ struct CourseRules: Codable, Equatable {
                     ? last?.points[name] : .some(course.points(of: test, usually: usual[name]))
             }
         }
-        // A puzzle that was set after the grading is in no record, and must show as missing.
+        // A puzzle that was assigned after grading appears in no record, and must be reported as missing.
         for (number, worth) in course.puzzles where parts.contains(Course.puzzlePart) {
             points[Course.test(ofPuzzle: number)] = worth
         }

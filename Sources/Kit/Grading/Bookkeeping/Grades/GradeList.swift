@@ -1,4 +1,4 @@
-/// The grades of an assignment as they were last listed.
+/// A snapshot of an assignment's grades as last reported, used to detect changes.
 struct GradeList: Codable {
     /// A difference in one student's grade.
     struct Change {
@@ -48,7 +48,8 @@ struct GradeList: Codable {
         }
         pairs += olds.map { ($0, nil) } + news.map { (nil, $0) }
         let common = Set(submissions).intersection(before.submissions)
-        // If the column's earlier maximum is unknown and it scales the points, assume that the maximum is unchanged.
+        // If the gradebook column rescales points and its earlier maximum is unknown, assume that the maximum is
+        // unchanged.
         let scales: Bool = grades.contains { $0.maximum ?? worth != worth }
         let oldWorth: Double? = before.worth ?? (scales ? worth : nil)
         return pairs.compactMap { old, new -> Change? in

@@ -47,7 +47,7 @@ struct ListedGrade: Codable, Equatable {
     /// Nil unless the grade is a number of points.
     var maximum: Double? { numbers.count == 2 && numbers[1] > 0 ? numbers[1] : nil }
 
-    /// The text, which names the maximum even if nothing was earned.
+    /// `text`, with the maximum score appended if it is missing.
     var shown: String { text + (maximum.flatMap { text.contains(" of ") ? nil : " of \(decimalText($0))" } ?? "") }
 
     /// The grade in a gradebook's column.

@@ -26,7 +26,7 @@ struct SubmissionTimes {
         hasOverrides = dueColumn.map { column in Set(roster.students.map { $0.cells[column] }).count > 1 } ?? false
     }
 
-    /// A line for each thing that the instructor should check.
+    /// Warnings for the instructor.
     var report: [String] {
         var seen: Set<String> = []
         let advice =
@@ -85,7 +85,7 @@ struct SubmissionTimes {
         } else if let shown, known.isEmpty, let first = earliest(valid.map(\.time)),
             isAfter(first, shown) || valid.map(\.time).contains(shown)
         {
-            // A time from before the change says nothing about the new sources, so it is not stored for them.
+            // This time predates the change to the sources, so do not store it for the new version.
             let advice = "pass a newer --roster, or give its time in \(Adjustments.fileName), with the kind submitted"
             if isNeeded { lines.append("old time: the work of \(author.shown) has changed since \(shown); \(advice)") }
         } else if let shown {

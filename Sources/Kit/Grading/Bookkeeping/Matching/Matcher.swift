@@ -3,9 +3,9 @@ import GradePolicy
 /// Finds the authors of submissions in a roster. It uses the identifiers of the system that named a submission, or else
 /// the words of its name, and finds nobody if the evidence is ambiguous or contradictory.
 struct Matcher {
-    /// What the evidence says about one author.
+    /// The result of looking up one author in the roster.
     struct Match {
-        /// Each is the first word of a line in the report.
+        /// The kind of match. Its raw value begins a line in the report.
         enum Status: String {
             case matched, team, corrected, ambiguous, conflict
             case byName = "matched by name only"
@@ -76,7 +76,7 @@ struct Matcher {
 
     /// Decides whether the words that mention one student are enough for a match.
     /// - Parameters:
-    ///   - isCommon: whether that student also fits the names of others' submissions, as one with the ID 2027 might.
+    ///   - isCommon: whether that student also matches other submissions' names, as a student with the ID 2027 might.
     ///   - isLabelOwn: whether no other submission has the same text where Canvas would put the student's name.
     private func mentioned(_ own: [Mentions.Mention], in submission: Submitted, isCommon: Bool, isLabelOwn: Bool)
         -> Match
@@ -86,7 +86,8 @@ struct Matcher {
         let keys = submission.author.students.first ?? []
         let evidence = own.map(\.text.debugDescription).joined(separator: " and ")
         let isCanvas = submission.author.system == .canvas && isLabelOwn
-        // Canvas's own roster has all of its numbers, and GitHub's user names follow a prefix that the download shows.
+        // Rule out false matches. A Canvas roster lists every Canvas ID, so a match by name alone is a namesake. A
+        // GitHub user name must be all of the text after the download's common prefix.
         let isNamesake =
             isCanvas && roster.kinds.contains(.canvas) && roster.find(keys.last?.text ?? "", as: [.name]) == [student]
         let isSuffix =
@@ -131,7 +132,8 @@ struct Matcher {
 
     // MARK: - Course systems
 
-    /// Canvas and Moodle give a name and a number. For a team, Canvas gives one member's number, and Moodle the team's.
+    /// Matches by the name and numeric ID in a Canvas or Moodle file name. For a team, Canvas uses one member's ID and
+    /// Moodle uses the group's ID.
     private func numbered(_ number: String, as kind: Roster.Kind, label: String, by system: String) -> Match {
         guard roster.kinds.contains(kind) else { return named(label) }
         let (owners, team) = (roster.find(number, as: [kind]), roster.team(label))
@@ -145,13 +147,14 @@ struct Matcher {
             return self.team(label)
         }
         guard let owner = owners.first else {
-            // The system's own roster has all of its numbers, so a student with the same name is another person.
+            // The course system's roster lists every ID, so a student with this name but another ID is a different
+            // person.
             return Match(status: .unknown, evidence: "no student has \(evidence), and no team has its name")
         }
         let isAnonymous = kind == .moodle && ["participant", "participant\(number)"].contains(label.letters)
         let name = roster.students[owner].name
         let agrees = namesakes.isEmpty ? PersonName(name).agrees(with: label) : namesakes.contains(owner)
-        // Without a name to compare, Moodle's number might be a group's.
+        // A Moodle ID might identify a group, so a name must confirm it.
         guard isAnonymous || agrees && (kind == .canvas || !name.isEmpty) else {
             let advice = namesakes.isEmpty ? ". \(Self.teamAdvice)" : ""
             return conflict(evidence, owner, "but the name is \(label.debugDescription)\(advice)", namesakes)
@@ -166,7 +169,7 @@ struct Matcher {
         let (kinds, inferred) = (Self.userKinds(of: roster), blackboard.user(in: stem, title: title))
         let received = splits.last { $0.prefix.letters == assignment?.letters }
         let stated = received ?? splits.last { assignments.contains($0.prefix.letters) }
-        // The start of a user name can complete a column's title, as in `Lab 2_a_doe`.
+        // The start of a user name can be mistaken for the end of an assignment's title, as in `Lab 2_a_doe`.
         if received == nil, let stated, let inferred {
             let owners = Set([String(stated.suffix), inferred.user].flatMap { roster.find($0, as: kinds) })
             if owners.count > 1 { return ambiguous(owners.sorted(), stem.debugDescription) }
@@ -236,7 +239,7 @@ struct Matcher {
         }
         let direct = student(name, as: Roster.Kind.ids, "the ID")
         if direct.status != .unknown {
-            // Among Canvas's own files, a renamed one may bear Canvas's number.
+            // In a Canvas download, a renamed file may be named after a Canvas user ID.
             let others = systems.contains(.canvas) ? roster.find(name, as: [.canvas]) : []
             let all = Set(others + direct.candidates + roster.find(name, as: [.name])).sorted()
             return all == direct.candidates ? direct : ambiguous(all, name.debugDescription)

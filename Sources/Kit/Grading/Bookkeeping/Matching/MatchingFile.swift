@@ -2,8 +2,8 @@ import Foundation
 import GradePolicy
 import Grading
 
-/// `matching.csv`, which shows whose submission each one is, and why. A row whose `student` differs from what `labs`
-/// has `proposed` is the instructor's correction, and is kept for good.
+/// `matching.csv`, which lists each submission's student and the evidence for the match. If a row's `student` differs
+/// from its `proposed` column, the row is a correction by the instructor and is never overwritten.
 struct MatchingFile {
     private struct Row {
         var line: Int = 0
@@ -45,7 +45,7 @@ struct MatchingFile {
     }
 
     /// The students that the instructor named for submissions, and a line for each correction that has no effect.
-    /// - Throws: `ClassProblem` with every row that is not clear.
+    /// - Throws: `ClassProblem` listing every row that cannot be resolved.
     func corrections(of assignment: Assignment, among all: [Submitted], in roster: Roster) throws
         -> (students: [String: [Int]], report: [String])
     {

@@ -1,4 +1,4 @@
-/// Finds the students whose ID, user name, address or full name a file's name contains as whole words.
+/// Searches a file name for students' IDs, user names, email addresses and full names, matching whole words only.
 struct Mentions {
     struct Mention {
         let student: Int

@@ -2,7 +2,7 @@
 /// give the work of `j_smith` to `smith`, so the whole download decides where the assignment's name ends.
 struct PrefixedNames {
     private let separator: Character
-    /// The suffixes that the roster has, for each prefix.
+    /// For each candidate prefix, the suffixes that name a user or team on the roster.
     private var known: [Substring: Set<Substring>] = [:]
 
     /// - Parameter isOnRoster: whether a suffix is the name of a user or a team.
@@ -22,7 +22,8 @@ struct PrefixedNames {
 
     /// Extracts the user name: the text after the shortest prefix that precedes a known user anywhere in the download.
     /// - Parameter title: what the assignment is probably called.
-    /// - Returns: nil if no prefix leads to anybody. The user is uncertain if nothing else confirms the prefix.
+    /// - Returns: nil if no prefix is followed by a known user. The user is uncertain if nothing else confirms the
+    ///   prefix.
     func user(in name: String, title: String) -> (user: String, isCertain: Bool)? {
         let splits = splits(of: name)
         guard let index = splits.firstIndex(where: { known[$0.prefix] != nil }) else { return nil }

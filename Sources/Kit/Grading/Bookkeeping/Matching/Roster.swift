@@ -82,7 +82,7 @@ package struct Roster {
         self.table = table
         system = Self.system(of: table)
         var kinds = titles.map { Self.kindsOfTitles[$0] }
-        // A column Team is the instructor's own, and wins over a system's groups.
+        // A "Team" column was added by the instructor, so it overrides the course system's groups.
         if titles.contains("team") { kinds = zip(titles, kinds).map { $1 == .team && $0 != "team" ? nil : $1 } }
         if system == .canvas, let column = index(of: "id") { kinds[column] = .canvas }
         if system == .moodle, let column = index(of: "identifier") { kinds[column] = .moodle }
@@ -187,7 +187,8 @@ package struct Roster {
         return all.isEmpty ? find(text, as: [.repository]) : all
     }
 
-    /// The row of a student of another roster; nil unless exactly one has the same name and ID, or else a common ID.
+    /// Finds a student from another roster in this one, by name and ID or else by any shared ID; nil unless the match
+    /// is unique.
     func row(of other: Student) -> Int? {
         var found = find(other.shown, as: [.shown])
         if found.isEmpty {

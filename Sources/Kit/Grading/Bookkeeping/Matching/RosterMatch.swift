@@ -10,7 +10,7 @@ struct RosterMatch {
     private(set) var matches: [String: [Matcher.Match]] = [:]
     /// The students who handed in each submission, without their teammates.
     private(set) var authors: [String: [Int]] = [:]
-    /// A line for each thing that the instructor should check.
+    /// Warnings for the instructor.
     private(set) var report: [String] = []
 
     var summary: String { "\(submissions.count) of \(roster.students.count) students on the roster have a submission" }
@@ -47,8 +47,7 @@ struct RosterMatch {
             }
         }
         for (status, own) in lines {
-            // In some systems nearly every match is of this kind, and a line for each would bury those that need
-            // attention.
+            // Summarise routine matches when there are many, so that they do not bury the ones that need attention.
             let isRoutine = [.byName, .byWords, .team].contains(status) && own.count > 10
             report += isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
         }
@@ -89,7 +88,7 @@ struct RosterMatch {
         report = []
     }
 
-    /// The match that an earlier version stored in its outcomes.
+    /// Reconstructs the match from outcomes in the legacy format.
     init(keeping outcomes: [String: [Outcome]], _ all: [Submitted]) {
         let names = Set(outcomes.values.joined().map(\.student)).sorted()
         let indices = Dictionary(uniqueKeysWithValues: zip(names, 0...))
@@ -101,7 +100,7 @@ struct RosterMatch {
         }
     }
 
-    /// Two accounts or teams of a course system may have the same name, while the roster has only one of them.
+    /// Marks matches as doubtful when two accounts or teams share a name, because the roster may list only one of them.
     private mutating func doubtNamesakes(among all: [Submitted]) {
         var accounts: [[Int]: [(name: String, key: Author.Key)]] = [:]
         for submission in all {

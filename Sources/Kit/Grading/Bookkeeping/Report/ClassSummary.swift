@@ -19,7 +19,7 @@ struct ClassSummary {
     struct Test {
         let test: Exam.Test
         var passed: Int = 0
-        /// The number of submissions that failed it, by the title of the finding.
+        /// The number of submissions that failed this test, keyed by the title of the finding.
         var failures: [String: Int] = [:]
 
         var failed: Int { failures.values.reduce(0, +) }
@@ -84,7 +84,8 @@ struct ClassSummary {
             ($0.passed * $1.ran, $0.test.name) < ($1.passed * $0.ran, $1.test.name)
         }
 
-        // An older record has one fingerprint of the sources and the exam, which only another such record can equal.
+        // A legacy record has a single fingerprint of its sources and exam, so it can be compared only with other
+        // legacy records.
         let areAllOld = records.allSatisfy { $0.basis == nil }
         let read = records.indices.filter { records[$0].sheet.status != .refused || records[$0].sourceDigest != nil }
         let bySources = Dictionary(grouping: read) { areAllOld ? records[$0].fingerprint : records[$0].sourceDigest }
@@ -99,14 +100,14 @@ struct ClassSummary {
     var median: Double? { scores.isEmpty ? nil : (scores[(scores.count - 1) / 2] + scores[scores.count / 2]) / 2 }
     var mean: Double? { scores.isEmpty ? nil : scores.reduce(0, +) / Double(scores.count) }
 
-    /// How many scores lie in each tenth of the range, and then how many are full.
+    /// The number of scores in each 10% bucket, followed by the number of perfect scores.
     var histogram: [Int] {
         scores.reduce(into: Array(repeating: 0, count: 11)) { $0[max(0, min(10, Int($1 / 10)))] += 1 }
     }
 }
 
 extension ClassSummary.Mistake {
-    /// A submission counts once, however many of its tests found this. Its failures are added before its warnings.
+    /// Counts a submission once, however many of its tests reported this mistake. Add failures before warnings.
     fileprivate mutating func add(_ index: Int, isWarning: Bool, _ sentence: String?, _ severity: Severity?) {
         self.sentence = self.sentence ?? sentence
         self.severity = [self.severity, severity].compactMap(\.self).min()

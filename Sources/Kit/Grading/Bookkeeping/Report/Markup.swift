@@ -16,7 +16,7 @@ struct Markup: ExpressibleByStringInterpolation {
 
     let html: String
 
-    /// A sentence of the kit, in which backticks enclose code.
+    /// Converts a message to HTML, formatting text in backticks as code.
     static func prose(_ text: String) -> [Markup] {
         let pieces = text.split(separator: "`", omittingEmptySubsequences: false).map(String.init)
         guard !pieces.count.isMultiple(of: 2) else { return ["\(text)"] }

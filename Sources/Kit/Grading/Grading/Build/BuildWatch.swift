@@ -46,7 +46,7 @@ struct BuildWatch {
     }
 
     private static func kilobytes(in folder: String) -> Int {
-        // The sum comes last, after complaints about files that disappeared meanwhile.
+        // `du` prints the total last, after any errors about files that were deleted while it ran.
         let sum = (try? Tool.run(["du", "-sk", folder]))?.output.split(separator: "\n").last
         return sum.flatMap { Int($0.prefix(while: \.isNumber)) } ?? 0
     }

@@ -77,7 +77,7 @@ extension Mirror {
         if try folder("Sources", isOpen) { differs = true }
         for lab in labs {
             let isGrader = { (path: String) in path.contains("/") || path.first?.isNumber == true || path == "MIT" }
-            // A release may have no tests of a lab that is only built on.
+            // A release may omit the tests of a lab that it includes only as a dependency.
             if FileManager.default.fileExists(atPath: "\(kit)/Tests/\(lab)") {
                 if try folder("Tests/\(lab)", isGrader) { differs = true }
             } else if (try? FileManager.default.removeItem(atPath: "\(package)/Tests/\(lab)")) != nil {

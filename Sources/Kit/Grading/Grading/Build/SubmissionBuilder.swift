@@ -57,7 +57,7 @@ package final class SubmissionBuilder {
     /// The graders that were built without a submission.
     private var ownBundle: String { "\(home)/own.xctest" }
 
-    /// The program that holds the servers of `Labs`; nil unless servers are isolated.
+    /// The server executable built from the kit's own `Labs` folder; nil unless servers are isolated.
     private var ownGuest: String? { isolated.map { _ in "\(home)/own.guest" } }
 
     /// The exams by the labels of their profiles.
@@ -192,7 +192,7 @@ package final class SubmissionBuilder {
         if built.ending == .status(0) { return }
         if isGivenUp() { throw Problem(sentence: "interrupted.") }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/", with: "") }
-        // Swift doesn't always notice that what another module declares has changed since the last build.
+        // Incremental builds sometimes miss changes to another module's declarations.
         let remedy =
             isUpdate ? ["If these errors are not in a file that you changed, delete \(home) and grade again."] : []
         throw Problem(
@@ -225,8 +225,8 @@ package final class SubmissionBuilder {
     /// The caches are off, or SwiftPM would reuse the previous submission's plan, and grade the skeleton of any lab
     /// that only this submission has.
     ///
-    /// The number of jobs is the same on every machine. Memory grows with its square, and when it changes SwiftPM
-    /// compiles the kit again, in a submission's time: an image is built on one machine and grades on others.
+    /// The job count is fixed, because an image is built on one machine and grades on others. A different count would
+    /// make SwiftPM recompile the kit within a submission's time limit. Memory use grows with the square of the count.
     private func command(_ options: [String], in layout: BuildLayout) -> [String] {
         ["swift", "build", "--package-path", package, "--manifest-cache", "none", "--disable-build-manifest-caching"]
             + ["--jobs", "2"] + layout.options + options
@@ -240,13 +240,13 @@ package final class SubmissionBuilder {
 
     /// Builds the program that holds a submission's code.
     private var buildCommand: [String] {
-        // With its own Swift runtime a program starts in a third of the time, but swiftbuild cannot link that.
+        // A statically linked Swift runtime cuts start-up time to a third, but swiftbuild does not support it.
         let runtime: [String] = layout.system == .native ? ["--static-swift-stdlib"] : []
         return isolated.map { command(["--product", "\($0)Guest"] + runtime, in: layout) } ?? gradersCommand
     }
 
     /// The variables for the manifest.
-    /// - Parameter solution: the directory whose code is built; nil for the graders of no submission.
+    /// - Parameter solution: the directory whose code is built; nil to build the graders without a submission.
     private func environment(of solution: String?) -> [String: String] {
         let only = asked.joined(separator: ",")
         guard let isolated else { return ["LAB_ONLY": only, "LAB_SOLUTION": solution ?? ""] }
@@ -353,7 +353,8 @@ package final class SubmissionBuilder {
     private func removePreviousBuild() {
         let files = FileManager.default
         for path in [product, temporary] { try? files.removeItem(atPath: path) }
-        // Each submission would add to the index. The graders' entries stay, because SwiftPM finds the tests by them.
+        // Prune the index store, which would grow with each submission. Keep the graders' entries, which SwiftPM needs
+        // for test discovery.
         func source(of path: String) -> String {
             URL(fileURLWithPath: path).lastPathComponent.components(separatedBy: ".swift")[0]
         }
@@ -398,7 +399,8 @@ package final class SubmissionBuilder {
                 + "with Swift \(Compiler.testedVersions.joined(separator: " or ")).")
     }
 
-    /// The compiler's errors. SwiftPM's own say only that a step failed, so they are the last resort.
+    /// Extracts the compiler's errors. SwiftPM's errors are only a fallback, because they merely say that a step
+    /// failed.
     static func errors(_ output: String) -> [String] {
         let lines = output.split(separator: "\n").filter { $0.contains("error:") }.prefix(1000)
         let located = lines.filter { $0.prefixMatch(of: /\/.*?:[0-9]+:[0-9]+: error:/) != nil }

@@ -15,7 +15,7 @@ extension Exam {
         let names = listed.output.split(separator: "\n").map(String.init).filter { $0.contains("/") }
         var (missing, output) = (names, listed.output)
         var found: [String: SurveyLine] = [:]
-        // An ungraded test may end the process, so repeat for as long as more tests answer.
+        // An ungraded test may end the process, so rerun the remaining tests until no more of them report their points.
         while !missing.isEmpty {
             output = try Tool.run(
                 [bundle, missing.joined(separator: ",")],

@@ -6,7 +6,7 @@ package struct IntakeLimits: Sendable {
     var files: Int = 400
     var depth: Int = 8
 
-    // These bound the search for those files. They leave room for a whole checkout with its build folder.
+    // These limits bound the search for the labs' Swift files. They allow for a whole checkout with its build folder.
     var entries: Int = 100_000
     var bytesOfNames: Int = 16 << 20
     var bytesOfTar: Int = 2 << 30

@@ -42,7 +42,7 @@ package struct LabFolders: Sendable {
     func labs(ofFiles names: [String]) -> [String] {
         // Canvas renames a file that is uploaded again to `Raft-1.swift`.
         let names = Set(names.map { $0.replacing(/-[0-9]+\.swift$/, with: ".swift") })
-        // The tracks have files of the same names, such as Clerk.swift.
+        // The standard and 6.5840 tracks share file names, such as Clerk.swift.
         let isForTrack = wanted.contains(where: LabName.isOnTrack)
         let rivals = skeleton.keys.filter { LabName.isOnTrack($0) == isForTrack && !LabName.isElective($0) }
         let matches = skeleton.filter { wanted.contains($0.key) || rivals.contains($0.key) }

@@ -1,4 +1,4 @@
-/// Finds each lab's folder in a submission. It makes a note of every choice, and refuses if there is no clear one.
+/// Finds each lab's folder in a submission. It records each decision in a note, and refuses an ambiguous submission.
 struct LabSearch {
     /// A folder that may hold a lab.
     struct Candidate {

@@ -43,7 +43,8 @@ final class Listing {
         self.limits = limits
         deadline = .now + .seconds(limits.seconds)
         for upload in uploads {
-            // The instructor chose this path, so a link is followed here, and nowhere below.
+            // Follow a symbolic link here, because the instructor chose this path. Links inside the submission are
+            // never followed.
             guard let status = Disk.status(of: upload.path, followingLinks: true) else {
                 throw Refusal(nil, "there is no submission \(Disk.name(upload.path).debugDescription).")
             }

@@ -5,7 +5,7 @@ extension Submission {
     package typealias Intake = Result<Submission, Refusal>
 
     /// Reads a folder, an archive or a single Swift file.
-    /// - Throws: only what is not the submission's fault, such as a missing program.
+    /// - Throws: only errors that are not the submission's fault, such as a missing program.
     package static func read(_ path: String, labs: LabFolders) throws -> Intake {
         try read([Upload(name: "", path: Array(path.utf8))], labs: labs)
     }
@@ -26,6 +26,6 @@ extension Submission.Intake {
         }
     }
 
-    /// The choices that intake made; nil if there were none.
+    /// Notes on the decisions made while reading the submission; nil if there were none.
     package var notes: [String]? { (try? get().notes).flatMap { $0.isEmpty ? nil : $0 } }
 }

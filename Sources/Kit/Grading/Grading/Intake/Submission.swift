@@ -5,7 +5,7 @@ import GradePolicy
 package struct Submission: Sendable {
     /// The contents of each file in UTF-8, by a path such as `Lab2Raft/Raft.swift`.
     package private(set) var files: [String: Data] = [:]
-    /// A sentence for each choice that intake made, and for each thing that it left out or renamed.
+    /// Notes on the decisions made while reading the submission, including each file that was skipped or renamed.
     package private(set) var notes: [String] = []
 
     /// Reads a folder, an archive or a single Swift file.

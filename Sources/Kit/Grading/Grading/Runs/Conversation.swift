@@ -16,7 +16,7 @@ package struct Conversation {
     }
 
     package enum Reason: Sendable {
-        /// It gave no new result for too long.
+        /// The process reported no new result within the time limit.
         case silent
         /// The deadline for the whole submission passed.
         case late

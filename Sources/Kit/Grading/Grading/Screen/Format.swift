@@ -33,7 +33,7 @@ struct Format {
             return specifiers.count <= values?.count ?? .max
         }
         guard let values, specifiers.count <= values.count else { return false }
-        // A value of another type may occupy two slots, which would shift a number under a `%@`.
+        // A value of another type may occupy two slots, which would make a `%@` read a number as a pointer.
         return values.allSatisfy { ["$sSSD", "$sSiD", "$sSdD"].contains($0) }
             && zip(specifiers, values).allSatisfy { !$0.hasSuffix("@") || $1 == "$sSSD" }
     }

@@ -95,7 +95,8 @@ package struct ScreenPolicy: Sendable {
     private static let shared = "is shared by all servers: send a message instead"
     private static let uninitialised = "exposes uninitialised memory: use an Array"
 
-    /// The refused declarations of Swift and Foundation: a part of the demangled symbol, and the word in the source.
+    /// The refused declarations of Swift and Foundation: a substring of the demangled symbol, and the identifier in the
+    /// source.
     private static let refusedDeclarations: [(text: String, word: String, reason: String)] =
         [
             "Process", "FileHandle", "FileManager", "ProcessInfo", "Thread", "Pipe", "Bundle", "Host", "Port",
@@ -127,7 +128,7 @@ package struct ScreenPolicy: Sendable {
         "NSTextCheckingResult", "NSTimeZone", "NSUUID",
     ]
 
-    /// Why a Swift symbol is refused, and its word in the source; nil if it is allowed.
+    /// Why a Swift symbol is refused, and its identifier in the source; nil if it is allowed.
     static func reason(ofSwift demangled: String) -> (word: String, reason: String)? {
         // Array.append(contentsOf:) reads no file.
         if demangled.contains("contentsOf: "), !demangled.contains("URL"), !demangled.contains("contentsOfFile") {

@@ -29,8 +29,8 @@ struct SourceScreen {
         return findings
     }
 
-    /// What the syntax tree does not show: conditions that could differ between the build and this check, and the
-    /// attributes of imports and conformances.
+    /// Checks the constructs that the syntax tree omits: `#if` conditions that could differ between the build and this
+    /// check, and the attributes of imports and conformances.
     private func directives(in tree: SyntaxTree, file: String) throws -> Set<ForbiddenUse> {
         var findings: Set<ForbiddenUse> = []
         func add(_ name: String, at offsets: [Int], _ reason: String) {

@@ -23,7 +23,7 @@ package struct SubmissionScreening {
     private func namesOfGraders() throws -> Set<String> {
         let file = URL(fileURLWithPath: namesFile)
         if let known = try? Data(contentsOf: file) { return try JSONDecoder().decode(Set<String>.self, from: known) }
-        // The tests of one track must not restrict the names that submissions for the other can use.
+        // Use only the graded track's tests, so that another track's tests do not restrict a submission's names.
         let tracks = asked.isEmpty ? [.standard] : asked.compactMap { LabName(startOf: $0)?.track }
         let own = labs.filter { lab in tracks.contains { lab.hasPrefix($0.rawValue) } }
             .filter { !LabName.isElective($0) || asked.contains(where: LabName.isElective) }
@@ -44,7 +44,7 @@ package struct SubmissionScreening {
     package func findings(in submission: Submission, by screen: Screen) throws -> [ForbiddenUse] {
         let all = labs.map { lab in (lab: lab, files: Disk.files(in: layout.objects(of: lab), withSuffix: ".o")) }
         let graded = all.filter { isGraded($0.lab) }
-        // A lab without code of its own grades the labs that it uses.
+        // If a lab has no code of its own, its tests grade its dependencies.
         let expected = graded.isEmpty ? all.filter { submission.labs.contains($0.lab) } : graded
         try SubmissionBuilder.checkThatAllWereFound(expected, in: layout.products())
         // A lab that nothing needs, such as Lab 4B when 4A is graded, is not built, so none of its code runs.

@@ -25,8 +25,8 @@ extension SyntaxTree.Node {
         type.contains("ScG") || type.contains("Scg") || type.contains("DiscardingTaskGroupV")
     }
 
-    /// The ranges of the operands that this node uses without keeping them: an `inout` argument, or the base of a
-    /// member whose result is not a group or its iterator.
+    /// The source ranges of operands through which a task group cannot escape: an `inout` argument, or the base of a
+    /// member access that returns neither a group nor its iterator.
     fileprivate var groupsInUse: [ClosedRange<Int>] {
         if kind == "inout_expr" { return [(self["sub_expr"] as? SyntaxTree.Node)?.extent].compactMap(\.self) }
         guard ["member_ref_expr", "dot_syntax_call_expr"].contains(kind) else { return [] }

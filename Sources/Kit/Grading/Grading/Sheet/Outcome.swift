@@ -42,7 +42,7 @@ extension ScoreSheet {
     /// Whether the members of a team have different adjustments.
     private var outcomesDiffer: Bool { outcomes?.contains { $0.steps != outcomes?.first?.steps } ?? false }
 
-    /// The result, or each member's; nil if there are no adjustments.
+    /// The adjusted score, per team member if their adjustments differ; nil if there are no adjustments.
     package var adjustedResult: String? {
         guard let outcomes, outcomes.contains(where: { !$0.steps.isEmpty }) else { return nil }
         return outcomesDiffer ? outcomes.map(\.resultText).joined(separator: " / ") : outcomes[0].resultText

@@ -1,6 +1,6 @@
 import GradePolicy
 
-/// How the reference did in a class's hidden tests. Every record keeps it, so that it survives a merge of shards.
+/// The reference solution's results on the hidden tests. Every record stores a copy, so it survives a merge of shards.
 package struct ReferenceCheck: Codable, Equatable, Sendable {
     /// A digest of the tests, the seeds, the reference and all else that the result depends on.
     package var basis: String = ""
@@ -29,7 +29,7 @@ package struct HiddenTestWarning: Equatable {
         }
     }
 
-    /// The warnings about the tests that count on the sheets of one assignment.
+    /// The warnings about scored hidden tests, collected from one assignment's sheets.
     package static func all(in sheets: [ScoreSheet]) -> [HiddenTestWarning] {
         let checks: [ReferenceCheck] = sheets.compactMap(\.referenceCheck)
         let lines: [String: [ScoreSheet.Line]] = Dictionary(

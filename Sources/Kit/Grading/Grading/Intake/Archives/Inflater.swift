@@ -33,7 +33,7 @@ struct Inflater {
     }
 
     private mutating func readBlocks() throws {
-        // Each block costs a table, so a flood of empty blocks is invalid.
+        // Decoding a block builds a Huffman table, so limit the number of blocks to reject a flood of empty ones.
         for _ in 0..<1000 + size / 1000 {
             let isLast = try bits(1) == 1
             switch try bits(2) {

@@ -19,7 +19,7 @@ extension World {
 }
 
 extension RaftCluster {
-    /// The parts that the solution has begun, judging by events that could not happen without them.
+    /// The parts of the lab that the student has started to implement, inferred from their effects in this run.
     package var begun: Set<Beginning> {
         let hasEntries = lastApplied > 0 || rules.monitor?.cluster.servers.contains { $0.state.lastIndex > 0 } == true
         return world.begunParts.union(hasEntries ? [.log] : [])

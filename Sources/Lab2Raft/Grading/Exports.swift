@@ -1,3 +1,3 @@
-// This lab's graders also use the modules that it builds on.
+// Re-exports the modules that this lab's tests depend on.
 @_exported import Harness
 @_exported import Lab2RaftRules

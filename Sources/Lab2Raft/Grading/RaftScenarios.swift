@@ -32,7 +32,8 @@ package struct RaftScenarios<Raft: RaftPeer> {
 }
 
 extension LabTestCase {
-    /// - Parameter renumbering: the numbers that the test's rubric gives to requirements of Lab 2, where they differ.
+    /// - Parameter renumbering: maps Lab 2's requirement numbers to the numbers in the test's rubric, where they
+    ///   differ.
     package func scenario<Raft: RaftPeer>(_ type: Raft.Type, points: Int, renumbering: [String: String] = [:])
         -> RaftScenarios<Raft>
     {

@@ -4,6 +4,6 @@ import GradePolicy
 extension Revision {
     /// Whether the test of prompt replication also times a series of single commands.
     var timesSingleCommands: Bool { self >= .fourth }
-    /// Whether the bytes of too frequent heartbeats count against the requirement on heartbeats.
+    /// Whether excess bytes caused by frequent heartbeats are reported as a violation of the heartbeat requirement.
     var attributesBytesToHeartbeats: Bool { self >= .fourth }
 }

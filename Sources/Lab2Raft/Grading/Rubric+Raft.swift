@@ -1,7 +1,7 @@
 import Harness
 
 extension Rubric {
-    /// The requirements of this lab, and how each profile counts its tests.
+    /// The requirements of this lab, and how each grading profile scores its tests.
     package static let raft: Rubric = Rubric(
         lab: "Lab2Raft", buildsOn: [.kit],
         requirements: electionRequirements + replicationRequirements + persistenceRequirements,

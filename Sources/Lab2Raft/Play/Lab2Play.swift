@@ -31,7 +31,7 @@ extension RaftCluster: Playable {
         return rules
     }
 
-    /// Prepares the invariants for a player.
+    /// Prepares the invariants for an interactive `labs play` session.
     /// - Returns: the rules that all labs on Raft share, without operations.
     func beginPlay() -> PlayRules {
         expectPlayer()

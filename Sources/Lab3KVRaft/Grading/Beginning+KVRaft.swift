@@ -14,7 +14,7 @@ extension Beginning {
 }
 
 extension KVCluster {
-    /// The parts that the solution has begun, judging by events that could not happen without them.
+    /// The parts of the lab that the student has started to implement, inferred from their effects in this run.
     package var begun: Set<Beginning> {
         let begun = servers.begun
         return begun.contains(.log) ? begun.union([.service]) : begun

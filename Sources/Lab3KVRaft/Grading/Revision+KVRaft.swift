@@ -2,6 +2,6 @@ import GradePolicy
 
 /// How Lab 3's runs differ between revisions.
 extension Revision {
-    /// Whether a test can let a busy task often overtake an older one on the same server.
+    /// Whether a test can bias the scheduler towards a server's newest ready task.
     package var letsTasksOvertake: Bool { self >= .second }
 }

@@ -12,7 +12,7 @@ extension Beginning {
 }
 
 extension ShardCluster {
-    /// The parts that the solution has begun, judging by events that could not happen without them.
+    /// The parts of the lab that the student has started to implement, inferred from their effects in this run.
     package var begun: Set<Beginning> {
         master.begun.union(groupNumbers.contains { reached(by: $0) > 0 } ? [.migration] : [])
     }

@@ -1,2 +1,2 @@
-// This lab's graders also use the modules that it builds on.
+// Re-exports the modules that this lab's tests depend on.
 @_exported import Lab4ShardMasterGrading

@@ -19,11 +19,11 @@ struct ShardRules: Sendable {
     private var lastObserved: [Int: ObservedState] = [:]
     /// The newest configuration number observed on any server of a group.
     private var reached: [Int: Int] = [:]
-    /// The shards that a server of each group was seen not to serve in the group's newest configuration.
+    /// For each group, the shards that one of its servers reported as not served in the group's newest configuration.
     private var released: [Int: Set<Int>] = [:]
     /// The group that most recently started to serve each shard.
     private var holders: [Int: Int] = [:]
-    /// Findings that leave this state consistent, so that a run can go on after them.
+    /// Non-fatal findings. They leave the checker's state consistent, so the run can continue.
     private var findings: [LabFailure] = []
 
     /// How often a group has applied a configuration or started to serve a shard.
@@ -142,8 +142,8 @@ struct ShardRules: Sendable {
                 question: "Does a new configuration affect only the shards whose owner changes?"))
     }
 
-    /// Checks that a shard's previous owner has applied the configuration that takes the shard away, or has reported
-    /// in the one before that it does not serve the shard.
+    /// Checks that a shard's previous owner has given it up. That group must have applied the configuration that moves
+    /// the shard, or have reported the shard as not served in the preceding configuration.
     private func checkFormerOwner(
         of shard: Int, in config: ShardConfig, _ server: Int, _ name: String, _ group: Int,
         _ configurations: ConfigurationLog

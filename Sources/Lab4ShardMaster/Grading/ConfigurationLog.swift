@@ -216,7 +216,7 @@ package struct ConfigurationLog: Sendable {
         }
         // Nothing has changed. Any request without an effect could be the cause, so all of them stay outstanding.
         guard former.groups != config.groups || former.shards != config.shards else { return }
-        // If different requests explain the change, any of them may still be to come.
+        // If several different requests could have caused the change, all of them stay outstanding.
         if !asked.contains(where: { $0.value != request && $0.value.leads(to: config, from: former) }) {
             executed[number] = outstanding.removeValue(forKey: number)
         }
@@ -270,14 +270,14 @@ package struct ConfigurationLog: Sendable {
         guard !groups.isEmpty else { return shards.count { $0 != ShardConfig.nobody } }
         let (share, rest) = shards.count.quotientAndRemainder(dividingBy: groups.count)
         let owned = groups.map { group in shards.count { $0 == group } }
-        // Every group keeps up to the base share, and one group for each larger share can keep one more.
+        // Every group keeps up to `share` shards, and `rest` of the groups can keep one more.
         let kept = owned.reduce(0) { $0 + min($1, share) } + min(rest, owned.count { $0 > share })
         return shards.count - kept
     }
 
     // MARK: - Descriptions
 
-    /// One sentence, with a leading space, for each of the first groups that are new or have different servers.
+    /// Describes the first few groups that are new or have different servers. Each sentence has a leading space.
     private func serversThatDiffer(in config: ShardConfig, from former: ShardConfig) -> String {
         config.groups.sorted { $0.key < $1.key }.filter { former.groups[$0.key] != $0.value }.prefix(3).map {
             " Group \($0.key) has the servers \($0.value)\(former.groups[$0.key].map { ", and had \($0)" } ?? "")."

@@ -3,7 +3,7 @@ import Lab2RaftGrading
 import Lab3KVRaftGrading
 
 extension Rubric {
-    /// The requirements of this lab, and how each profile counts its tests.
+    /// The requirements of this lab, and how each grading profile scores its tests.
     package static let shardMaster: Rubric = Rubric(
         lab: "Lab4ShardMaster", buildsOn: [.keyValue],
         requirements: [

@@ -75,7 +75,7 @@ extension LabFailure.Kind {
     /// Sound because the test has just sent the same replica a larger ballot for the slot, which it accepted, or
     /// refused because of an even larger promise.
     public static let wrongAnswer = Self(precursor: "wrongAnswer")
-    /// A replica began to finish a slot without leaving its owner enough time.
+    /// A replica began to recover another replica's slot without giving the owner enough time to finish it.
     public static let finishedTooEarly = Self(rawValue: "finishedTooEarly", severity: .convention)
     /// A slot, write or read did not finish, although two replicas could communicate.
     public static let notSettled = Self(rawValue: "notSettled")

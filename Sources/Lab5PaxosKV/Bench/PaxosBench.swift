@@ -15,8 +15,7 @@ package final class Lab5PaxosKVBenchmark: Benchmark {
     }
 }
 
-/// How long it takes until all of several proposers of one instance have returned, with and without a random pause
-/// after an attempt that failed.
+/// Plots the time until all competing proposers of one instance have returned, with and without random backoff.
 func proposersPlot() -> Plot {
     let counts = Array(1...8)
     return Plot(

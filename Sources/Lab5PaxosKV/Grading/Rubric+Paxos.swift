@@ -2,7 +2,7 @@ import Harness
 import KeyValueClients
 
 extension Rubric {
-    /// The requirements of this lab, and how each profile counts its tests.
+    /// The requirements of this lab, and how each grading profile scores its tests.
     package static let paxos: Rubric = Rubric(
         lab: "Lab5PaxosKV", buildsOn: [.kit],
         requirements: [

@@ -2,15 +2,15 @@ import Foundation
 import LabHarness
 import LabKit
 
-/// Which failures a majority and a hierarchy survive.
+/// Compares the fault tolerance of majority quorums and hierarchical quorums.
 package final class Lab7MembershipBenchmark: Benchmark {
     static func run() throws -> BenchResult {
         BenchResult(figures: availability(), isPrinted: true)
     }
 }
 
-/// `labs bench --lab Lab7`: prints what nine servers in three data centres survive, by majority and in a hierarchy. All
-/// sets of servers are tried, so that the figures are exact.
+/// `labs bench --lab Lab7`: prints which failures nine servers in three data centres survive with majority quorums and
+/// with hierarchical quorums. All sets of servers are tried, so that the figures are exact.
 /// - Returns: the printed values, as figures.
 func availability() -> [Figure] {
     let centres = [[0, 1, 2], [3, 4, 5], [6, 7, 8]]

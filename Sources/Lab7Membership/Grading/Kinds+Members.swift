@@ -35,11 +35,11 @@ extension LabFailure.Kind {
     /// Sound because the leader's last membership is read immediately before the call, with no step in between, and the
     /// proposal names another.
     public static let changeOverwritten = Self(harm: "changeOverwritten")
-    /// A leader gave a vote to a server that lacks too many entries, or refused one that is close enough.
+    /// A leader promoted a server to voter although it lagged too far, or refused to promote one that had caught up.
     public static let lagMisjudged = Self(rawValue: "lagMisjudged", severity: .convention)
     /// A leader correctly refused a proposal, but did not give the first reason that applies.
     public static let wrongRefusalReason = Self(rawValue: "wrongRefusalReason", severity: .convention)
-    /// A leader that is losing its vote refused commands while it still led.
+    /// A leader that is being removed from the voters refused commands before it stepped down.
     public static let refusedWhileLeaving = Self(rawValue: "refusedWhileLeaving", severity: .convention)
     /// A leader with a quorum never returned a read index.
     public static let noReadIndex = Self(rawValue: "noReadIndex")

@@ -2,7 +2,7 @@ import Harness
 import Lab2RaftGrading
 
 extension Rubric {
-    /// Lab 7A: from any members to any others.
+    /// Lab 7A: arbitrary membership changes.
     static let changeRequirements: [Requirement] = [
         Requirement(
             "7A.1",

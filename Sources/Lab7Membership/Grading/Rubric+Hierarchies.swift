@@ -2,7 +2,7 @@ import Harness
 import Lab2RaftGrading
 
 extension Rubric {
-    /// Lab 7B: quorums of quorums.
+    /// Lab 7B: hierarchical quorums.
     static let hierarchyRequirements: [Requirement] = [
         Requirement(
             "7B.1",

@@ -2,7 +2,7 @@ import Harness
 import Lab7MembershipGrading
 
 extension Rubric {
-    /// The requirements of this lab, and how each profile counts its tests.
+    /// The requirements of this lab, and how each grading profile scores its tests.
     package static let curp: Rubric = Rubric(
         lab: "Lab8Curp", buildsOn: [.membership], requirements: fastPathRequirements + recoveryRequirements,
         // The fast path is the point of the lab, so the tests of its speed keep their points.

@@ -1,7 +1,7 @@
 import SimulatedWorld
 
 extension LabFailure.Kind {
-    /// A client completed a command that was on too few records for a new leader to recover it.
+    /// A client completed a command that too few witnesses had recorded for a new leader to recover it.
     ///
     /// Sound because the client has returned, no server has executed the command, and records are on disk, so the last
     /// state seen of each member is what a new leader would collect. A get counts only if the clerk received no other

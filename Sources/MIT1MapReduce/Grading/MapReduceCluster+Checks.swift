@@ -113,12 +113,12 @@ extension MapReduceCluster {
                 """)
     }
 
-    /// A map call must have begun while another worker was in one.
+    /// Checks that at least one map call began while another worker was running a map call.
     package func expectParallelMaps() throws {
         try expect(calls.maps, of: "map", toOverlap: 1, citing: "MIT1.3")
     }
 
-    /// Two reduce calls must have begun while another worker was in one.
+    /// Checks that at least two reduce calls began while another worker was running a reduce call.
     package func expectParallelReduces() throws {
         try expect(calls.reduces, of: "reduce", toOverlap: 2, citing: "MIT1.4")
     }

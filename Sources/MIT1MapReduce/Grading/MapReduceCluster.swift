@@ -40,7 +40,8 @@ public final class MapReduceCluster<Coordinator: MapReduceCoordinator, Worker: M
     private let files: SimulatedFiles
     private let workerCount: Int
 
-    /// The coordinator, and then the workers. Their names share a prefix, so that a timeline shows one open group.
+    /// The coordinator, and then the workers. Their names share a prefix, so that a timeline shows them as one expanded
+    /// group.
     private lazy var group: ReplicaGroup<any LabActor> = ReplicaGroup(
         names: ["MR.C"] + (0..<workerCount).map { "MR.W\($0)" }, world: world, life: { $0 },
         make: { [unowned self] node, peers, me, platform in

@@ -41,7 +41,7 @@ final class OutputMonitor {
 
     func workerDidExit(on machine: Int) {
         let name: String = world.names[machine]
-        // An early exit that does not end the run says nothing about the output.
+        // When only visible harm is checked, an early exit is tolerated and does not declare the job finished.
         if world.checks == .harmOnly, difference() != nil { return }
         declaration = declaration ?? "\(name) exited at \(world.now)"
         check(

@@ -3,7 +3,7 @@ import MITKit
 
 /// The files that all machines of a run share.
 final class SimulatedFiles {
-    /// A file's contents. As with an inode, a write that has begun follows it through a rename.
+    /// A file's contents. As with an inode, a write in progress continues on the same file after a rename.
     final class File {
         var bytes: [UInt8]
         /// The number of writes that have begun and not ended.

@@ -6,7 +6,7 @@ import Harness
 final class WorkerFaults: ArrivalGate, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// The probabilities of one run of the search.
+    /// The fault probabilities for one run of the randomized search.
     private struct Plan {
         /// The probability of a crash at each stage of a file operation.
         let crash: Double
@@ -17,7 +17,8 @@ final class WorkerFaults: ArrivalGate, @unchecked Sendable {
         let repetition: Double
     }
 
-    /// Each copy of a request for a task can cost a timeout, so more copies could make a correct job miss its deadline.
+    /// The maximum number of duplicated requests. Each duplicate may claim a task that then has to time out, so more
+    /// could make a correct job miss its deadline.
     private static let mostRepetitions: Int = 3
 
     /// Crashes the worker on a machine, and restarts it after an outage.

@@ -1,4 +1,4 @@
-// This lab's graders also use the modules that it builds on.
+// Re-exports the modules that this lab's tests depend on.
 @_exported import Harness
 @_exported import KeyValueClients
 @_exported import MITKit

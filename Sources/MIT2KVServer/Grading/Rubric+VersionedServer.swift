@@ -15,7 +15,7 @@ extension LabFailure.Kind {
 }
 
 extension Rubric {
-    /// The requirements of this lab, and how each profile counts its tests.
+    /// The requirements of this lab, and how each grading profile scores its tests.
     package static let versionedServer: Rubric = Rubric(
         lab: "MIT2KVServer", buildsOn: [.kit],
         requirements: [

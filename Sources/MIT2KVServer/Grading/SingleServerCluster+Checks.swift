@@ -93,7 +93,8 @@ extension SingleServerCluster {
 
     private var memory: Int { group.look(at: 0) { reachableBytes(from: $0) } ?? 0 }
 
-    /// Each lock of the scenario must exclude a new client, and then pass to it.
+    /// Checks that each lock in the scenario blocks a new client while it is held, and that the client acquires it
+    /// after its release.
     func expectWorkingLocks() async throws {
         let limit = Duration.seconds(10)
         for (name, type) in locks.known {

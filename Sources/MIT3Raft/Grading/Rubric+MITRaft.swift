@@ -2,13 +2,14 @@ import Harness
 import Lab2RaftGrading
 
 extension Rubric {
-    /// The requirements that can fail one of MIT's tests of Raft. Lab 2's other slips stay warnings under its numbers.
+    /// The requirements that can fail one of MIT's Raft tests. Other efficiency and convention violations remain
+    /// warnings, and keep their Lab 2 numbers.
     package static let mitRaft: Rubric = Rubric(
         lab: "MIT3Raft", buildsOn: [.raft], requirements: raft.requirements.compactMap(renumbered) + compaction,
         mitTests: raft.mitTests + compaction.flatMap(\.tests),
         advice: raft.advice.compactMap { mitRaftNumbers[$0] } + ["MIT3D.7"])
 
-    /// The number here of each requirement that is taken from Lab 2.
+    /// Maps the number of each requirement inherited from Lab 2 to its number in this rubric.
     static let mitRaftNumbers: [String: String] = [
         "A": [1, 2, 3, 4, 5, 6, 7, 22],
         "B": [1, 2, 3, 4, 5, 8, 9, 10, 11, 12, 13, 15, 16, 21, 23, 24, 26, 27, 28],
@@ -19,7 +20,8 @@ extension Rubric {
         }
     }
 
-    /// Replaces the sentences that state bounds of Lab 2's further tests, name its parts, or leave out snapshots.
+    /// Replacement texts for the requirements whose Lab 2 wording does not fit here, because it gives the limits of
+    /// non-MIT tests, names parts of Lab 2, or ignores snapshots.
     private static let sentences: [String: String] = [
         "2A.22": """
         When all faults have ended, a leader is elected within 5 s, and from MIT3B on all servers apply a new command \
@@ -32,12 +34,13 @@ extension Rubric {
         "2B.21": "A leader skips a whole conflicting term at a time, so that a long conflict does not delay a command.",
     ]
 
-    /// For the slips that any test can find, but that are about none of MIT's tests in Lab 2.
+    /// The tests assigned to advisory requirements that any test can find violated, but for which Lab 2 lists no MIT
+    /// test.
     private static let testsOfAdvice: [String: [String]] = [
         "2B.21": ["testFigure8Unreliable"], "2B.27": ["testFigure8Unreliable"],
     ]
 
-    /// The sentence ends with the old number, because the steps on Lab 2's page cite that.
+    /// Renumbers a requirement of Lab 2. Its text ends with the original number, which the steps on Lab 2's page cite.
     private static func renumbered(_ old: Requirement) -> Requirement? {
         guard let number = mitRaftNumbers[old.number] else { return nil }
         return Requirement(

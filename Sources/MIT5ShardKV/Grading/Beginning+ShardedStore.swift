@@ -11,7 +11,7 @@ extension Beginning {
 }
 
 extension ShardedStoreCluster {
-    /// The parts that the solution has begun, judging by events that could not happen without them.
+    /// The parts of the lab that the student has started to implement, inferred from their effects in this run.
     var begun: Set<Beginning> {
         world.begunParts.union(owners.hasSeenRequests ? [.stateMachine] : [])
             .union(history.latest.number > 0 ? [.storedConfiguration] : [])

@@ -4,7 +4,8 @@ import LabRPC
 import MIT2KVServerGrading
 import MITKit
 
-/// The controllers of a search. They make random changes, and faults can hit them between any two messages.
+/// Drives the controllers in a randomized fault search. They make random configuration changes, and faults can hit them
+/// between any two messages.
 final class ChangeWorkload<
     Store: VersionedServer, Server: ShardGroupServer, Controller: ShardMapController, Clerk: ShardedStoreClerk
 >: MessageWatcher, @unchecked Sendable {
@@ -20,7 +21,7 @@ final class ChangeWorkload<
     private let faults: [Fault]
     private var idle: [ControllerClient<Controller>]
     private var busy: [ControllerClient<Controller>] = []
-    /// The probability that a controller's request to a group is kept for later.
+    /// The probability that a controller's request to a group is held back and delivered late.
     private let lateness: Double
     private var lateRequests: [Message] = []
     /// The rule that drops the latest of `lateRequests`. It ends when the next message is sent.
@@ -53,13 +54,13 @@ final class ChangeWorkload<
         }
     }
 
-    /// Starts a change if there is room for another controller. Rivals may begin at the same instant.
+    /// Starts a change if there is room for another controller. Competing controllers may begin at the same instant.
     func change() {
         deliverLateRequests(0.1)
         for _ in 0..<(level == .rivals ? dice.pick(1, 2, 2, 3) : 1) { startController() }
     }
 
-    /// Waits for all controllers after the faults have ended. New ones complete what others have left unfinished.
+    /// Waits for all controllers after the faults have ended. New controllers complete any unfinished changes.
     func finish() async throws {
         repeat {
             if level > .messages { try await cluster.makeController().initController() }
@@ -80,7 +81,7 @@ final class ChangeWorkload<
             }
             for _ in 0..<dice.pick(1, 1, 2, 3) where !adversary.isOver {
                 scheduleFault(for: controller)
-                // Even a controller that has crashed is a rival, since its put may still be on its way.
+                // Even a controller that has crashed still competes, since its put may still be on its way.
                 try await cluster.change(by: controller, hasRivals: level > .messages, to: successor)
                 if !lateRequests.isEmpty, dice.chance(0.5) { try await probe() }
             }

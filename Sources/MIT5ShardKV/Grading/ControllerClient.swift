@@ -46,7 +46,7 @@ public final class ControllerClient<Controller: ShardMapController>: @unchecked 
         }
     }
 
-    /// Lets the controller complete an earlier one's change.
+    /// Lets the controller complete a configuration change that an earlier controller left unfinished.
     public func initController() async throws {
         _ = try await perform("initController()") {
             try await controller.initController()

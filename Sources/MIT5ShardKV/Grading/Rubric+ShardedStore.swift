@@ -15,7 +15,7 @@ extension Rubric {
     static let changesWait: String = "MIT5B.1"
     static let successorsComplete: String = "MIT5B.2"
 
-    /// The requirements of this lab, and how each profile counts its tests.
+    /// The requirements of this lab, and how each grading profile scores its tests.
     package static let shardedStore: Rubric = {
         let requirements: [Requirement] = shardRequirements + controllerRequirements
         let tests: [String] = requirements.flatMap(\.tests).uniqued()

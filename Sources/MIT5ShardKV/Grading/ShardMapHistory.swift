@@ -7,7 +7,7 @@ final class ShardMapHistory {
     private var returned: [Int: ShardMap] = [:]
     /// The newest configuration that a query has returned.
     private(set) var latest: ShardMap = ShardMap()
-    /// By group, the shards that any returned configuration has given it.
+    /// For each group, the shards assigned to it by any configuration that a query has returned.
     private(set) var assigned: [Int: Set<Int>] = [:]
 
     /// The proposals for the successor of `latest`. One of them may have become current since the last query.

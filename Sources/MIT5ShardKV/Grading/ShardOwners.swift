@@ -19,7 +19,7 @@ struct ShardOwners {
     /// The first report of each state, by group and by the number of executed requests.
     private var reports: [Int: [Int: Report]] = [:]
     private var newest: [Int: Report] = [:]
-    /// The shards that each group but the first has served ever since its first report.
+    /// For each group except the first, the shards that it has served continuously since it was first inspected.
     private var initial: [Int: Set<Int>] = [:]
     /// How often a group has started or stopped serving shards.
     private(set) var changes: Int = 0

@@ -54,7 +54,8 @@ extension ShardedStoreCluster {
     }
 
     /// Proposes the successor of the current configuration.
-    /// - Parameter hasRivals: whether another controller may take the number. If not, the proposal must become current.
+    /// - Parameter hasRivals: whether another controller may claim the same configuration number. If not, the proposal
+    ///   must become current.
     /// - Returns: the current configuration afterwards.
     @discardableResult
     func change(

@@ -128,7 +128,8 @@ extension ShardedStoreCluster {
         return new
     }
 
-    /// For two seconds, four tasks each create one controller after another, which lets a new group join and leave.
+    /// Runs four concurrent tasks for two seconds. Each repeatedly creates a controller that adds a new group and then
+    /// removes it.
     package func letControllersCompete() async throws {
         let end = world.now + .seconds(2)
         let tasks: [Flag] = (0..<4).map { _ in

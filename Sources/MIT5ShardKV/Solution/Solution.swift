@@ -1,5 +1,6 @@
-// The only names of a solution that the graders see. They import this module instead of the solution's own, so that
-// other public declarations there, such as an operator or an extension of Int, cannot affect a verdict.
+// The only declarations of a solution that are visible to the graders. The graders import this module instead of the
+// solution's own, so that other public declarations there, such as an operator or an extension of Int, cannot affect a
+// verdict.
 
 import MIT5ShardKV
 

@@ -1,7 +1,7 @@
 /// Escapes text for the elements and double-quoted attributes of HTML and XML.
 package func escapedHTML(_ text: String) -> String {
     var html: String = ""
-    // By scalars, because a combining mark would hide a `<` from a comparison of characters.
+    // Iterate over Unicode scalars, because a combining mark would hide a `<` from a comparison of characters.
     for scalar in text.unicodeScalars {
         switch scalar {
         case "&": html += "&amp;"

@@ -3,7 +3,7 @@ package protocol DirectModel<Input, Output>: Model {
     /// Decides one partition.
     func decide(_ operations: [ClientOperation<Input, Output>]) -> Decision
 
-    /// The rule of the model that a core breaks, if there is more to say than that its operations have no order.
+    /// Describes the model's rule that the operations in `core` violate; nil if there is no specific rule to name.
     func brokenRule(in core: [ClientOperation<Input, Output>]) -> String?
 
     /// Whether a response leaves open if and when the operation takes effect, as if it had never returned.
@@ -17,7 +17,7 @@ package enum Decision {
 }
 
 extension DirectModel {
-    /// The history in which operations with an indefinite response have no return.
+    /// Returns a copy of the history in which operations with an indefinite response never return.
     package func reopening(_ history: [ClientOperation<Input, Output>]) -> [ClientOperation<Input, Output>] {
         history.map { operation in
             var operation = operation

@@ -9,8 +9,8 @@ struct Window {
     private(set) var slots = 0
     /// The operations that may take effect at any time after their call, in call order.
     let optional: [Int]
-    /// The operations pending at each rank's return, including that operation, in order of return. The lists are
-    /// concatenated, and each begins at `starts[rank]`.
+    /// For each rank, the operations that are pending when the operation of that rank returns, including itself, in
+    /// order of return. The lists are concatenated, and each begins at `starts[rank]`.
     private var pending: [Int] = []
     private var starts = [0]
     /// For each rank, how many of the optional operations had been called when it returned.

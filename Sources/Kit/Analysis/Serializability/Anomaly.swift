@@ -1,6 +1,6 @@
 /// A proof that a history violates an isolation level.
 package struct Anomaly: Sendable {
-    /// The raw value is the name, with Adya's where he gives one.
+    /// The raw value is the anomaly's name, including Adya's label if it has one.
     package enum Kind: String, CaseIterable, Sendable {
         // Every level forbids these.
         case garbageRead = "garbage read"

@@ -10,7 +10,7 @@ struct SavedArrays {
     static let shortest: Int = 16
     private static let capacity: Int = 16
 
-    /// The most recent is last.
+    /// The cached arrays, with the most recently used one last.
     private var arrays: [(type: ObjectIdentifier, owner: Int, array: AnyObject)] = []
 
     /// Removes and returns an owner's cached array of this type, so that a nested array cannot use it at the same time.

@@ -31,7 +31,7 @@ package struct ClientLoop {
     package let clients: Int
     package let keys: Int
     package let readPercent: Int
-    /// Whether the keys are taken in turn, to fill a store, and not at random.
+    /// Whether keys are used sequentially, to fill a store, instead of at random.
     package var isSequential: Bool = false
     /// How long to wait for the next answer.
     package var patience: Duration = .seconds(20)

@@ -16,7 +16,7 @@ enum Limits {
     static let queuedOutput: Int = 8 << 20
     /// The input and output buffers of all clients together.
     static let clientBuffers: Int = 128 << 20
-    /// A larger message between servers is too costly to repeat.
+    /// The size above which a message between servers is too costly to send repeatedly.
     static let largeMessage: Int = 1 << 20
     static let clientNameSize: Int = 256
     /// The bytes of each block that lab code saves.

@@ -9,7 +9,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
     let life: Int
     private let loop: EventLoop
     private let transport: Transport
-    /// Nil for clerks, whose saves last only as long as they do.
+    /// Nil for clerks, whose saved state is kept only in memory.
     private let disk: GroupCommit?
     private var memory: Storage = Storage()
     private let isVerbose: Bool

@@ -43,7 +43,7 @@ final class ServerProcess {
         }
     }
 
-    /// One round of work, and one sync for all that it saved.
+    /// Runs one iteration of the event loop, and syncs all of its saves to disk together.
     /// - Throws: if the disk fails. The process must end then.
     func turn(waitingAtMost longest: Duration = .seconds(60)) throws {
         loop.turn(waitingAtMost: disk.needsCommit ? .zero : longest)

@@ -40,7 +40,7 @@ package struct ServerSettings: Codable, Sendable {
         self.options = options
     }
 
-    /// The same for all members of a cluster, and for no other server.
+    /// A string that identifies the cluster. All its members have the same value.
     package var clusterIdentity: String { "a \(addresses.count)-server \(lab) cluster named \(cluster)" }
 
     /// The value of `variable`.

@@ -16,7 +16,7 @@ package func uptime(after duration: Duration) -> UInt64 {
 }
 
 extension Duration {
-    /// The form that options take, such as `25ms` or `5s`.
+    /// The duration in the format of command-line options, such as `25ms` or `5s`.
     package var text: String {
         let milliseconds = self / .milliseconds(1)
         let (number, unit) = milliseconds < 1000 ? (milliseconds, "ms") : (milliseconds / 1000, "s")

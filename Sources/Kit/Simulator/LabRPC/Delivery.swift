@@ -31,7 +31,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     private(set) var replyNumber = 0
     /// Whether the message is held until it is released or dropped.
     private var isHeld = false
-    /// Whether its next arrival has been decided already, so that the network's gate is not asked.
+    /// Whether the next arrival bypasses the network's `ArrivalGate`, because its outcome is already decided.
     private var skipsGate: Bool = false
     /// The value that the network's observer returned when the request arrived.
     private var stamp = 0
@@ -204,8 +204,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     // MARK: - The reply arrives
 
-    /// A reply counts only if the link is up and, unless conditions say otherwise, the server that sent it still runs
-    /// when it arrives.
+    /// A reply is delivered only if the link is up. Its server must also still be running, unless
+    /// `repliesOutliveServers` is set.
     private func replyArrives() {
         let network = network
         guard canReplyArrive, let reply else { return fail(.replyLost) }
@@ -221,7 +221,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         call.end(reply)
     }
 
-    /// A reply needs only the way back: a link that was cut in the direction of the request doesn't stop it.
+    /// A reply needs only the link from the server to the caller, even if the opposite direction is cut.
     private var canReplyArrive: Bool {
         let isSent = stage == .reply && network.conditions.repliesOutliveServers
         return (isSent || server?.isRunning == true) && network.isLinkUp(from: to, to: from)

@@ -72,7 +72,7 @@ public final class Message: @unchecked Sendable {
 }
 
 extension Event {
-    /// The message whose arrival this is, if any.
+    /// The message that this event delivers; nil if the event is not an arrival.
     package var arrivingMessage: Message? { (self as? Delivery)?.arriving }
 
     /// For the timeout of a call, whether the caller still waits; nil for any other event.

@@ -14,8 +14,8 @@ public enum PointFault: CaseIterable, Sendable {
 
 /// One fault at one message of a run.
 ///
-/// A run at a crash point has a seed of its own, which holds the point and the seed of the run without a fault. So
-/// every tool that repeats a seed repeats the fault too.
+/// The seed of such a run encodes both the crash point and the seed of the fault-free run. So every tool that repeats a
+/// seed repeats the fault too.
 package struct CrashPoint: Equatable, Sendable {
     package enum Action: UInt64, CaseIterable, Sendable {
         case lose, repeatLate, crashSender, crashReceiver, pauseSender
@@ -23,7 +23,8 @@ package struct CrashPoint: Equatable, Sendable {
 
     /// The number of messages whose crash points a seed can encode.
     package static let messageLimit: Int = 512
-    /// The upper half of a seed that holds a point. The lower half has 20 bits of seed, 9 of message and 3 of action.
+    /// The upper 32 bits of every seed that encodes a crash point. The lower 32 hold the base seed (20 bits), the
+    /// message number (9) and the action (3).
     private static let tag: UInt64 = 0xc7a5_4ed0
 
     /// The number of messages that were sent before this one.
@@ -44,7 +45,7 @@ package struct CrashPoint: Equatable, Sendable {
     /// The low 20 bits of a seed, which are all that a crash point's seed can store.
     package static func shortened(_ seed: UInt64) -> UInt64 { seed & 0xf_ffff }
 
-    /// The seed of the run at this point.
+    /// Returns the seed that encodes this crash point and the base seed.
     package func seed(from base: UInt64) -> UInt64 {
         Self.tag << 32 | Self.shortened(base) << 12 | UInt64(message) << 3 | action.rawValue
     }

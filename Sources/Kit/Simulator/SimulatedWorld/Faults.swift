@@ -10,10 +10,11 @@ package struct Faults: Sendable {
     package var isUnreliable = false
     /// How much faster or slower than true time a server's clock may run.
     let clockDrift: Double
-    /// The range of the rates, other than 1, that a test, an adversary or a player has given to clocks.
+    /// The slowest and fastest clock rates set by a test, the adversary or a `labs play` user. The normal rate of 1 is
+    /// ignored.
     private var chosenClockRates: ClosedRange<Double>?
-    /// The longest time that the harness's service takes to apply one entry in four. The server's other tasks run
-    /// meanwhile. Nil if the service takes no time, or is the solution's own.
+    /// The harness's service pauses on one in four applied entries, for at most this long. The server's other tasks run
+    /// meanwhile. Nil if the service never pauses, or if the solution provides the service.
     package var applyPause: Duration?
     /// Nil in a lab without fault profiles.
     package var profile: FaultProfile?

@@ -1,4 +1,4 @@
-/// A situation that a test is about, and that a run can miss without failing.
+/// A coverage goal: a situation that a test aims to exercise, but that a passing run may never reach.
 ///
 /// ```swift
 /// let lateVote = cluster.world.mark("a vote arrives after its election has ended")

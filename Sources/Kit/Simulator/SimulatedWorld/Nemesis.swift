@@ -56,7 +56,7 @@ public final class Nemesis: @unchecked Sendable {
         choices.chance(crashAfterSave, about: ChoiceTopic("save", machine)) ? drawOutage() : nil
     }
 
-    /// A server can crash once its step has ended.
+    /// Decides whether a server crashes at the end of its current step.
     /// - Returns: how long it stays down; nil if it does not crash.
     func serverDidStep(on machine: Int) -> Duration? {
         guard !pendingCrashes.isEmpty, pendingCrashes.remove(machine) != nil else { return nil }

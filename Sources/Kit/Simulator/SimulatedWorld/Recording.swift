@@ -1,6 +1,7 @@
 import RunRecord
 
-// What labs add to a run's record. It runs only if the run is recorded, and does not affect the digest.
+// Methods with which labs add events to a run's record. They act only if the run is recorded, and do not affect the
+// digest.
 
 extension World {
     /// Records that the test calls a server directly.

@@ -14,6 +14,6 @@ extension TraceKind {
     package static let paused = TraceKind(code: 34, verb: "stands still for")
     /// The rate of a machine's clock changes.
     package static let clockChanged = TraceKind(code: 35, verb: "has a clock from now on that runs at")
-    /// The adversary of a search makes a move.
+    /// The adversary of a randomized fault search takes an action.
     package static let adversary: TraceKind = TraceKind(code: 36, verb: "makes a move:")
 }

@@ -4,7 +4,7 @@ import LabRPC
 // error is reported, so a method that checks its arguments before delegating gets named in the report.
 
 extension LabFailure {
-    /// A test's mistake in a call.
+    /// Creates the failure for a test that passed an invalid argument.
     /// - Parameter problem: what is wrong, and which values are valid.
     package static func mistake(_ problem: String, in call: StaticString = #function) -> LabFailure {
         LabFailure(
@@ -14,8 +14,8 @@ extension LabFailure {
 }
 
 extension World: ArgumentChecker {
-    /// Whether to refuse even an argument with which the run could continue. The labs' own tests are exempt, because
-    /// their published runs must not change.
+    /// Whether to reject an invalid argument even if the run could continue with it. The labs' own tests are exempt,
+    /// because their published runs must not change.
     package var checksArguments: Bool {
         get { network.checker != nil }
         set {
@@ -24,7 +24,8 @@ extension World: ArgumentChecker {
         }
     }
 
-    /// Checks an argument that the caller cannot continue with. The run then ends after the current step.
+    /// Checks an argument that must be valid for the caller to continue. If it is invalid, returns false and ends the
+    /// run after the current step.
     package func accepts(_ isValid: Bool, _ problem: @autoclosure () -> String, in call: StaticString = #function)
         -> Bool
     {
@@ -32,7 +33,7 @@ extension World: ArgumentChecker {
         return isValid
     }
 
-    /// Checks an argument that would otherwise be ignored, or make the solution fail.
+    /// Reports an invalid argument that would otherwise be silently ignored or be blamed on the solution.
     package func check(_ isValid: Bool, _ problem: @autoclosure () -> String, in call: StaticString = #function) {
         if !isValid, checksArguments { simulator.stop(with: LabFailure.mistake(problem(), in: call)) }
     }

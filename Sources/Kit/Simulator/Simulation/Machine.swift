@@ -30,7 +30,7 @@ public final class Machine: @unchecked Sendable {
     var busyInstant = VirtualTime.zero
     /// Jobs run after the crash.
     var stepsAfterCrash = 0
-    /// Whether its clock has always shown true time.
+    /// Whether this machine's clock has always matched the simulator's time.
     private var isClockTrue: Bool
     /// The simulator's time and the local time at the last change of the clock's rate.
     private var clockChange = (time: VirtualTime.zero, local: VirtualTime.zero)

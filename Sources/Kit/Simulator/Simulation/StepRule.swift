@@ -1,19 +1,20 @@
-/// What ends a step, and so lets other tasks run. A wait, a yield and a hop to another machine always do.
+/// Determines which executor hops end a step and let other tasks run. Waiting, yielding and hopping to another machine
+/// always end a step.
 package enum StepRule: Int, Sendable {
-    /// Every hop, even to the executor that the task is on. Swift does not allow that.
+    /// Every hop ends a step, even a hop to the task's current executor. Swift's own semantics do not allow that.
     case everyHop
-    /// A hop between a machine's actors and its nonisolated code. The optimiser removes some of these hops.
+    /// A hop between a machine's actors and its nonisolated code ends a step. The optimiser removes some of these hops.
     case changeOfExecutor
-    /// No hop within a machine, so that a run does not depend on the optimiser.
+    /// No hop within a machine ends a step, so that a run does not depend on the optimiser.
     case waitOnly
 }
 
-/// The job that is running, and where it has asked to continue.
+/// The running job, and the executor on which it has asked to continue.
 ///
 /// A hop enqueues the task that is running. A task that really waits, or yields, is enqueued only by some other job.
 struct RunningJob {
-    /// A loop that polls by hopping must let the task that it waits for run. The optimiser changes the count, so the
-    /// limit is far above that of a loop which applies a whole log.
+    /// The maximum number of executor hops in one step, so that a polling loop cannot starve other tasks. The optimiser
+    /// affects the number of hops, so the limit is far above what applying a whole log takes.
     private static let changesOfExecutorInOneStep: Int = 50_000
     /// The number of steps charged for reaching that limit, so that an endless loop of hops is soon reported as a
     /// livelock.
@@ -57,7 +58,8 @@ extension UnownedJob {
     /// Identifies a task, whose job has the same address each time that it is enqueued.
     fileprivate var address: UInt { unsafeBitCast(self, to: UInt.self) }
 
-    /// The runtime's other jobs free themselves when they start, so a new job can get the same address.
+    /// Whether the job is a task. Other kinds of job free themselves when they start, so a new job can get the same
+    /// address.
     ///
     /// In Swift's ABI, a job's kind is the low byte of the flags that follow four pointers, and 0 for a task.
     fileprivate var isTask: Bool {

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Where a build system of SwiftPM puts what it builds.
+/// The locations of build products under each of SwiftPM's build systems.
 package struct BuildLayout: Equatable, Sendable {
     package let system: System
     /// The value of `--scratch-path`.
@@ -26,7 +26,7 @@ package struct BuildLayout: Equatable, Sendable {
     /// The options of SwiftPM that select this layout.
     package var options: [String] { system.options + ["--scratch-path", scratch] }
 
-    /// Whether `labs` can continue the build that is there, instead of compiling everything again.
+    /// Whether `labs` can reuse the existing build, instead of compiling everything again.
     package var isReusable: Bool {
         let record = system == .native ? "build.db" : "out/Intermediates.noindex"
         // A native build proves that the native build system is available, so skip the slow query to SwiftPM.
@@ -55,7 +55,7 @@ package struct BuildLayout: Equatable, Sendable {
         let products = products(isRelease: isRelease)
         guard system == .swiftbuild else { return "\(products)/\(target).build" }
         let configuration = URL(fileURLWithPath: products).lastPathComponent
-        // Swift 6.4 marks the folder as that of a target or of a product.
+        // Swift 6.4 appends `-t` to a target's folder and `-p` to a product's.
         let folders = ["", "-t", "-p"].map {
             "\(scratch)/out/Intermediates.noindex/Quorum.build/\(configuration)/\(target)\($0).build/Objects-normal"
         }

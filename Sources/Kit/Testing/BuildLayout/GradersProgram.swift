@@ -29,7 +29,7 @@ package struct GradersProgram {
     private var entry: String { "\(products)/QuorumEntry" }
 
     /// Makes the program after `swift build --build-tests`, unless it is up to date.
-    /// - Parameter run: must set the variables that the build had.
+    /// - Parameter run: must set the same environment variables as the build.
     package func make(run: Run) throws {
         if let script {
             let list = ["swift", "test", "list", "--skip-build", "--package-path", package] + layout.options

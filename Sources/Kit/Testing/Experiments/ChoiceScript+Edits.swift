@@ -1,7 +1,8 @@
 import Simulation
 
 extension Spare {
-    /// The list that turns off the test's own expectations. A shrunk run omits other parts only together with it.
+    /// The name of the choice list that disables the test's assertions. The shrinker omits other parts of a test only
+    /// when the assertions are disabled.
     package static let expectations: String = "\(purpose) expectations"
 
     static func isOmission(_ name: String) -> Bool { name.hasPrefix(purpose + " ") }
@@ -11,7 +12,7 @@ extension Spare {
 extension ChoiceScript {
     package var omitsExpectations: Bool { self[Spare.expectations, 0] > 0 }
 
-    /// The script with the same omissions, and the default for every choice.
+    /// A copy of this script that omits the same test actions, but resets all other choices to their defaults.
     var omissions: ChoiceScript {
         var script = ChoiceScript()
         for (name, list) in lists where Spare.isOmission(name) { script[name] = list }

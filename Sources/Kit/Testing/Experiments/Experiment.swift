@@ -16,7 +16,7 @@ public struct Experiment: Codable, Hashable, Sendable {
     public var events = 0
     /// Whether to measure the solution instead of running the test.
     public var isMeasured = false
-    /// Whether to make all the runs that grading makes for the seed, and return the one that fails.
+    /// Whether to perform the seed's whole series of runs, as grading does, and return the failing run.
     public var isSeries: Bool = false
 
     /// - Parameters:
@@ -79,7 +79,7 @@ public struct Outcome: Codable, Sendable {
     public var spare: [String: Spare]
     /// The measurements, if they were requested.
     public var measured: Measured?
-    /// The seed of the run, if it was a later one of a series.
+    /// The run's own seed, if it was not the first run of its series.
     public var seed: UInt64?
     /// The processor time that the experiment took, in seconds. It does not affect the run.
     public var processorTime: Double?

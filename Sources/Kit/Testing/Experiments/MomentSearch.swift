@@ -138,7 +138,8 @@ public struct MomentSearch {
         }
     }
 
-    /// Estimates the point between two others. It repeats only the reruns whose results differ at those two.
+    /// Estimates the failure rate midway between two points. It repeats only the reruns that fail at one point and pass
+    /// at the other.
     private func middle(of first: Point, and last: Point) throws -> Point {
         let step = (first.step + last.step) / 2
         let open = first.fails.indices.filter { first.fails[$0] != last.fails[$0] }

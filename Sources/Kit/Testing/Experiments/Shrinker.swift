@@ -45,7 +45,7 @@ public struct Shrinker {
     private let run: MomentSearch.Runner
     /// How many more steps all runs may take together.
     private var budget: Int
-    /// How many steps the current pass may take without a gain, and how many of them remain.
+    /// How many steps the current pass may take without shrinking the run, and how many of them remain.
     private var allowance: Int = 0
     private var patience: Int = 0
     private var best: Run
@@ -108,7 +108,8 @@ public struct Shrinker {
         best = Run(seed: best.seed, script: script, outcome: outcome)
     }
 
-    /// Omits all that remains of each kind of action, then halves of it, and so on (Zeller's delta debugging).
+    /// For each kind of test action, tries to omit all remaining occurrences, then each half, and so on (Zeller's delta
+    /// debugging).
     private mutating func omitParts() throws {
         for parts in [1, 2, 4, 8, 16, 32, 64] {
             for (name, spare) in spare {
@@ -162,10 +163,10 @@ public struct Shrinker {
 
     // MARK: - Default choices
 
-    /// The lists that may be reset. What was omitted stays omitted.
+    /// The names of the choice lists that may be reset. Lists that omit test actions are excluded.
     private var names: [String] { best.script.lists.keys.filter { !Spare.isOmission($0) }.sorted() }
 
-    /// Resets all choices, then all of one kind, and then all about one topic.
+    /// Tries resetting choices to their defaults: all at once, then by kind, and then by topic.
     private mutating func resetLists() throws {
         try apply([{ $0 = $0.omissions }])
         let kinds = Dictionary(grouping: names) { name in name.filter { !$0.isNumber } }.sorted { $0.key < $1.key }
@@ -173,7 +174,8 @@ public struct Shrinker {
         try apply(names.map { name in { $0[name] = [] } })
     }
 
-    /// Resets ever shorter spans of the lists, or deletes them, so that what follows happens sooner.
+    /// Tries resetting or deleting progressively shorter spans of the choice lists. Deleting a span moves the later
+    /// choices forward.
     private mutating func resetSpans() throws {
         var length = names.map { best.script[$0].count }.max() ?? 0
         while length > 0 {
@@ -203,7 +205,7 @@ public struct Shrinker {
         return experiment
     }
 
-    /// Runs a pass until it ends, or has taken `patience` steps without a gain. It gets at least a few runs.
+    /// Runs a pass until it ends, or has taken `patience` steps without shrinking the run. It gets at least a few runs.
     private mutating func pass(patience: Int, _ body: (inout Shrinker) throws -> Void) throws {
         // Little is left to gain in a run that fits on a screen.
         allowance = patience * min(max(best.outcome.eventCount, 5), 50) / 50
@@ -213,7 +215,7 @@ public struct Shrinker {
 
     private mutating func renewPatience() { (patience, lastGain) = (max(allowance, 3 * best.outcome.steps), best) }
 
-    /// Tries edits one by one, and then together all that helped, because most are independent.
+    /// Tries each edit separately, and then combines the successful ones, because most edits are independent.
     private mutating func apply(_ edits: [Edit]) throws {
         // The size of a batch decides what is found, so it must not depend on the number of cores.
         for batch in edits.chunks(of: min(16, max(2, 12_000 / stepLimit))) {

@@ -3,7 +3,7 @@ package struct Citation: Codable, Hashable, Sendable {
     /// The kind of failure, such as `twoLeaders`.
     package let kind: String
     package let severity: Severity
-    /// The number of the requirement that was broken, and its sentence. Nil if a test has a rule of its own.
+    /// The number and the text of the violated requirement. Nil if the failed check belongs to no numbered requirement.
     package let requirement, sentence: String?
 
     package init(kind: String, severity: Severity, requirement: String?, sentence: String?) {
@@ -18,7 +18,8 @@ package struct Citation: Codable, Hashable, Sendable {
 }
 
 extension Citation: Comparable {
-    /// By severity, then in the order of the requirements: the kit's own first, and unnumbered findings last.
+    /// Orders by severity, and then by requirement number. The kit's general requirements come first, and unnumbered
+    /// findings last.
     package static func < (left: Citation, right: Citation) -> Bool { left.rank < right.rank }
 
     private var rank: (Severity, Int, Int, String, Int, String) {

@@ -21,8 +21,8 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
     /// The labs that are not divided into parts. A capital after their number begins a word, as in `MIT1Tests`.
     private static let undivided: [String] = ["MIT1"]
 
-    /// The lab or part that a longer name begins with: `Lab2A` for `Lab2ATests`. Of a lab's folder, such as `Lab2Raft`,
-    /// only `lab` is meaningful.
+    /// Parses the lab or part at the start of a longer name, such as `Lab2A` in `Lab2ATests`. For a folder name such as
+    /// `Lab2Raft`, only the result's `lab` is meaningful.
     package init?(startOf name: some StringProtocol) {
         guard let track = Track.allCases.first(where: { name.hasPrefix($0.rawValue) }) else { return nil }
         let rest = String(name).dropFirst(track.rawValue.count)
@@ -69,10 +69,10 @@ package struct LabName: Hashable, Sendable, CustomStringConvertible {
         lab(of: name).map(electives.contains) ?? false
     }
 
-    /// Whether a name begins with a lab that is built and graded only if a variable, a command or a course names it.
-    /// Package.swift has the same rule.
+    /// Whether a name begins with an opt-in lab, which is built and graded only if an environment variable, a command
+    /// or the course file selects it. Package.swift has the same rule.
     package static func isOnRequest(_ name: some StringProtocol) -> Bool { isOnTrack(name) || isElective(name) }
 
-    /// Whether a part is the one that is named, or belongs to the lab that is named.
+    /// Whether `part` equals `name`, or is a part of the lab `name`.
     package static func part(_ part: String, isIn name: String) -> Bool { part == name || lab(of: part) == name }
 }

@@ -1,7 +1,7 @@
 /// A grading profile. It determines the tests, their points, the findings that fail them, and each seed's run.
 package struct Profile: Hashable, Sendable {
     package enum Name: String, CaseIterable, Sendable {
-        /// MIT's tests, which fail for what MIT's tester would fail or for a safety violation.
+        /// Only MIT's tests. A test fails if MIT's tester would fail it, or if safety is violated.
         case mit
         /// All tests. An efficiency or convention violation costs points once, and a safety violation caps the lab's
         /// total.
@@ -40,12 +40,13 @@ package struct Profile: Hashable, Sendable {
     /// Whether a later kit can still change this version's tests and runs.
     package var isOpen: Bool { revision == Revision.open }
 
-    /// Whether it has tests of a lab or part. Version 1 has none of the 6.5840 track, and electives need version 3.
+    /// Whether this profile includes tests for a lab or part. The 6.5840 track needs version 2, and electives need
+    /// version 3.
     package func has(part: String) -> Bool {
         LabName.isElective(part) ? revision.hasElective : revision.hasTrack || !LabName.isOnTrack(part)
     }
 
-    /// The percentage of a lab's points that an unsafe solution can get in the standard profile, unless one is chosen.
+    /// The default cap on a lab's score, in percent, for a solution that violates safety under the standard profile.
     package static let defaultSafetyCap: Int = 75
 
     /// The advice in the error message for an unknown profile.

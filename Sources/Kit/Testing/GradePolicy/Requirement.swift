@@ -1,9 +1,10 @@
 /// One thing that a solution must do. Failures cite it by its number.
 package struct Requirement: Codable, Sendable {
-    /// The part and a count, such as `2A.4` or `MIT2A.1`. The numbers follow the order of the lab's page.
+    /// The part and a sequence number, such as `2A.4` or `MIT2A.1`. The numbers follow the order of the lab's page.
     package let number: String
     package let severity: Severity
-    /// One plain sentence. It writes the bounds that tests enforce in digits, and all other numbers in words.
+    /// The requirement in one plain sentence. Limits that tests enforce are written in digits, and all other numbers in
+    /// words.
     package let sentence: String
     /// The kinds of failure that violate the requirement. They all have its severity.
     package let kinds: [String]
@@ -13,7 +14,8 @@ package struct Requirement: Codable, Sendable {
     package let alsoIn: [String]
     /// Whether every test checks the requirement, including the tests of later labs.
     package let isGeneral: Bool
-    /// Whether MIT's tester enforces it wherever MIT's tests check it, so that the mit profile does too.
+    /// Whether MIT's tester enforces this requirement. If so, the `mit` profile enforces it in every MIT test that
+    /// checks it.
     package let isMITs: Bool
 
     /// A test's name is its method. If two parts of a lab have that method, write `3B/testName` or `MIT4B/testName`.

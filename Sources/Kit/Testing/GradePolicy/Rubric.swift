@@ -1,4 +1,4 @@
-/// A lab's requirements, and how each profile counts its tests.
+/// A lab's requirements, and how each grading profile scores its tests.
 package struct Rubric: Codable, Sendable {
     /// The lab's folder, such as `Lab2Raft`.
     package let lab: String
@@ -12,7 +12,7 @@ package struct Rubric: Codable, Sendable {
     /// The numbers of the requirements that a published design violates. From the second revision on, violating one is
     /// only a warning in the standard profile, and also in the mit profile unless MIT's tester enforces it.
     package let advice: [String]
-    /// The rubrics whose requirements still hold here, the nearest first.
+    /// The rubrics of earlier labs whose requirements also apply to this lab, with direct dependencies first.
     package let buildsOn: [Rubric]
 
     package init(
@@ -24,10 +24,10 @@ package struct Rubric: Codable, Sendable {
         self.advice = advice
     }
 
-    /// Its own requirements, and then those that it builds on.
+    /// This rubric's requirements, followed by the inherited ones.
     package var allRequirements: [Requirement] { requirements + buildsOn.flatMap(\.allRequirements) }
 
-    /// Where a test comes in the order of the requirements. Nil if it is not one of the lab's own tests.
+    /// The test's position when tests are sorted by requirement. Nil if the test does not belong to this lab.
     package func position(of test: TestName) -> Int? {
         guard requirements.contains(where: { $0.part == test.part }) else { return nil }
         return requirements.flatMap(\.tests).firstIndex(where: test.matches)
@@ -50,7 +50,8 @@ package struct Rubric: Codable, Sendable {
         }
     }
 
-    /// The requirement that a kind of failure breaks in a test: one that names the test, or else a general one.
+    /// The requirement to cite when a test has this kind of failure. A requirement that lists the test is preferred to
+    /// a general one.
     /// - Parameter isOfInvariant: whether an invariant found it, in which case a general requirement comes first.
     package func requirement(brokenBy kind: String, in test: TestName, isOfInvariant: Bool) -> Requirement? {
         let candidates = allRequirements.filter { $0.kinds.contains(kind) }

@@ -1,12 +1,12 @@
 extension [String] {
-    /// The name that needs the fewest edits to become a mistyped one, ignoring case. The first wins a tie.
+    /// The name with the smallest edit distance to `typed`, ignoring case. The first name wins a tie.
     package func nearest(to typed: String) -> String? {
-        // Bounded, because the time grows with the length and the text may be anything.
+        // Truncate the input, because it can be arbitrarily long and the running time grows with its length.
         let letters = [Character](typed.lowercased().prefix(100))
         return map { ($0, editDistance(letters, [Character]($0.lowercased()))) }.min { $0.1 < $1.1 }?.0
     }
 
-    /// ` Did you mean 'x'?` for the nearest name, or nothing if even that one is unlike what was typed.
+    /// Returns ` Did you mean 'x'?` with the closest name, or an empty string if no name is similar enough.
     package func suggestion(for typed: String) -> String {
         guard let name = nearest(to: typed) else { return "" }
         let (left, right) = (typed.lowercased().prefix(100), name.lowercased())

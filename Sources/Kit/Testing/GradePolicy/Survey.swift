@@ -1,6 +1,6 @@
 /// One test's metadata. If `LAB_SURVEY` names a file, the graders write these lines to it instead of running tests.
 package struct SurveyLine: Codable, Sendable {
-    /// The variable that asks for these lines.
+    /// The environment variable that names the output file.
     package static let variable: String = "LAB_SURVEY"
 
     /// `Target.Class/method`.
@@ -17,7 +17,7 @@ package struct SurveyLine: Codable, Sendable {
         (self.test, self.points, self.isMITs, self.lab, self.rubric) = (test, points, isMITs, lab, rubric)
     }
 
-    /// What it is worth in a course; nil if the course or the profile does not have it.
+    /// The test's points in a course; nil if the course or the profile excludes the test.
     package func points(in course: Course, profile: Profile) -> Int? {
         course.points(of: TestName(test), usually: points[profile.label])
     }
@@ -25,7 +25,7 @@ package struct SurveyLine: Codable, Sendable {
 
 /// A bound that a run enforced. The graders append these to the file that `LAB_AUDIT` names.
 package struct AuditLine: Codable, Hashable, Sendable {
-    /// The variable that asks for these lines.
+    /// The environment variable that names the output file.
     package static let variable: String = "LAB_AUDIT"
 
     /// `Target.Class/method`.

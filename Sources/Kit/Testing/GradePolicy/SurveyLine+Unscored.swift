@@ -8,7 +8,7 @@ extension SurveyLine {
 }
 
 extension [SurveyLine] {
-    /// A sentence for each hidden test that cannot be scored as written, with the remedy.
+    /// Returns a message, including a remedy, for each hidden test that cannot be scored as written.
     /// - Parameters:
     ///   - listed: the hidden tests that XCTest lists.
     ///   - sources: the text of their files.

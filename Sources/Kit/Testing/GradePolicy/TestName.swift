@@ -15,13 +15,13 @@ package struct TestName: Sendable {
         owners = name.prefix { $0 != "/" }.split(separator: ".")
     }
 
-    /// The part that its points count for: `Lab2A` if the target or the class starts with that name, and otherwise the
-    /// target.
+    /// The part that receives this test's points, such as `Lab2A` if the name of its target or class starts with that.
+    /// Otherwise it is the target's name.
     package var coursePart: String {
         owners.compactMap(LabName.init(startOf:)).first(where: \.isPart)?.description ?? String(owners.first ?? "")
     }
 
-    /// The part that its class names, if the target's name gives the points to another.
+    /// The part in the test class's name, if the target's name specifies a different part and so overrides it.
     var overriddenPart: String? {
         owners.compactMap(LabName.init(startOf:)).filter(\.isPart).map(\.description).first { $0 != coursePart }
     }
@@ -31,7 +31,7 @@ package struct TestName: Sendable {
         LabName(coursePart).flatMap { LabName.isOnRequest($0.lab) ? "LAB_ONLY=\($0.lab) " : nil } ?? ""
     }
 
-    /// Whether a rubric means this test by `testName`, `3B/testName` or `MIT4B/testName`.
+    /// Whether a name in a rubric, such as `testName`, `3B/testName` or `MIT4B/testName`, refers to this test.
     package func matches(_ name: String) -> Bool {
         guard let part, name.hasSuffix(method) else { return false }
         return name == method || name == "\(part)/\(method)"

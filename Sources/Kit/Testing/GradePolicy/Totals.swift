@@ -16,12 +16,12 @@ package struct Totals: Sendable {
         }
     }
 
-    /// The sum of some tests.
+    /// The combined score of a group of tests.
     package struct Sum: Sendable {
         package let name: String
         package fileprivate(set) var earned, worth: Int
         package let passed, tests: Int
-        /// Whether the cap took points from it.
+        /// Whether the cap for safety violations reduced this score.
         fileprivate var isCapped: Bool = false
 
         fileprivate init(_ name: String, _ items: [Item]) {
@@ -42,16 +42,17 @@ package struct Totals: Sendable {
     package private(set) var parts: [Sum]
     /// All parts together, after the cap.
     package private(set) var total: Sum
-    /// MIT's tests, before the cap. Nil unless the profile is `standard` and some were graded.
+    /// The score on MIT's tests, before the safety cap. Nil unless the profile is `standard` and some of these tests
+    /// were graded.
     package let mit: Sum?
-    /// A sentence for each part that was scaled.
+    /// One explanatory message for each part whose points were scaled.
     package private(set) var scalings: [String] = []
-    /// A sentence for each lab that lost points to the cap.
+    /// One explanatory message for each lab whose score was capped for a safety violation.
     package private(set) var caps: [String] = []
 
     /// - Parameters:
     ///   - safetyCap: a percentage. Only the standard profile applies it.
-    ///   - scales: the total to which each of some parts is scaled, before the cap.
+    ///   - scales: the point total for each part that is scaled. Scaling happens before the cap.
     package init(_ items: [Item], profile: Profile, safetyCap: Int, scales: [String: Int] = [:]) {
         parts = Dictionary(grouping: items, by: \.part).sorted { $0.key < $1.key }.map { Sum($0.key, $0.value) }
         // A part that is worth nothing, such as a warm-up, does not count towards the total.

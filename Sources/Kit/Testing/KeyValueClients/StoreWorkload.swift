@@ -1,7 +1,7 @@
 import Adversary
 import Harness
 
-/// A client that a search can use.
+/// A client that the randomized fault search can drive.
 package protocol SearchClient: Sendable {
     var machineNumber: Int { get }
     @discardableResult func get(_ key: String) async throws -> String
@@ -58,7 +58,7 @@ package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
     package var other: ((Client, _ key: String) async throws -> Void)?
 
     /// - Parameters:
-    ///   - keys: the keys of which a run uses the first few.
+    ///   - keys: the available keys. Each run uses only the first few.
     ///   - restart: crashes a client and returns its successor; nil if clients do not crash in this lab.
     package init(
         for adversary: Adversary, keys: [String] = ["x", "x1", "y"], make: @escaping () -> Client,

@@ -2,8 +2,8 @@ import Harness
 import LabKit
 import Simulation
 
-// Published designs that are slower or send more than MIT's tester allows. From the second revision on, each breaks a
-// requirement that is only advice, and the test goes on with a wider bound.
+// Allowances for published Raft designs that are slower or send more messages than MIT's tester permits. From the
+// second revision on, such a design violates only an advisory requirement, and the test continues with a looser limit.
 
 extension RaftCluster {
     /// The extra time that a test allows for a slower published design.

@@ -1,7 +1,8 @@
 import Harness
 import LabRPC
 
-// Frequent heartbeats also exceed the limits on bytes. That is one mistake, and not a sign of resent entries.
+// Overly frequent heartbeats can also exceed the limits on bytes. These checks then blame the heartbeats, instead of
+// reporting resent entries as a second mistake.
 
 /// What a leader sent while it had no commands to replicate.
 package struct IdleTraffic: Sendable {

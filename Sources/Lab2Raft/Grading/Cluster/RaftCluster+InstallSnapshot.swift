@@ -18,7 +18,7 @@ extension RaftCluster {
             by: StepWatch { [unowned self] server in
                 guard isWatching, server == follower, rules.lastSeen(server).term > term else { return }
                 isWatching = false
-                // Longer than the time between two heartbeats, and shorter than any usual election timeout.
+                // 150 ms is longer than the time between two heartbeats, and shorter than any usual election timeout.
                 guard rules.lastSeen(server).role == .candidate, let last = rules.lastHeard(by: server, from: leader),
                     world.now - last < .milliseconds(150)
                 else { return }

@@ -50,7 +50,8 @@ extension RaftCluster {
             """
     }
 
-    /// A sentence on how long no server has started an election; nil if there is a leader or a recent candidate.
+    /// A message that says how much time has passed since the last election attempt; nil if there is a leader or a
+    /// recent candidate.
     package var silence: String? {
         guard let servers = rules.monitor?.cluster.servers,
             !connectedServers.contains(where: { status(of: $0)?.isLeader == true })

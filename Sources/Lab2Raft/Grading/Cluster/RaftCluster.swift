@@ -47,7 +47,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     let rules: RaftRules
     /// Selects the invariants to check; nil leaves only the scenario's own checks.
     package let stage: Stage?
-    /// The numbers that the test's rubric gives to requirements of Lab 2, where they differ.
+    /// Maps Lab 2's requirement numbers to the numbers in this test's rubric, where they differ.
     var renumbering: [String: String] = [:]
     var connected: [Bool]
     /// The sides of the current partition; nil if there is none.
@@ -168,7 +168,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     /// The simulated service above Raft. It consumes an applied entry, and sometimes pauses.
     private func deliverToService(_ message: ApplyMessage, from server: Int, _ platform: SimulatedPlatform) async {
-        // A trial restart must have no visible effects.
+        // A hidden copy of a server, started only to check its disk, must have no visible effects.
         guard !platform.isTrial else { return }
         didApply(message, on: server, platform)
         applying.insert(ObjectIdentifier(platform))

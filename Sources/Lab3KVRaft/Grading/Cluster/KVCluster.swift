@@ -72,7 +72,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
         try await servers.sleep(for: duration)
     }
 
-    /// Lets a busy task often overtake an older one on the same server.
+    /// Biases the scheduler so that a server's newest ready task usually runs before its older ones.
     package func letTasksOvertake() {
         if world.revision.letsTasksOvertake { world.simulator.favourNewestJobs() }
     }

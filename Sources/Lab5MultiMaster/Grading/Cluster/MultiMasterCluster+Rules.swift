@@ -63,7 +63,7 @@ extension MultiMasterCluster: MessageWatcher {
         }
     }
 
-    /// Checks that a replica records a decision it has received, before any replica would start to finish the slot.
+    /// Checks that a replica records a decision it has received, before any replica would start to recover the slot.
     private func expect(_ replica: Int, toKnow decision: CommitSlot) {
         let life = replicas.running[replica]?.replica
         let roundTrips = 3
@@ -140,7 +140,8 @@ extension MultiMasterCluster: StepObserver, LifeObserver {
         unseen[server] = []
         check { (rules) throws(LabFailure) in
             for (slot, write) in applied {
-                // The first replica to apply a slot may have decided other heads without announcing them yet.
+                // The first replica to apply a slot may have decided the next slots of other columns without announcing
+                // them yet.
                 let heads = rules.order.isAhead(server) ? rules.turns.heads : []
                 for slot in [slot] + heads { try look(at: server, slot, isDiskRead: false, &rules) }
                 try rules.replica(server, didApply: slot, write)

@@ -1,7 +1,8 @@
 import Harness
 import LabKit
 
-// A replica may ask either of the others. A scenario that needs a particular one drops the requests to the other.
+// A replica may send its requests to either of the other two. To force the choice, a scenario drops the requests to one
+// of them.
 
 extension MultiMasterCluster {
     /// Restricts replicas to one partner each, and runs a write at each so that it learns which replica replies.

@@ -33,7 +33,8 @@ extension MultiMasterCluster {
     }
 
     /// Declares the time limit that a wait enforces.
-    /// - Returns: the requirement that a delay violates, or nil for the test's own requirement.
+    /// - Returns: the number of the requirement to cite if the limit is exceeded, or nil to cite the one that the
+    ///   rubric lists for the current test.
     func enforce(roundTrips: Double) -> String? {
         // All limits of 30 round trips or more share one requirement, which states only the shortest.
         let requirement = roundTrips >= 30 ? "5B.26" : nil

@@ -43,7 +43,7 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     /// What the test is waiting for, in words that follow "until".
     var awaited: (since: VirtualTime, fact: () -> String)?
     private var writes = 0
-    /// The machine on which the test plays a replica.
+    /// The machine from which the test sends messages on behalf of a replica.
     private(set) lazy var scriptMachine = world.addMachine("script", isServer: false)
 
     package init(_ setup: Setup, in world: World) {

@@ -130,7 +130,7 @@ struct Reads {
 
     private var position = 0
 
-    /// Returns the goal of a read that begins now.
+    /// Returns the writes that a read must see if it begins now.
     func begin(_ order: AgreedOrder) -> Goal { Goal(returned: order.returned.count, position: position) }
 
     /// Checks a replica whose `synchronize()` has returned.

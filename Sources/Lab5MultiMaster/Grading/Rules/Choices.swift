@@ -118,7 +118,7 @@ struct Choices {
         let write = request.value.write ?? own?.write
         let seesAll = value.dependencies.isSuperset(of: seen)
         if write == nil || value.write == write, seesAll { return nil }
-        // A write that loses its slot gets another, so that does no harm.
+        // Leaving the slot empty is harmless, because its write is proposed again in another slot.
         let isHarmless = seesAll && value.write == nil
         let failure = LabFailure(
             isHarmless ? .slotLeftEmpty : .wrongVote, nodes: [replica], section: "step 1",

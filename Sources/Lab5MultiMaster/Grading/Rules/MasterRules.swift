@@ -50,7 +50,8 @@ struct MasterRules {
     ) throws(LabFailure) {
         switch reply {
         case .accepted(let value):
-            // A replica that finishes a hole may learn its write here, before the owner has sent any request.
+            // A replica that recovers another replica's undecided slot may learn the slot's write here, before the
+            // owner has sent any request.
             note(value, at: request.slot)
             votes.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
             try slots.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
@@ -210,7 +211,8 @@ struct MasterRules {
                 """)
     }
 
-    /// Adds the slot of the write that was overtaken, and the heads from which the replica chose.
+    /// Adds details to an ordering failure: the slot of the overtaken write, and the next unapplied slot of each
+    /// column.
     private func explain(inversion: LabFailure, heads: [Slot]) -> LabFailure {
         var failure = inversion
         if let earlier = order.returned.first(where: { order.place(of: $0) == nil }) {
@@ -226,8 +228,8 @@ struct MasterRules {
 
     // MARK: - Clients
 
-    /// The slots for which a write was proposed, and the earlier slots of their columns, from the first that is not
-    /// known to be decided.
+    /// The slots that can still affect a write's position. In each column where it was proposed, they range from the
+    /// first slot not known to be decided to the write's own slot.
     func unsure(about write: Write) -> [Slot] {
         (proposed[write.id] ?? []).sorted().flatMap { slot in
             (decided[slot.column]..<max(decided[slot.column], slot.number)).map {

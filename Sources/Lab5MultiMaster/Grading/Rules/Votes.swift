@@ -80,7 +80,7 @@ struct Votes {
         if !isTrial { seen[replica, default: [:]][slot] = restored }
         guard let reported = reported[replica]?[slot], !restored.isCommitted else { return }
         let fact: String
-        // A replica that only asks to fill another's hole needs no value of its own.
+        // A replica that only proposes to recover another replica's slot need not have saved a value.
         if restored.value == nil, slot.column == replica || reported.voted > .zero {
             fact = "a value for \(slot), but its disk has none"
         } else if restored.floor < reported.promised {

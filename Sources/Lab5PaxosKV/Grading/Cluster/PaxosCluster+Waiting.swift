@@ -17,7 +17,8 @@ extension PaxosCluster {
     }
 
     /// Declares the time limit that a wait enforces.
-    /// - Returns: the requirement that a delay violates, or nil for the test's own requirement.
+    /// - Returns: the number of the requirement to cite if the limit is exceeded, or nil to cite the one that the
+    ///   rubric lists for the current test.
     func enforce(roundTrips: Double) -> String? {
         // All limits of 100 round trips or more share one requirement, which states only the shortest.
         let requirement = roundTrips >= 100 ? "5A.20" : nil

@@ -51,7 +51,8 @@ struct BackedValues {
             return notItsOwn(request, server)
         }
         if let own, own.floor >= request.ballot, promises[attempt]?[server] == nil {
-            // A later vote has replaced the one that the proposer saw, which may have justified any value.
+            // The acceptor has since overwritten the vote that the proposer saw, and that vote could have justified any
+            // value.
             let isReplaced = own.vote.map { $0.ballot >= request.ballot } ?? false
             let votes = all.map(\.1) + [own.vote]
             if isReplaced ? votes.count >= quorum : isFree(votes) || isBacked(request.value, by: votes) {

@@ -20,7 +20,8 @@ struct ChosenValues {
 
     private let quorum: Int
     private var voters: [Proposal: Set<Int>] = [:]
-    /// The acceptors that had the chance to vote for a proposal: its proposer's own, and those that it has reached.
+    /// The acceptors that could have voted for each proposal: the proposer's local acceptor, and those that received
+    /// the proposal.
     private var reached: [Proposal: Set<Int>] = [:]
     private var testValues: Set<PaxosValue> = []
     private var chosen: [Instance: Vote] = [:]

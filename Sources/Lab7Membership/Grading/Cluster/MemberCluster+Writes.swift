@@ -60,8 +60,8 @@ extension MemberCluster {
         return unheard
     }
 
-    /// Delivers only those requests of the other voters that directly follow a request from the server. They may be
-    /// votes, in a solution that answers with messages of its own.
+    /// Delivers another voter's request only if it directly follows a request from `server`. Such a request may carry a
+    /// vote, because some solutions send replies as separate RPCs.
     /// - Returns: whether the server was elected.
     private func electByAnswers(_ server: Int, of others: [Int]) async throws -> Bool {
         let asked = messages.count(.requests(from: [server], to: Set(others)))

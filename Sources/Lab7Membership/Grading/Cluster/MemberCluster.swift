@@ -30,7 +30,8 @@ public final class MemberCluster<Server: MemberPeer>: @unchecked Sendable {
     let rules: MembershipRules
     /// How many commands were submitted.
     private var commandCount = 0
-    /// The index of the last membership that the scenario proposed, or nil if it has set a goal since.
+    /// The index of the last membership that the scenario proposed, or nil if the scenario has since called
+    /// `change(to:)`.
     var lastProposed: Int?
     /// Whether the background client is writing.
     var isWriting = false

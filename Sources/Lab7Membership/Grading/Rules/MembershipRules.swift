@@ -20,7 +20,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         let term: Int
         /// The simulation step in which it was first seen.
         let step: Int
-        /// The voters that the leader may have counted earlier in that step.
+        /// The voter sets that the leader may have used for quorums earlier in that step.
         var earlierVoters: [Voters] = []
         var isCommitted = false
     }
@@ -56,7 +56,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
     /// The indexes at which a membership may have been appended or committed without being seen. A leader that is a
     /// quorum by itself can append, commit and compact several entries in one step.
     private var unobserved: Set<Int> = []
-    /// The servers of the last goal that each server was given.
+    /// For each server, the members of the last target membership passed to its `change(to:)`.
     private var goals: [Int: [Int]] = [:]
     /// Since when each server has known that the last membership in its log is committed.
     private var settled: [Int: VirtualTime] = [:]
@@ -92,8 +92,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     package func serverWillLosePower(_ server: Int) { powerless.insert(server) }
 
-    /// Notes that a server was given a goal. It may send the log to that goal's servers before they are members, as in
-    /// section 4.2.1 of Ongaro's thesis.
+    /// Records a server's target membership. The server may replicate its log to the new servers before they become
+    /// members, as in section 4.2.1 of Ongaro's thesis.
     package func server(_ server: Int, wasGivenGoalOf members: [Int]) { goals[server] = members }
 
     /// Checks the invariants on a server's current state.
@@ -114,8 +114,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         noteCommits(in: observed, of: server)
     }
 
-    /// Marks the changes that a server has committed. It must follow every `note`, after which a commit counts as
-    /// observed: the server's next step may replace the entries with a snapshot.
+    /// Marks the changes that a server has committed. Call it after every `note`, because the server's next step may
+    /// replace the entries with a snapshot, and `note` has already counted their commit as observed.
     private func noteCommits(in observed: ObservedState, of server: Int) {
         for place in changes.indices where !changes[place].isCommitted {
             let index = changes[place].entry.index
@@ -156,7 +156,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         try judge(observed, of: server, after: before.entry)
     }
 
-    /// Records the indexes whose contents or commit a server's last step may have hidden.
+    /// Records the log indexes at which a server's last step may have appended or committed a membership unobserved.
     /// - Parameter end: the last index of its log before that step.
     private func noteUnobserved(in observed: ObservedState, of server: Int, after end: Int) {
         let (state, index) = (observed.state, observed.entry.index)
@@ -170,7 +170,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
         highestCommitIndex = max(highestCommitIndex, min(state.commitIndex, state.lastIndex), state.snapshotIndex)
     }
 
-    /// Believes the first report of a compacted membership at an unobserved index. Its term can no longer be compared.
+    /// Trusts the first report of a membership that was compacted before it was observed, because the entry's term can
+    /// no longer be checked.
     private func noteCompacted(_ entry: MembershipEntry) {
         guard unobserved.remove(entry.index) != nil,
             !changes.contains(where: { $0.entry.index == entry.index && $0.isCommitted })
@@ -212,7 +213,7 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
             // collect records.
             (method as? any LabelledMethod.Type)?.terms(in: arguments).isEmpty == false
         else { return }
-        // Vote requests from its candidacy may arrive late, but not five of them.
+        // Tolerate up to four requests, which may be delayed vote requests from the leader's election.
         let disturbance = Disturbance(leader: caller, term: observed.state.term, server: server)
         disturbances[disturbance, default: 0] += 1
         guard disturbances[disturbance] == 5 else { return }
@@ -266,7 +267,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
                 """)
     }
 
-    /// Checks that a candidate is a voter, or has just lost its vote and does not know whether that is committed.
+    /// Checks that a candidate is a voter, or was removed from the voters by an entry that it does not know to be
+    /// committed.
     private func expectVote(_ observed: ObservedState, since last: ObservedState?, of server: Int) throws(LabFailure) {
         guard let last, observed.state.role != .follower, observed.state.term > last.state.term,
             !observed.entry.membership.voters.contains(server)
@@ -354,8 +356,8 @@ package final class MembershipRules: Electorate, StepObserver, LifeObserver {
 
     // MARK: - Electorate
 
-    /// The voters that a server may have counted in its last step. There are several sets if it appended a membership
-    /// in that step.
+    /// The voter sets that a server may have used for quorums in its last step. There are several sets if it appended a
+    /// membership in that step.
     private func voters(of server: Int) -> [Voters] {
         guard let observed = see(server) else { return [first.voters] }
         do throws(LabFailure) { try note(observed, of: server) } catch { world.violate(error) }

@@ -108,7 +108,8 @@ extension CurpCluster {
         if let place = records.firstIndex(where: { $0 != .accepted }) { throw refused(command, by: witnesses[place]) }
     }
 
-    /// Runs commuting commands, and reports a refusal only as an inefficiency. No later step may rely on their records.
+    /// Runs commands that commute, and reports a refusal only as an inefficiency. The rest of the scenario must not
+    /// assume that witnesses recorded them.
     /// - Throws: `tooSlow`.
     package func expectNoFalseConflict(_ body: () async throws -> Void) async throws {
         do {
@@ -135,7 +136,7 @@ extension CurpCluster {
                 """)
     }
 
-    /// Checks that a former leader replies to every request that was waiting in it, if only with a refusal.
+    /// Checks that a former leader replies to all of its pending requests, if only with a refusal.
     /// - Parameter event: how it lost its leadership. It follows the server's name in the report.
     /// - Throws: `unanswered`.
     public func expect(
@@ -325,7 +326,7 @@ extension CurpCluster {
                     """))
     }
 
-    /// Checks that a witness that has just executed a marker no longer has a command of the previous view on record.
+    /// Checks that a witness discards a command of the previous view once it has executed the new view's marker entry.
     /// - Throws: `memoryGrows`.
     public func expectOffTheRecord(_ command: CurpCommand, at witness: Int) throws {
         guard let state = inspect(witness), state.commands.contains(where: { $0.id == command.id }) else { return }

@@ -9,8 +9,8 @@ extension CurpCluster {
     public func holdLearners(
         onTheWayTo goal: [Int], in active: LeaderView, _ client: CurpClient<Clerk>
     ) async throws -> MessageRule {
-        // A server that lacks over 100 entries gets no vote (Lab 7). Without replies, the leader must assume that it
-        // does.
+        // A server that lags by over 100 entries cannot become a voter (Lab 7). While the learners' replies are held,
+        // the leader must assume that they lag that far.
         for number in 1...110 { try await client.put("y", "\(number)") }
         let learners = goal.filter { membership(of: active.leader)?.contains($0) == false }
         let progress = messages.hold(.replies(from: Set(learners), to: [active.leader]))
@@ -82,7 +82,7 @@ extension CurpCluster {
         try expectRefusal(true, by: active.leader, command)
     }
 
-    /// A leader removes itself while a later command is waiting in it. It steps down without seeing a newer term, and
+    /// A leader removes itself while a later command is still pending. It steps down without seeing a newer term, and
     /// must still reply to the waiting requests.
     /// - Throws: `unanswered`.
     public func waitInALeaderThatLeaves(members: [Int]) async throws {

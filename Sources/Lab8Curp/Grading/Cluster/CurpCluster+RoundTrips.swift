@@ -98,7 +98,8 @@ extension CurpCluster {
     }
 
     /// A failure if the duration exceeds the given number of round trips; otherwise nil.
-    /// - Parameter requirement: by default that of the fast path for one round trip, and else that of the slow path.
+    /// - Parameter requirement: the requirement to cite. The default is the fast-path requirement if the limit is one
+    ///   round trip, and the slow-path requirement otherwise.
     func slowness(
         _ duration: Duration, roundTrips most: Int, since reason: String, nodes: [Int] = [],
         citing requirement: String? = nil

@@ -106,7 +106,7 @@ extension CurpCluster {
             try await client.get("x")
             reads.append(world.now - middle)
         }
-        // An entry may have to wait for the answer to a heartbeat, so the fastest counts.
+        // An entry may have to wait for the answer to a heartbeat, so only the fastest write is checked.
         let reason =
             roundTrips == 1
             ? "\(size - 1) of \(size) servers can record it, and \(superquorum(of: size)) are enough"
@@ -183,7 +183,7 @@ extension CurpCluster {
         let active = try await settle(makeClient())
         let others = others(than: active.leader)
         let log = holdLog(of: active.leader)
-        // Any of them may be elected, so each lacks one command that all other servers have.
+        // Any follower may be elected, so give each one a command that all servers except that follower have recorded.
         let commands = others.map { script.command(.put("1"), at: "all but S\($0)") }
         for (server, command) in zip(others, commands) {
             try await complete(command, by: script, in: active, without: server)

@@ -9,7 +9,7 @@ struct CompletedCommands {
         let client: Int
         /// The newest view in which it was proposed.
         var view: View
-        /// The early result that a leader returned, and the view in which it did so.
+        /// The speculative result that a leader returned before the commit, and the view in which it did so.
         var early: (result: String, view: View)?
         var isComplete = false
         /// The result that the client received, or nil if it is unknown.
@@ -56,13 +56,13 @@ struct CompletedCommands {
     /// Whether a client has sent its current get as a command.
     func isReading(_ client: Int) -> Bool { current[client]?.isWrite == false }
 
-    /// Notes a reply to one of the solution's own messages. The client may take its get's value from that reply and
-    /// abandon the command, so only the history can judge that get.
+    /// Notes a reply to an RPC that the solution defines itself. The client may take a get's value from that reply and
+    /// abandon the command, so only the linearizability check can verify that get.
     mutating func clientDidReceiveOtherReply(_ client: Int) {
         if isReading(client) { current[client] = nil }
     }
 
-    /// Records a leader's early result, and checks it against the other early results.
+    /// Records a leader's speculative result, and checks it against the other speculative results.
     /// - Parameter isExecuted: whether that leader has executed a command.
     mutating func leader(
         _ leader: Int, didAccept command: CurpCommand, in view: View, result: String,

@@ -4,7 +4,7 @@ import LabKit
 /// Checks that servers that have executed the same log have the same values (State Machine Safety, Raft paper section
 /// 5.4.3). This includes leaders, which return results before a commit.
 struct EqualStores {
-    /// For each index, the first server that was seen there, and its values.
+    /// For each log index, the first server that was observed at that index, and its key/value pairs.
     private var first: [Int: (server: Int, values: [String: String])] = [:]
     private var lastIndex = 0
 

@@ -63,7 +63,8 @@ extension VersionedClient {
                 result = try await putKnownVersion(key, "C\(number) at \(version)", version: version)
                 versions[key] = try await get(key)?.version ?? 0
                 if result == .wrongVersion, versions[key, default: 0] <= version, world.reduction == nil {
-                    // No correct store does this, and the loop might never end.
+                    // A correct store rejects a put only if the version has advanced. Check the history now, or this
+                    // loop might never end.
                     if let failure = clients.failure { throw failure }
                 }
             }
@@ -78,7 +79,7 @@ extension VersionedClient {
     package func expectVersion(of key: String, after counts: PutCounts) async throws {
         let found = try await get(key)
         guard !(counts.ok...counts.ok + counts.maybe).contains(found?.version ?? 0) else { return }
-        // The checker can point at the operations that went wrong.
+        // Prefer the linearizability checker's failure, because it identifies the offending operations.
         if let failure = clients.failure { throw failure }
         try wrongValue(
             "get of '\(key)' returned \(words(found)), but \(counts.ok) puts returned ok and \(counts.maybe) maybe.")
@@ -89,7 +90,7 @@ extension VersionedClient {
         let pairs = numberedKeys(count).map { (key: $0, value: world.randomWord(length: valueSize)) }
         for (key, value) in pairs {
             while try await putKnownVersion(key, value, version: 0) == .maybe, try await get(key) == nil {
-                // Only the revisions without this check repeat the put.
+                // The put is retried only in older revisions of the graders, which skip this check.
                 try clients.expectNoAbandonedPut()
             }
         }

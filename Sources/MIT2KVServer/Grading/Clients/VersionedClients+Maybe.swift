@@ -12,8 +12,8 @@ extension RecordedClients where Object == VersionedRegisterModel {
         init(_ key: String, _ version: Int) { (self.key, self.version) = (Array(key.utf8), version) }
     }
 
-    /// Checks that no put returned `maybe` while its version was current from before its call until after its return.
-    /// No server can have executed a copy of such a put, so its clerk has given up.
+    /// Checks that no put returned `maybe` although the key kept the put's version throughout the call. No server can
+    /// have executed such a put, so the clerk must have stopped retrying too early.
     /// - Throws: `needlessMaybe`, or the failure of a history that is not linearizable.
     package func expectNoAbandonedPut() throws {
         let operations = history.operations

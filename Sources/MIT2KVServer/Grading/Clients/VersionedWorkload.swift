@@ -59,7 +59,7 @@ extension StoreWorkload {
             for: adversary, keys: keys, make: { Client(client: make(), versions: versions) },
             restart: restart.map { restart in { Client(client: restart($0.client), versions: versions) } })
         workload.other = { client, key in
-            // A version that the key will have later is avoided: a late copy of a rejected put could then succeed.
+            // Avoid future versions of the key, because a delayed copy of a rejected put could then succeed.
             let version = dice.pick(0, max(0, versions[key] &- 1), 1_000_000)
             try await client.client.put(key, "C\(client.client.number) at \(version)", version: version)
         }

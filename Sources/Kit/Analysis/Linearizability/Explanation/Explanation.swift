@@ -73,7 +73,7 @@ public struct Explanation<Object: Model>: Sendable {
 
 /// Explanations of a history that is not linearizable.
 extension Explanation {
-    /// A put that was reported as refused, and the get of the core that found its value.
+    /// A put that was reported as refused, and a get in the violation's core that nevertheless read the put's value.
     package var refusedPut: (put: Int, get: Int)? {
         guard case .notLinearizable(let evidence) = verdict, let model = model as? VersionedRegisterModel,
             let history = history as? [VersionedRegisterModel.Entry]

@@ -43,7 +43,8 @@ extension Explanation {
             .map(\.element)
     }
 
-    /// A line with a tick for each time and a `*` for each mark, and one with as many numbers as there is room for.
+    /// Draws the time axis as two lines. The first has a tick for each time and a `*` for each mark, and the second has
+    /// as many labels as fit.
     private func axis(_ scale: TextScale, _ times: [Int], _ marks: [TimeMark]) -> [String] {
         var ticks = Array(repeating: Character("-"), count: scale.width)
         var numbers = ""

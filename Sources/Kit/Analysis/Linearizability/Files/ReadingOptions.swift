@@ -22,7 +22,7 @@ public struct ReadingOptions: Sendable {
         set { expectedModel = newValue.flatMap { HistoryModel(rawValue: $0.rawValue) } }
     }
     package var expectedModel: HistoryModel?
-    /// The meaning of `[a b]`; nil if the content decides.
+    /// The meaning of `[a b]`; nil to infer it from the file.
     public var keys: Keys?
     /// The meaning of a read of nil.
     public var nilReads: NilReads = .value

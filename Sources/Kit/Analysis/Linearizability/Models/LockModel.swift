@@ -63,7 +63,7 @@ extension LockModel: DirectModel {
     /// best choice is the one that returns soonest (earliest deadline first).
     package func decide(_ operations: [ClientOperation<Input, Output>]) -> Decision {
         let (acquires, releases) = (Waiting(operations, isAcquire: true), Waiting(operations, isAcquire: false))
-        // The kind that fits after `order` is `waiting[order.count % 2]`.
+        // Acquires and releases alternate, so the next operation must come from `waiting[order.count % 2]`.
         var waiting: [Waiting] = [acquires, releases]
         var order: [Int] = []
         var isPlaced = Array(repeating: false, count: operations.count)
@@ -88,9 +88,9 @@ extension LockModel: DirectModel {
 
 /// The acquires, or the releases, that are not in the order yet.
 private struct Waiting {
-    /// The operations not yet called, the earliest last.
+    /// The operations that have not been called yet, in descending order of call time.
     private var uncalled: [(call: Int, end: Int?, place: Int)]
-    /// The called operations that will return, the first to return last.
+    /// The operations that have been called and will return, in descending order of return time.
     private var pending: [(end: Int, place: Int)] = []
     /// The called operations that never return.
     private var open: [Int] = []

@@ -28,7 +28,8 @@ extension VersionedRegisterModel: DirectModel {
         return "each version has only one value."
     }
 
-    /// The refused put whose value and version a get found; nil unless all puts that could explain them were refused.
+    /// Returns a refused put that would have written the value and version that a get read. Nil if there is none, or if
+    /// a put that was not refused could also have written them.
     func refusedPut(seenBy get: Entry, in history: [Entry]) -> Int? {
         guard case .value(let value, let version) = get.output else { return nil }
         let sources: [Int] = history.indices.filter { place in
@@ -44,7 +45,7 @@ extension VersionedRegisterModel: DirectModel {
 /// every lower bound on a time follows from the history, and the other conditions are upper bounds.
 private struct Versions {
     private let operations: [VersionedRegisterModel.Entry]
-    /// The operations whose responses and returns count. Any other put that was not rejected is optional.
+    /// The operations whose responses and return times are checked. Any other put that was not rejected is optional.
     private let certain: [Int]
     /// `puts[v]` replaces version `v` at `times[v]`.
     private var puts: [Int] = []
@@ -106,7 +107,7 @@ private struct Versions {
         version > 0 && version <= times.count && times[version - 1] <= end ?? .max
     }
 
-    /// A valid order, which ends with the last version that a certain operation needs; nil if there is none.
+    /// A valid order, which ends with the last version that an operation in `certain` needs; nil if there is none.
     func order() -> [Int]? {
         var observers: [(version: Int, call: Int, place: Int)] = []
         var last = 0
@@ -120,7 +121,8 @@ private struct Versions {
         return (creators + observers).sorted { ($0.version, $0.call) < ($1.version, $1.call) }.map(\.place)
     }
 
-    /// The key's version just after a certain operation; nil if the operation fits nowhere.
+    /// The key's version just after an operation in `certain`; nil if the operation cannot be linearized at any
+    /// version.
     private func version(after place: Int) -> Int? {
         let end = operations[place].end
         switch (operations[place].input, operations[place].output) {

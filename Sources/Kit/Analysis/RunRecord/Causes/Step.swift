@@ -15,7 +15,7 @@ struct Step {
     var lines: [Int] = []
     /// The message that arrived, was lost or was held.
     var message: RecordedRun.Message?
-    /// The steps that sent that message and, for a reply, that received its request.
+    /// The step that sent `message` and, if it is a reply, the step that received the corresponding request.
     var sources: [Int] = []
     var changes: [Change] = []
     /// Notes, applied entries and returning operations.
@@ -27,7 +27,7 @@ struct Step {
     var isUnanswered: Bool = false
     /// The other replies that arrived at the same instant. The record does not say which of them had which effect.
     var otherReplies: [RecordedRun.Message] = []
-    /// The reply to its request, if a later step sent it.
+    /// The reply to the request that this step received, if a later step sent that reply.
     var laterReply: (message: RecordedRun.Message, time: UInt64)?
     /// Whether the step received a request to which the record shows no reply.
     var isStillOpen: Bool = false
@@ -50,7 +50,7 @@ struct Step {
     }
     /// Whether an operation returns in this step.
     var hasReturn: Bool { effects.contains { $0.kind == .answer } }
-    /// The machine at the other end of its message.
+    /// The other machine involved in this step's message.
     var peer: String? { message.map { $0.from == machine ? $0.to : $0.from } }
 }
 
@@ -150,7 +150,7 @@ struct StepBuilder {
 
     private mutating func add(state event: RecordEvent, on machine: String) {
         guard case .fields(let fields)? = event["state"] else { return }
-        // A change that no handler made follows from a reply, if one has just arrived.
+        // Attribute a state change outside any request handler to the reply that has just arrived, if there is one.
         let reply = steps(of: machine, at: event.time).last { steps[$0].endsCall }
         let step = acting(machine, event, handling: event["handling"]?.number, otherwise: reply)
         for (name, value) in fields where name != "stateSize" {

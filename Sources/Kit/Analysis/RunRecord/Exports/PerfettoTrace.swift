@@ -10,7 +10,7 @@ package struct PerfettoTrace {
     private let run: RecordedRun
     private let slices: PerfettoSlices
     private let text = JSONText(capacity: 1 << 16)
-    /// The number of each machine's thread. The thread of its roles has the next number, and so is shown below it.
+    /// Each machine's thread ID. The thread that shows a server's role has the next ID, so it appears directly below.
     private var threads: [String: Int] = [:]
     /// Each server's current role and term, and when they began.
     private var roles: [String: (role: String?, term: Int?, since: UInt64)] = [:]
@@ -49,7 +49,7 @@ package struct PerfettoTrace {
             [("cat", .text(event.kind?.rawValue ?? "")), ("args", event.message(in: run) ?? event.fields)],
             lasts: slices.lengths[index])
         if event.kind == .receive, let message = run.message(of: event) {
-            // One arrow for each copy that arrives: a flow has one end.
+            // Draw a separate arrow for each delivered copy, because a Perfetto flow has only one destination.
             flows += 1
             let arrow: [(String, RecordValue)] = [("cat", .text("message")), ("id", .number(flows))]
             add("s", message.rpc, thread: self.thread(of: message.from), at: slices.starts[message.sending], arrow)

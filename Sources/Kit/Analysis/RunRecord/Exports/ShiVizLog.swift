@@ -4,7 +4,8 @@
 /// relation, but not the times.
 package enum ShiVizLog {
     /// ShiViz takes an uploaded file's first line as the expression for an event, and its second as the delimiter
-    /// between executions. It anchors an expression given here, unlike its default, so text can't pass for a clock.
+    /// between executions. Unlike the default expression, this one is anchored, so an event's text cannot be mistaken
+    /// for a clock.
     private static let header: String = #"(?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})"# + "\n\n"
 
     /// - Parameter run: the run.

@@ -13,7 +13,7 @@ package struct RecordedRun: Sendable {
     /// A request or a reply in the record.
     package struct Message: Sendable {
         package let id: Int
-        /// The index of the event with which it was sent.
+        /// The index of the event that records the sending of this message.
         package let sending: Int
         package let from: String
         package let to: String

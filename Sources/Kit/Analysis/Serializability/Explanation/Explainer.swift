@@ -1,4 +1,4 @@
-/// Puts findings into words. This file has the phrases that all explanations share.
+/// Explains anomalies in prose. This file has the phrases that all explanations share.
 struct Explainer {
     let observations: Observations
 

@@ -4,7 +4,7 @@ package struct Figure: Sendable {
         /// The transaction's name, with its client and its outcome.
         package let title: String
         package let operations: String
-        /// The label of the arrow that leaves it.
+        /// The label of the arrow from this transaction to the next.
         package let arrow: String?
     }
 

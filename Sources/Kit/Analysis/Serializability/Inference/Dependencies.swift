@@ -22,10 +22,10 @@ struct Dependencies {
 
     func commit(of transaction: Int) -> Int { 2 * ranks[transaction] }
     func snapshot(of transaction: Int) -> Int { 2 * ranks[transaction] + 1 }
-    /// The node that stands for a node of snapshot isolation's graph in the other graphs.
+    /// Maps a transaction's snapshot node to its commit node, for the graphs that have no snapshot nodes.
     func withoutSnapshot(_ node: Int) -> Int { node < 2 * byEnd.count ? node & ~1 : node }
 
-    /// Of equally short cycles, it prefers one that a weaker level forbids too.
+    /// Finds a short cycle that the level forbids. Ties go to a cycle that a weaker isolation level also forbids.
     func shortestCycle(forbiddenAt level: IsolationLevel) -> [Dependency]? {
         func cycle(at level: IsolationLevel) -> [Dependency]? {
             let graph = graph(for: level)
@@ -96,7 +96,8 @@ struct Dependencies {
             } else if ownAppends[number] == nil {
                 edges.append(Graph.Edge(from: reader, to: firstKey + read.key, reason: .readWrite(number, nil)))
             } else if linkedKeys.insert(read.key).inserted {
-                // The key's node would lead back to this reader. A second such reader would be a lost update.
+                // Link to the unread appends directly, because the key's node would lead back to this reader. A second
+                // such reader would be a lost update.
                 key.unread.forEach(miss)
             }
         }
@@ -112,7 +113,7 @@ struct Dependencies {
         let history = observations.history
         var ended = 0
         for transaction in byEnd.sorted(by: { history[$0].start < history[$1].start }) {
-            // This stops at the transaction itself, if not before.
+            // The index stays in bounds, because no transaction ends before its own start.
             while ends[byEnd[ended]] < history[transaction].start { ended += 1 }
             if ended > 0 { edges.append(Graph.Edge(from: 2 * ended - 1, to: commit(of: transaction))) }
         }

@@ -28,15 +28,16 @@ extension Observations {
         }
     }
 
-    /// A cycle as people should see it: every step names its append, steps along one list are joined, and the earliest
-    /// transaction is first.
+    /// Simplifies a cycle for display: every edge names its append, consecutive edges on the same list are merged, and
+    /// the earliest transaction comes first.
     func tidied(_ cycle: [Dependency]) -> [Dependency] {
         var steps = cycle.indices.map { index -> Dependency in
             guard case .readWrite(let read, nil) = cycle[index] else { return cycle[index] }
             let writer = source(of: cycle[(index + 1) % cycle.count])
             return .readWrite(read, keys[reads[read].key].unread.first { appends[$0].transaction == writer })
         }
-        // No step is joined to a following one that is not write-write or write-read, so no run is cut there.
+        // Start at a read-write or real-time edge. Those are never merged with the preceding edge, so the rotation does
+        // not split a mergeable sequence.
         steps = steps.rotated(to: steps.firstIndex { $0.isReadWrite || $0.isRealTime } ?? 0)
         var short: [Dependency] = []
         for (index, step) in steps.enumerated() {

@@ -66,13 +66,14 @@ struct Graph {
         return components
     }
 
-    /// The reasons along a cycle, or nil if there is none.
+    /// The dependencies that form a cycle, or nil if the graph is acyclic.
     /// - Parameter effort: how many edges to try for a shorter cycle, once one is known.
     func shortestCycle(effort: Int) -> [Dependency]? {
         let components = components()
         var effort = effort
         var best: [Dependency]?
-        // For each node, the latest search that reached it, and its distance and first edge on the way to that root.
+        // For each node: the root of the latest search that reached it, the distance to that root, and the first edge
+        // of the path there.
         var marks = Array(repeating: (root: -1, distance: 0, edge: -1), count: nodeCount)
         for root in 0..<nodeCount where effort > 0 && best?.count != 2 {
             // Search breadth first through higher nodes only, because cycles through lower nodes were already tried.

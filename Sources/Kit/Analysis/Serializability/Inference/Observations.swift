@@ -24,10 +24,10 @@ struct Observations {
     struct Key {
         let name: String
         var appendsByValue: [String: Int] = [:]
-        /// The longest read, of which every other is a prefix, and the appends that it shows.
+        /// The key's longest read, and the appends that it contains. All other reads of the key are prefixes of it.
         var longestRead: Read?
         var order: [Int] = []
-        /// For each transaction that took effect, its first append that no read shows.
+        /// For each transaction that took effect, its first append to this key that appears in no read.
         var unread: [Int] = []
     }
 
@@ -47,10 +47,10 @@ struct Observations {
     let history: [RecordedTransaction]
     private(set) var keys: [Key] = []
     private(set) var appends: [Append] = []
-    /// The reads that precede their transaction's appends to the key. A later read adds nothing to what the order of
-    /// the appends says.
+    /// The reads that a transaction made before its first append to the same key. Later reads imply no dependencies
+    /// beyond the order of the appends.
     private(set) var reads: [Read] = []
-    /// Those of `reads` after which the transaction appends to the key, each with its first such append.
+    /// The reads whose transaction later appends to the same key, each paired with the first such append.
     private(set) var updates: [(read: Int, append: Int)] = []
     /// A transaction of unknown outcome counts only if somebody read from it. Leaving one out causes no anomaly.
     private(set) var tookEffect: [Bool]

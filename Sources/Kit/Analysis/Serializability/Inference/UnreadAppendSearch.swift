@@ -11,7 +11,7 @@ struct UnreadAppendSearch {
         var appends: [Int] = []
     }
 
-    /// Cycles of which one must exist, given the suppositions.
+    /// A set of cycles, at least one of which must exist under the assumed order of appends.
     private struct Refutation {
         var cycles: [[Dependency]]
         var suppositions: Set<Dependency>
@@ -37,7 +37,8 @@ struct UnreadAppendSearch {
     }
 
     /// The graph for snapshot isolation must have no cycle.
-    /// - Returns: cycles of which every order has one, or nil if some order has none.
+    /// - Returns: a set of cycles such that every order of the appends creates at least one, or nil if some order is
+    ///   acyclic.
     mutating func refutation() throws(IsolationCheckError) -> [[Dependency]]? {
         for part in parts() {
             if let cycles = try refute(part) { return cycles.map(dependencies.observations.tidied) }
@@ -49,7 +50,7 @@ struct UnreadAppendSearch {
     private func commit(_ append: Int) -> Int { numbers[dependencies.commit(of: writer(append))] }
     private func snapshot(_ append: Int) -> Int { numbers[dependencies.snapshot(of: writer(append))] }
 
-    /// The components in which there is a choice, the smallest first.
+    /// The components in which the order of some appends is undetermined, smallest first.
     private mutating func parts() -> [Part] {
         let contested = dependencies.observations.keys.map(\.unread).filter { $0.count > 1 }
         guard !contested.isEmpty else { return [] }
@@ -57,7 +58,7 @@ struct UnreadAppendSearch {
         let components = serial.indices.map { serial[dependencies.withoutSnapshot($0)] }
         var parts: [Int: Part] = [:]
         for appends in contested {
-            // Each group goes to another part, so their order does not matter.
+            // Each group goes to a different part, so their order does not matter.
             let groups = Dictionary(grouping: appends) { components[dependencies.commit(of: writer($0))] }
             for (component, group) in groups where group.count > 1 {
                 parts[component, default: Part()].appends += group
@@ -89,7 +90,7 @@ struct UnreadAppendSearch {
                 choices.append(choice)
                 continue
             }
-            // Go back to the latest choice that played a part and has an untried order.
+            // Backtrack to the latest choice that contributed to the cycle and whose opposite order is untried.
             var failure = Refutation(cycles: [cycle], suppositions: Set(cycle.filter(\.isSupposed)))
             while true {
                 guard let choice = choices.popLast() else { return failure.cycles }
@@ -104,14 +105,14 @@ struct UnreadAppendSearch {
         }
     }
 
-    /// Two appends to one key whose transactions overlap, if each node happens at its time.
+    /// Finds two appends to one key whose transactions overlap when the graph's nodes are scheduled at `times`.
     private func overlap(among appends: [Int], times: [Int]) -> Choice? {
         var latest: [Int: Int] = [:]
         for append in appends.sorted(by: { times[snapshot($0)] < times[snapshot($1)] }) {
             guard let other = latest.updateValue(append, forKey: dependencies.observations.appends[append].key),
                 times[commit(other)] > times[snapshot(append)]
             else { continue }
-            // The order in which the clients saw them end is the more likely one.
+            // Prefer the order in which the clients saw the transactions end, because it is more likely to be right.
             return commit(other) < commit(append)
                 ? Choice(early: other, late: append) : Choice(early: append, late: other)
         }

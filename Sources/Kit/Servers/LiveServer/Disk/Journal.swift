@@ -36,7 +36,7 @@ final class Journal {
         // This drops a torn tail, and syncs what a killed process left in the page cache before anyone acts on it.
         try rewrite(blocks)
         guard !wasUsed else { return }
-        // The second file proves that there was a journal, should it ever go missing.
+        // The owner file lets a later start detect that the journal has gone missing.
         try files.create(Self.ownerName)
         try files.append(ArraySlice("\(owner)\n".utf8))
         try files.sync()
@@ -88,7 +88,7 @@ final class Journal {
         size += count
     }
 
-    /// A sync is cheaper when the file has not grown, because the file system then has nothing of its own to commit.
+    /// A sync is cheaper when the file has not grown, because the file system then has no metadata to commit.
     private func padIfFull() throws {
         guard size >= paddedSize else { return }
         try files.pad(with: slack / 16)
@@ -110,7 +110,7 @@ final class Journal {
                 let fits = blocks.indices.allSatisfy { Delta.apply(from: &payload, to: &blocks[$0]) }
                 guard fits, payload.isEmpty else { throw damaged("is corrupt at byte \(offset)") }
                 offset = end
-            // The first state was synced before the file got its name, so it cannot be torn.
+            // The first record was synced before the file was renamed into place, so it cannot be torn.
             case .torn where offset != first:
                 droppedBytes = file.count - offset
                 return

@@ -62,7 +62,7 @@ enum Record {
         return length
     }
 
-    /// Whether one of the sectors that overlap a range holds only zeros from the start of the range on.
+    /// Whether any sector that overlaps the range is all zeros, ignoring bytes before the start of the range.
     private static func hasUnwrittenSector(_ file: [UInt8], from start: Int, before end: Int) -> Bool {
         stride(from: start - start % sectorSize, to: end, by: sectorSize).contains { sector in
             file[max(start, sector)..<min(file.count, sector + sectorSize)].allSatisfy { $0 == 0 }

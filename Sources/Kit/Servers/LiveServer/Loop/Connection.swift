@@ -18,7 +18,7 @@ final class Connection: EventSource {
     private(set) var hasEnded: Bool = false
     private var isClosing: Bool = false
     private var isDraining: Bool = false
-    /// Called when there is new input, or its end.
+    /// Called when input arrives or the input stream ends.
     var onInput: (() -> Void)?
     var onClose: (() -> Void)?
 

@@ -6,7 +6,7 @@ final class Executor: SerialExecutor, @unchecked Sendable {
 
     typealias Body = @Sendable (isolated any Actor) async -> Void
 
-    /// Gives tasks of the kit an isolation, so that they start on this executor.
+    /// An actor to which the kit's tasks are isolated, so that they start on this executor.
     private actor Home {
         nonisolated let unownedExecutor: UnownedSerialExecutor
 

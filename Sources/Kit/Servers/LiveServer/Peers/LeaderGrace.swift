@@ -1,6 +1,6 @@
 import LiveSupport
 
-/// Makes a follower's timers late while its leader may only be busy.
+/// Delays a follower's timers while its leader is silent but may just be busy.
 ///
 /// A server has one thread, so it sends no heartbeats while it encodes, saves or sends a snapshot. With a large store
 /// that takes longer than an election timeout that was chosen for the simulator. Late timers cannot harm safety, and
@@ -25,8 +25,8 @@ final class LeaderGrace {
         (leader, silentFrom) = (connection, uptime(after: Self.silence))
     }
 
-    /// Waits while the leader is connected but silent, for a time that grows with the size of the state. The
-    /// connection of a leader that was killed is closed, so that one is replaced as quickly as ever.
+    /// Waits while the leader is connected but silent, for a time that grows with the size of the state. Killing a
+    /// leader closes its connection, so failover after a crash is not delayed.
     func wait(isolation: isolated (any Actor)?) async {
         let start = uptime()
         var saved: Int { disk.savedSizes.reduce(0, +) }

@@ -13,7 +13,8 @@ final class PeerLink {
     private let loop: EventLoop
     private(set) var channel: PeerChannel?
     private var calls: [Int: Waiter] = [:]
-    /// The oldest call with a large request, such as a snapshot, and its caller if it has yet to be sent.
+    /// The oldest pending call with a large request, such as a snapshot. `unsent` holds the waiting caller until the
+    /// request is sent.
     private var large: (id: Int, method: String, arguments: [UInt8], unsent: Waiter?)?
     private var lastWarning: String = ""
 
@@ -25,7 +26,7 @@ final class PeerLink {
     func send(_ method: String, _ arguments: [UInt8], id: Int, for waiter: Waiter) {
         guard waiter.isWaiting else { return }
         if arguments.count > Limits.largeMessage {
-            // Many leaders repeat a request with each heartbeat. The first copy is enough, so the others are lost.
+            // Many leaders repeat a request with each heartbeat. The first copy is enough, so the others are dropped.
             if let large, large.method == method, large.arguments == arguments { return fail(waiter) }
             if large == nil {
                 // The request waits for a connection, because a caller that fails would encode it again and again.

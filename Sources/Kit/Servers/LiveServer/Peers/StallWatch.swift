@@ -62,7 +62,8 @@ final class StallWatch: @unchecked Sendable {
             }
             hasCaughtUp = pollsBehind == 0 && index <= status.commitIndex
             pollsBehind += 1
-            // The first poll may only have overtaken a heartbeat.
+            // Wait for a second poll, because at the first one the heartbeat with the new commit index may have been in
+            // flight.
             guard pollsBehind == 2, index > status.commitIndex else { return }
             transport.extraReplyDelay = Self.replyDelay
             Console.warn(

@@ -7,7 +7,7 @@ import LiveSupport
 final class Transport: @unchecked Sendable {
     // @unchecked: used on the event loop's thread only.
 
-    /// Why the request that a task is answering was rejected.
+    /// Holds the reason why the current task's request was rejected.
     private final class Rejection: @unchecked Sendable {
         var reason: String?
     }
@@ -16,7 +16,7 @@ final class Transport: @unchecked Sendable {
 
     let handlers: Handlers = Handlers()
     let grace: LeaderGrace
-    /// Counts the requests of other servers, without those of clerks.
+    /// The number of requests received from other servers. Clerks' requests are not counted.
     var serverRequests: Int = 0
     /// An extra delay for replies to other servers.
     var extraReplyDelay: Duration = .zero

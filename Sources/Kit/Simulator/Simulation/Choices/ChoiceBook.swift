@@ -57,7 +57,8 @@ public final class ChoiceBook: @unchecked Sendable {
     weak var simulator: Simulator?
     /// The last step of the run, once it has ended. The clean-up of its tasks is not counted.
     public private(set) var lastStep: Int?
-    /// False once a player has taken over from the test, because a script must not omit the player's actions.
+    /// False once a `labs play` player has taken over from the test, because a script must not omit the player's
+    /// actions.
     package var allowsOmissions: Bool = true
 
     /// - Parameters:

@@ -1,5 +1,5 @@
 extension Course {
-    /// A sentence for each group of hidden tests that counts for no part of the course.
+    /// Returns a warning for each group of hidden tests whose points count towards no part of the course.
     /// - Parameter labs: the labs and parts that are being graded: empty for all, and nil for none.
     package func unusedHiddenTests(in catalogue: TestCatalogue, grading labs: [String]? = nil) -> [String] {
         let hidden = Dictionary(grouping: catalogue.hiddenTests(), by: \.part)

@@ -2,7 +2,7 @@ import Foundation
 
 /// An instructor's choices: the labs, the profile and the points. Whatever it does not set keeps its default.
 package struct Course: Equatable, Sendable {
-    /// The format of its file; nil if it has no file.
+    /// The format version of the course file; nil if there is no course file.
     package var format: Int?
     package var name: String?
     /// Labs and parts, such as `Lab2` and `Lab3A`, in the order in which they are taught. Nil for all.
@@ -10,7 +10,7 @@ package struct Course: Equatable, Sendable {
     package var profile: Profile?
     package var safetyCap: Int?
     package var seeds: Int?
-    /// The total to which each of these parts is scaled.
+    /// The point total to which a part is scaled, keyed by the part's name.
     package var partPoints: [String: Int] = [:]
     /// The points of individual tests, keyed by names such as `Lab2A/testName`.
     package var testPoints: [String: Int] = [:]
@@ -36,7 +36,8 @@ package struct Course: Equatable, Sendable {
     /// The profile that applies unless a variable or an option names another.
     package var effectiveProfile: Profile { profile ?? Profile(.standard, at: defaultRevision) }
 
-    /// The revision for a course file that names no profile version: the newest when the file's format was introduced.
+    /// The graders' revision to use if the course file gives no profile version. It is the revision that was newest
+    /// when the file's format was introduced.
     var defaultRevision: Revision { format.map { $0 == 1 ? .first : .second } ?? .newest }
 
     /// The course file's name, in the kit's top folder.
@@ -96,19 +97,19 @@ package struct Course: Equatable, Sendable {
     /// The course's parts, in the order in which they are taught.
     /// - Parameters:
     ///   - all: the parts that the kit has.
-    ///   - track: the parts of a course that lists no labs.
+    ///   - track: the track to use if the course lists no labs.
     package func parts(of all: [String], on track: LabName.Track = .standard) -> [String] {
         labs?.flatMap { name in all.filter { LabName.part($0, isIn: name) } }
             ?? all.filter { LabName(startOf: $0)?.track == track && !LabName.isElective($0) }
     }
 
-    /// Whether it lists a lab or part of the 6.5840 track.
+    /// Whether the course lists a lab or part of the 6.5840 track.
     package var hasTrack: Bool { labs?.contains(where: LabName.isOnTrack) ?? false }
 
-    /// Whether it lists an elective lab or a part of one.
+    /// Whether the course lists an elective lab or a part of one.
     package var hasElective: Bool { labs?.contains(where: LabName.isElective) ?? false }
 
-    /// Whether a name begins with a lab that is graded only on request, and the course makes no such request.
+    /// Whether a name belongs to an opt-in lab (an elective or the 6.5840 track) that the course has not enabled.
     package func leavesUnrequested(_ name: String) -> Bool {
         LabName.isOnTrack(name) && !hasTrack || LabName.isElective(name) && !hasElective
     }

@@ -32,9 +32,9 @@ package struct LatePolicy: Codable, Equatable, Sendable {
 
     package var deadline: Timestamp?
     package var penalty: Penalty?
-    /// Work that is no later than this is on time.
+    /// The grace period after the deadline, during which a submission still counts as on time.
     package var grace: Int?
-    /// Work that is later than this earns nothing.
+    /// The maximum lateness. A later submission earns no points.
     package var limit: Int?
 
     package init() {}

@@ -11,7 +11,7 @@ package struct TestCatalogue {
         package fileprivate(set) var summary: String
         package let isHidden: Bool
 
-        /// How a course refers to it.
+        /// The name that identifies the test in a course file.
         package var key: String { "\(part)/\(method)" }
     }
 
@@ -65,7 +65,7 @@ package struct TestCatalogue {
         var visible = parts.flatMap { part in
             Self.tests(below: "\(kit)/\(graders(of: part))", isHidden: false) { _ in "\(part)Tests" }
         }
-        // A test without a comment has that of the scenario which it shares with another lab.
+        // A test without a doc comment takes its description from the shared scenario of the same name.
         let scenarios = Self.contents("\(kit)/Tests").flatMap { lab in
             Self.tests(below: "\(kit)/Tests/\(lab)/MIT", isHidden: false) { _ in "" }
         }

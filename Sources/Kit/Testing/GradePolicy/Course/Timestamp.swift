@@ -7,7 +7,7 @@ package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible 
     /// In minutes east of UTC; nil for local time.
     private let offset: Int?
 
-    /// How to write one, for error messages.
+    /// Examples of valid timestamps, for error messages.
     package static let advice: String = "Write 2027-02-08 23:59 or 8 Feb 2027 11:59 PM."
 
     private static let months: [String] = [

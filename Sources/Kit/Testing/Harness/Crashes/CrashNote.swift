@@ -16,7 +16,7 @@ struct CrashNote {
         return (descriptor, filter, lines.compactMap { try? JSONDecoder().decode(Gradebook.Entry.self, from: $0) })
     }()
 
-    /// Nil if no process can continue after this one: under `labs grade`, and in Xcode.
+    /// This process's journal. Nil under `labs grade` and in Xcode, where tests cannot resume after a crash.
     static let current: CrashNote? = {
         if let inherited { return CrashNote(descriptor: inherited.descriptor) }
         guard TestProcess.current.program != nil, LabEnvironment.current.order == nil, let file = tmpfile() else {

@@ -7,7 +7,7 @@ struct Successor {
 
     /// The descriptor of the `CrashNote`.
     let note: Int32
-    /// Whether any grader follows the current test.
+    /// Whether any graded test remains to run after the current one.
     private(set) var hasTests: Bool = false
     private let program: UnsafeMutablePointer<CChar>?
     private let arguments: Strings

@@ -26,10 +26,10 @@ struct LabEnvironment: Sendable {
     package let reruns: Int
     /// How many processes may run tests at once, this one included.
     package let jobs: Int
-    /// The seeds that this process runs for another one; nil if it is not a worker.
+    /// The runs that the parent process assigned to this worker; nil if this process is not a worker.
     package let share: Share?
 
-    /// The instructor's choices. The variables override its profile, cap and seeds.
+    /// The instructor's choices. Environment variables override its profile, cap and seeds.
     package let course: Course
     /// Which tests count, and which findings fail them.
     package let profile: Profile
@@ -114,7 +114,7 @@ struct LabEnvironment: Sendable {
         results = variables["LAB_RESULTS"].flatMap { $0.isEmpty ? nil : $0 }
         traces = variables["LAB_TRACE"].flatMap { $0.isEmpty ? nil : $0 }
         pictures = variables["LAB_PICTURES"].flatMap { $0.isEmpty ? nil : $0 }
-        // Workers cannot make runs that `labs grade` has ordered, or that are recorded or replayed.
+        // Worker processes are not used for runs that `labs grade` requests, or that are recorded or replayed.
         let isShared = order == nil && traces == nil && seed == nil && replay == nil
         self.jobs = isShared ? jobs.map { Int($0) } ?? ProcessInfo.processInfo.activeProcessorCount : 1
         self.failures = failures.map { Int($0) }

@@ -34,8 +34,8 @@ struct ParallelRun {
         }
     }
 
-    /// Whether the course and the profile leave out all selected graders, which is an error. Only the first grader's
-    /// process checks this, and only if its program holds them all.
+    /// Whether the course and the profile exclude every selected graded test, which is an error. Only the process of
+    /// the first such test checks this, and only if one executable contains all of them.
     func leavesOutEverything(from test: String) -> Bool {
         let graders: [String] = tests.filter(SelectedTests.isGrader)
         guard graders.first == test, ScoreRelay.current == nil, let program = TestProcess.current.program,

@@ -3,7 +3,7 @@ import XCTest
 
 /// Prints the summary when all tests are over.
 final class ScoreObserver: NSObject, XCTestObservation {
-    /// The profile or the course, if it has left out a test. Only the tests' thread uses it.
+    /// Names the profile or course that excluded a test; nil if no test was excluded. Only the tests' thread uses it.
     nonisolated(unsafe) static var excluder: String?
 
     /// Call this once in a process.
@@ -21,7 +21,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
         let environment = LabEnvironment.current
         let entries = Gradebook.current.withLock { $0.entries }
         var course = environment.course
-        // Scaling some of a part's tests to the whole part's points would mislead.
+        // Scale a part's points only if all of its tests ran, because a scaled partial score would be misleading.
         course.partPoints = course.partPoints.filter { part, _ in
             isOver && entries.first { $0.part == part }.map { SelectedTests.isPicked($0.test) } == false
         }

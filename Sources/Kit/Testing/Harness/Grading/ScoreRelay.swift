@@ -6,14 +6,14 @@ import Foundation
 struct ScoreRelay {
     /// What the runners of one `swift test` have done so far.
     private struct Progress: Codable {
-        /// Identifies that `swift test`.
+        /// Identifies the invocation of `swift test`.
         let session: String
         var started: Set<String> = []
         var finished: Set<String> = []
         var entries: [Gradebook.Entry] = []
     }
 
-    /// What follows the target's name in the name of its runner.
+    /// The suffix that turns a test target's name into the name of its runner executable.
     static let runnerSuffix: String = "-test-runner"
 
     /// Nil if this process runs all tests itself.

@@ -7,7 +7,8 @@ struct Share: Equatable {
     let number: Int
     let count: Int
 
-    /// The share that a run belongs to. The very first run is over before any worker starts.
+    /// Returns the number of the share to which a run is assigned. The very first run finishes before any worker
+    /// starts.
     /// - Parameters:
     ///   - seed: the seed's index among the seeds.
     ///   - test: the test's index among the shared tests.

@@ -22,7 +22,7 @@ enum StepOrder {
         if hasSteps(name) { waiting[name] = test }
     }
 
-    /// Takes the tests that must run before any other grader does, in order.
+    /// Removes and returns the pending tests in order. They must run before any other graded test.
     static func takeWaitingTests() -> [LabTestCase] {
         defer { waiting = [:] }
         return waiting.isEmpty || !isEnabled ? [] : sorted(Array(waiting.keys)).compactMap { waiting[$0] }
@@ -36,8 +36,8 @@ enum StepOrder {
         return Array(tests[..<first]) + sorted(Array(moved)) + tests[first...].filter { !moved.contains($0) }
     }
 
-    /// Whether the target is a part's, such as `Lab2ATests`. Hidden tests keep XCTest's order, so that their classes'
-    /// `setUp` runs first.
+    /// Whether the test's target belongs to a part of a lab, such as `Lab2ATests`. Hidden tests keep XCTest's order, so
+    /// that their classes' `setUp` runs first.
     private static func hasSteps(_ test: String) -> Bool { TestName(test).part != nil }
 
     /// - Parameter page: returns the text of the page of a part such as `2A`.
@@ -52,7 +52,7 @@ enum StepOrder {
         }
     }
 
-    /// The first filter that selects the test, and where that filter names it.
+    /// The test's sort key: the index of the first filter that matches it, and its position within that filter.
     private static func position(of test: String, among filters: [NSRegularExpression]) -> (Int, Int) {
         let whole = NSRange(location: 0, length: test.utf16.count)
         guard let step = filters.firstIndex(where: { $0.firstMatch(in: test, range: whole) != nil }) else {
@@ -62,7 +62,7 @@ enum StepOrder {
         return (step, words.firstIndex(of: TestName(test).method) ?? .max)
     }
 
-    /// The filters of the commands on a page, from its first step on.
+    /// Extracts the patterns of the `swift test --filter` commands on a lab's page, starting at the page's first step.
     private static func filters(on page: String) -> [NSRegularExpression] {
         let lines = page.components(separatedBy: "\n")
         let start = lines.firstIndex { $0.hasPrefix("#") && $0.contains("# Step ") } ?? 0

@@ -1,13 +1,13 @@
 import BuildLayout
 import Foundation
 
-/// A command to type: `swift test`, or one of `labs`, built and configured as this process was.
+/// A `swift test` or `labs` command to suggest to the user, with the same build options and settings as this process.
 struct TestCommand {
     /// Variables to set, besides those that this process was built with, such as `LAB_SEED=0x2a`.
     package var variables: [String] = []
     /// The tests to run: exactly one `Target.Class/method`, or a part such as `Lab2A`. For `labs`, it can be a file.
     package let filter: String
-    /// The command of `labs`, such as `replay`, and what follows the name of the test; nil for `swift test`.
+    /// The `labs` subcommand, such as `replay`, and the options after the test's name; nil for `swift test`.
     var verb: (name: String, options: String)?
     package var environment: [String: String] = ProcessInfo.processInfo.environment
     var executable: String = TestProcess.current.bundle ?? CommandLine.arguments[0]
@@ -65,7 +65,7 @@ struct TestCommand {
         return value
     }
 
-    /// The value of `LAB_ONLY`: that of this process, unless it leaves out the test's lab.
+    /// The value of `LAB_ONLY` for the command. It is this process's value, unless that excludes the test's lab.
     private var builtLabs: String? {
         guard let only = environment["LAB_ONLY"], !only.isEmpty else {
             // The 6.5840 track and elective labs are built only on request.

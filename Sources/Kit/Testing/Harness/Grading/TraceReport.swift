@@ -6,12 +6,12 @@ import Simulation
 enum TraceReport {
     /// The default number of lines for a failure.
     static let usualLength = 30
-    /// The number of events that are shown individually among those that differ only in their numbers.
+    /// How many similar events are shown individually. Events are similar if they differ only in their numbers.
     private static let similarEventLimit = 3
 
     private struct Line {
         let sentence: String
-        /// The trace indices of the first and the last event that it stands for, and their count.
+        /// The trace indices of the first and the last event that this line summarizes, and the number of those events.
         var first, last, count: Int
         /// Whether the events differ in numbers.
         let mergesSimilarEvents: Bool

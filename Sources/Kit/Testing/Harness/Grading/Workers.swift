@@ -24,7 +24,7 @@ struct Workers {
     private static let estimatedStepsPerRun: Int = 2_500
 
     private var workers: [Worker] = []
-    /// The tests that are shared, in order.
+    /// The tests whose seeds are divided among the workers, in order.
     private var tests: [String] = []
 
     /// Starts as many workers as will save time, unless some already share this test. If one cannot be started, all
@@ -91,8 +91,8 @@ struct Workers {
         (workers, tests) = ([], [])
     }
 
-    /// A worker's part of a test: it makes its runs and reports each on the standard error stream. That stream closes
-    /// when its parent ends, which ends the worker too.
+    /// Performs this worker's share of a test's runs, and reports each on standard error. The stream closes when the
+    /// parent process exits, which also ends the worker.
     /// - Parameter run: runs the seed at an index.
     static func work(on share: Share, of test: String, run: (_ index: Int) -> RunResult) {
         let environment = LabEnvironment.current

@@ -56,12 +56,12 @@ extension Explanation {
     }
 }
 
-/// A text of a file beside this one.
+/// Returns the contents of an embedded resource file as a string.
 private func text(_ text: quorum_text) -> String {
     String(decoding: UnsafeBufferPointer(start: text.bytes, count: text.count), as: UTF8.self)
 }
 
-/// What the script of a page knows.
+/// The data that is passed to the page's JavaScript.
 private struct PageData: Encodable {
     /// An operation as `[client, call, end or null, number of its key, text]`.
     struct Row: Encodable {
@@ -86,7 +86,7 @@ private struct PageData: Encodable {
         let text: String
     }
 
-    /// The state after an operation of an order.
+    /// The model's state after one operation of a linearization.
     struct After: Encodable {
         let place: Int
         let text: String
@@ -145,7 +145,8 @@ private struct PageData: Encodable {
         unitSize = explanation.unit.size
     }
 
-    /// A round time near the first one if all times are far from zero on the same side, as epoch times are; else zero.
+    /// The offset to subtract from all times. If they are all far from zero and have the same sign, as Unix timestamps
+    /// do, it is a round number near them. Otherwise it is zero.
     private static func origin(of times: [Int]) -> Int {
         let nearest = max(times.min() ?? 0, 0) + min(times.max() ?? 0, 0)
         return nearest - nearest % 1_000_000_000_000

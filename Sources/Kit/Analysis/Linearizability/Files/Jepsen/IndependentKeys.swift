@@ -32,7 +32,8 @@ private func inferKeys(_ operations: [FileOperation]) throws(HistoryFileError) -
 }
 
 extension FileOperation {
-    /// The argument as `[key [a b]]`, if it is that of a compare-and-set or a versioned put and is written `[key a b]`.
+    /// Converts a flat argument `[key a b]` of a compare-and-set or a versioned put to `[key [a b]]`. Nil for any other
+    /// argument.
     private var flatTuple: (key: Datum, value: Datum)? {
         guard function == .cas || function == .versionedPut, case .sequence(let items) = argument, items.count == 3
         else { return nil }

@@ -9,7 +9,7 @@ struct JepsenHistory: JepsenEventReader {
 
     private var file: FileOperations
     private var processes: [Int: Process] = [:]
-    /// For each operation, whether it failed, and the `crash` of its process when it was invoked.
+    /// For each operation, whether it failed, and the value of its process's `crash` field at the invocation.
     private var outcomes: [(hasFailed: Bool, crash: Int?)] = []
     private var crashes: Int = 0
     /// The line of each event.

@@ -5,7 +5,7 @@ struct JepsenLogLine {
 
     /// Whether a logger's name precedes the event.
     let isLogged: Bool
-    /// Positioned at the process.
+    /// A scanner positioned at the line's PROCESS field.
     private let start: ByteScanner
 
     /// - Parameter line: a scanner of one line.
@@ -38,7 +38,8 @@ struct JepsenLogLine {
         return event
     }
 
-    /// Whether a number and a keyword follow, or any word and one of Jepsen's types.
+    /// Whether an event starts here: either a number followed by a keyword, or any word followed by a Jepsen event
+    /// type.
     private static func isAtEvent(_ line: ByteScanner) -> Bool {
         var scanner = line
         let process = scanner.skip { !$0.isSpace }

@@ -1,6 +1,6 @@
 /// Compares the order of a file's events with their `:time`.
 package struct JepsenTimes {
-    /// A warning about the first invocation whose time is earlier than that of a completion before it in the file.
+    /// A warning about the first invocation that follows a completion in the file but has an earlier timestamp.
     package private(set) var warning: String?
     private var latestCompletion: (time: Int, line: Int)?
 
